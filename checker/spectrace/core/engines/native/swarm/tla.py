@@ -45,6 +45,7 @@ class TlaSpace(StateSpace):
     def __init__(self, model: Model, evaluator: Evaluator, memory: int, threads: int) -> None:
         self.model = model
         self.machine = Machine(replace(model, view=None), evaluator, memory, threads, Tuning())
+        self.machine.labels_steps = True
         self.machine.compile()
         self.words = self.machine.words
         self.actions = [action.name for action in model.actions]

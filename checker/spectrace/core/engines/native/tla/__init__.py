@@ -5,11 +5,13 @@ for the search in ../searching/. The machine code handles the usual cases only. 
 compile, and whatever looks like an error, it leaves to the reference evaluator.
 
 - heap.py: the heap, the context of a thread, and the conversion between values and ids.
-- layout.py: where the variables are in a row.
+- layout.py: where the variables are in a row. partition.py, splitting.py: those that are in parts.
 - rewriting.py, analysis.py: simpler terms; what a term costs and reads.
 - units.py: the terms that have code and a memo of their own.
 - writer.py, emitter.py: LLVM IR for one unit, by the rules in expressions.py, membership.py,
   library.py, bags.py, effects.py, steps.py and composition.py.
+- flat.py, flat_parts.py: the same for the shapes that shapes.py has seen, with speculation.py and
+  shortcuts.py.
 - definitions.py: the built-in operators that have a definition in TLA+ in place of a rule.
 - linker.py: compiles units quickly at first, and the busy ones again with optimisation.
 - fallback.py: the calls from machine code to the reference evaluator. slowness.py: their cost.
@@ -41,9 +43,16 @@ Most TLA+ specs do not fit fixed types: they mix kinds of values, or keep bags a
   depend on a quantified name are tested before its loop, and guards on `SUBSET S` become a filter
   with a memo. If such code fails where TLC would not, the reference evaluator still gets the
   original term. Only an `EXCEPT` with several clauses is rewritten, so that it interns once.
-- There are two tiers. At first each operator is one call of a precompiled kernel, which LLVM
-  translates quickly. Units that have run often are compiled again with the short kernels inlined.
-  The code holds addresses and is not cached.
+- At first a unit has *general* code, in which each operator is one call of a precompiled kernel.
+  LLVM translates that quickly. A unit that has run often gets *flat* code for the shapes in a
+  sample of the states: an entry of a record, or of a function with a constant domain, is a load
+  from a fixed slot, and loops over constants are unrolled. Flat code tests each assumption. If one
+  fails, the general code runs instead, and if that happens often, the unit is compiled again. So a
+  value may take a new shape at any time. The code holds addresses and is not cached.
+- A variable with about as many values as there are states, such as a set of messages, would fill
+  the heap and miss every cache. After its first states, a search starts again with up to six ids
+  for such a variable, each for the elements or keys in one range. These parts have few values.
+  General code joins and splits them, and flat code works on the parts.
 - With `SYMMETRY` or `VIEW`, a row has a key and the state as it was found, as in TLC. That doubles
   the row, but gives TLC's counts also for specs that are not quite symmetric, and every path is a
   behaviour. Without symmetry, a view that only lists variables needs no key: these come first in
@@ -54,7 +63,8 @@ rows without keys go to sorted levels (../searching/external.py) for as long as 
 All others go to disk.py, which empties the heap again and again. So whatever holds ids must be
 reset by `Machine.forget_values`.
 
-Types that are inferred or observed were rejected: new shapes of values appear late in a search, and
-each would restart it. A table of whole steps by the variables that they read was rejected too: for
-specs with messages nearly every lookup misses.
+Fixed types for the stored states were rejected: new shapes of values appear late in a search, and
+each would restart it. Bits for the messages of a set were rejected, since their number is unknown
+and not bounded, and they have no order; parts need neither. A table of whole steps by the variables
+that they read was rejected too: for specs with messages nearly every lookup misses.
 """

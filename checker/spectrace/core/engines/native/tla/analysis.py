@@ -203,7 +203,7 @@ class Analysis:
         wanted = 0  # a test of a nested set is there only for the tests after it
         while pending:
             test = pending.pop(0)
-            if test.free.isdisjoint(varying) and not self.has_ways(test):
+            if test.free.isdisjoint(varying):
                 tests.append(test)
                 wanted = len(tests)
             elif test.kind is Kind.ACTION:

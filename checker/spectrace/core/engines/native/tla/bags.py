@@ -44,7 +44,7 @@ def _combine(code: Emitter, kernel: str, left: Operand, right: Operand, key: Ope
 def _read_positive_bag(code: Emitter, term: Term) -> Operand:
     bag, size = list_values(code, term)
 
-    def check_count(index: str) -> None:
+    def check_count(index: Operand) -> None:
         with code.when(code.negate(code.check("less", ZERO, code.call("item", bag, index)))):
             code.call("doubt")
 

@@ -110,7 +110,7 @@ def _random_subset(code: Emitter, term: Term) -> Operand:
     def draw_from(population: Population) -> Operand:
         chosen = code.cell(code.call("make_set", code.mark(), 0))
 
-        def insert(_: str) -> Operand:
+        def insert(_: Operand) -> Operand:
             is_full = code.compare("eq", code.call("count_elements", code.load(chosen)), wanted)
             with code.when(code.negate(is_full)):
                 code.store(chosen, code.call("insert", code.load(chosen), population.draw()))
@@ -131,7 +131,7 @@ def _random_subsets(code: Emitter, term: Term) -> Operand:
     mean = _read_count(code, mean, size)
     _read_count(code, count, code.call("scale_size", 1, 2, size))
 
-    def push_subset(_: str) -> Operand:
+    def push_subset(_: Operand) -> Operand:
         code.call("push", _draw_part(code, whole, mean, size))
         return code.check("has_stopped")
 
@@ -143,7 +143,7 @@ def _random_subsets(code: Emitter, term: Term) -> Operand:
 def shuffle_positions(code: Emitter, size: int, visit: Callable[[Operand], None]) -> None:
     """Visits the numbers below `size` in random order, until the code has stopped."""
 
-    def step(index: str) -> Operand:
+    def step(index: Operand) -> Operand:
         visit(code.call("continue_shuffle", first, code.compute(f"sub i64 {size}, {index}")))
         return code.check("has_stopped")
 
@@ -160,7 +160,7 @@ def shuffle_elements(code: Emitter, term: Term, visit: Callable[[Operand], Opera
     draws = code.select(is_small, 0, size)
     listed = code.cell(0)
 
-    def take_listed(index: str) -> Operand:
+    def take_listed(index: Operand) -> Operand:
         with code.when(code.compare("eq", index, draws)):
             code.store(listed, population.build())
         position = code.choose(
@@ -170,7 +170,7 @@ def shuffle_elements(code: Emitter, term: Term, visit: Callable[[Operand], Opera
         )
         return _get_item(code, code.load(listed), position)
 
-    def step(index: str) -> Operand:
+    def step(index: Operand) -> Operand:
         is_drawn = code.compare("slt", index, draws)
         return visit(code.choose(is_drawn, population.draw, partial(take_listed, index)))
 

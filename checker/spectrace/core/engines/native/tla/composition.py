@@ -12,7 +12,7 @@ END = "end"  # its operands are these names, and then the values that they have 
 def expand_composition(term: Term, variables: tuple[Variable, ...]) -> tuple[Term, ...] | None:
     """The conjuncts and marks; None if the variables of a part cannot be renamed."""
     if term.kind is not Kind.COMPOSE:
-        return None if any(map(_reads_state_itself, walk([term]))) else (term,)
+        return None if any(map(reads_state_itself, walk([term]))) else (term,)
     first, second = (expand_composition(operand, variables) for operand in term.operands)
     if first is None or second is None:
         return None
@@ -27,7 +27,7 @@ def expand_composition(term: Term, variables: tuple[Variable, ...]) -> tuple[Ter
     )
 
 
-def _reads_state_itself(term: Term) -> bool:
+def reads_state_itself(term: Term) -> bool:
     return term.kind in (Kind.COMPOSE, Kind.ENABLED) or (
         term.kind is Kind.CALL and bool(term.data.free)
     )

@@ -7,15 +7,16 @@ binds a name restores it, so recursion needs nothing more.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import contextmanager, nullcontext
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import dataclass
 from functools import partial
 
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.tla.analysis import INTERVAL, SELECTION, is_constant, operator_of
+from spectrace.core.engines.native.tla.partition import Column
 from spectrace.core.engines.native.tla.rewriting import count_uses
 from spectrace.core.engines.native.tla.units import CULPRIT, Mode, Unit, Units, is_in_state
-from spectrace.core.engines.native.tla.writer import Operand, Writer
+from spectrace.core.engines.native.tla.writer import Code, Operand, Writer
 from spectrace.core.tla.semantics.terms import NAMES, Kind, Term, make, walk
 
 MEMO_COST = 12  # from this cost on, looking a term up is likely to be faster than evaluating it
@@ -81,10 +82,25 @@ class Emitter(Writer):
         rule = self._rules.tests.get(operator_of(term))
         if rule and not (term in self.known or term.has_effects or self.is_separate(term)):
             self.written.add(term)
-            return rule(self, term)
+            return self.apply_test(term)
         if rule:
             return self.compare("eq", self.value(term), h.TRUE)
         return self.check("truth", self.value(term))
+
+    def apply_test(self, term: Term) -> Operand:
+        return self._rules.tests[operator_of(term)](self, term)
+
+    def probe(self, term: Term) -> None:
+        """Evaluates a term only because it may fail."""
+        self.value(term)
+
+    def compare_later(self, left: Term, right: Term, kernel: str = "equal") -> Code:
+        """Evaluates two terms. Returns what writes the test whether they are equal."""
+        partitions = self.units.partitions
+        if (partition := partitions.of_name(left)) and partition is partitions.of_name(right):
+            addresses = self._locate(left), self._locate(right)
+            return partial(self.check, "equal_parts", *addresses, partition.width)
+        return partial(self.check, kernel, self.value(left), self.value(right))
 
     def evaluate(self, term: Term) -> Operand:
         """Like `value`, but applies the operator here, whatever that costs."""
@@ -100,7 +116,7 @@ class Emitter(Writer):
             with self.bind(dict(zip(names.values(), values.values(), strict=True))):
                 return self.value(make(term.kind, *operands, data=term.data))
         if operator in self._rules.tests:
-            return self.select(self._rules.tests[operator](self, term), h.TRUE, h.FALSE)
+            return self.select(self.apply_test(term), h.TRUE, h.FALSE)
         if operator in self._rules.values:
             return self._rules.values[operator](self, term)
         if not self.units.expand_builtin(term):
@@ -128,7 +144,7 @@ class Emitter(Writer):
         for operand in call.operands:
             is_lazy = self.analysis.is_lazy(operand) or operator_of(operand) == INTERVAL
             if operand.kind is not Kind.LAMBDA and not (is_lazy and self.analysis.is_lazy(call)):
-                self.value(operand)
+                self.probe(operand)
         return definition
 
     def _look_up(self, term: Term) -> Operand | None:
@@ -151,7 +167,7 @@ class Emitter(Writer):
         # A negation shares the unit of its operand.
         if self.analysis.cost(term) < MEMO_COST or term.kind in (Kind.CALL, Kind.NOT):
             return False
-        keys = self.analysis.keys(term)
+        keys = self.units.list_keys(term)
         if keys is not None and keys != self.unit.keys:
             return True
         # Its first use is written in place. More copies could make the code exponentially long.
@@ -181,7 +197,7 @@ class Emitter(Writer):
         self.store(self.word(self.units.word_of(CULPRIT)), unit.number)
         self.call("doubt")
 
-    def recall(self, unit: Unit) -> str:
+    def recall(self, unit: Unit) -> Operand:
         """The value of a unit."""
         if unit.keys is None or unit.skips_memo:
             return self.call("call", unit.number)
@@ -189,9 +205,19 @@ class Emitter(Writer):
         size = next(size for size in KEY_COUNTS if size >= len(keys))
         return self.call(f"recall{size}", unit.number, *keys, *[0] * (size - len(keys)))
 
+    def enter(self, unit: Unit) -> None:
+        """Takes the steps of a unit."""
+        self.call("enter", unit.number)
+
+    def until_stopped(self) -> AbstractContextManager[None]:
+        """A block whose rest may be skipped once an ENABLED has found a step."""
+        return nullcontext()
+
     def _peek(self, path: Term) -> Operand:
         """The value of a path, or 0 if it has none."""
         is_selection = operator_of(path) == SELECTION
+        if path.kind in NAMES and isinstance(path.data, Column):
+            return self._read(path)
         if (
             path in self.known
             or path.kind in NAMES
@@ -200,29 +226,62 @@ class Emitter(Writer):
             return self.value(path)
         alias = make(Kind.ACTION, path, data="peek")  # only a key that has the same free names
         if alias not in self.known:
-            operands = [self._peek(operand) for operand in path.operands]
-            if is_selection:
-                operands.append(int(operator_of(path.operands[0]) == SELECTION))
-            self.known[alias] = self.call(_PEEKS[operator_of(path)], *operands)
+            value = self._peek_anew(path)
+            self.known[alias] = value
         return self.known[alias]
 
+    def _peek_anew(self, path: Term) -> Operand:
+        operands = [self._peek(operand) for operand in path.operands]
+        if operator_of(path) == SELECTION:
+            operands.append(int(operator_of(path.operands[0]) == SELECTION))
+        return self.call(_PEEKS[operator_of(path)], *operands)
+
+    def count_elements(self, term: Term) -> Operand:
+        """The size of a set, as a plain number."""
+        return self.call("count_elements", self.value(term))
+
+    def list_elements(self, term: Term) -> Operand:
+        """A set for `each`, `make_subset` and the kernel `item`. It need not be an id."""
+        return self.value(term)
+
+    def list_entries(self, function: Term) -> tuple[Operand, Operand]:
+        """The same for the values of a function, and their number."""
+        values = self.value(function)
+        return values, self.call("count_values", values)
+
+    def list_items(self, term: Term) -> tuple[Operand, Operand]:
+        """The same for a set, and its size."""
+        elements = self.list_elements(term)
+        return elements, self.call("count_elements", elements)
+
+    def divide(self, binder: Term, write: Callable[[Term], Operand]) -> list[Code]:
+        """Code for the same binder over each of some parts of its set, if that is faster."""
+        return []
+
     def list_candidates(
-        self, binder: Term, missing: frozenset[Term] = frozenset()
+        self,
+        binder: Term,
+        missing: frozenset[Term] = frozenset(),
+        passes: Callable[[Emitter, Term], Operand] | None = None,
     ) -> tuple[Operand, Operand]:
         """The elements of a binder's set that can matter, and their number.
 
         missing: variables without a value. An equation that assigns one selects nothing.
+        passes: tests a guard as the loop would, if that is not by `test`.
         """
-        elements = self.value(binder.operands[0])
-        size = self.call("count_elements", elements)
+        if binder.has_effects:  # its set must be evaluated once, and nothing is left out
+            return self.list_items(binder.operands[0])
+        size = self.count_elements(binder.operands[0])
         preconditions = self.analysis.preconditions(binder, missing)
         if preconditions:
-            tests = [partial(self.test, test) for test in preconditions]
+            tests = [partial(passes or Emitter.test, self, test) for test in preconditions]
             is_needed = self.all_of([partial(self.compare, "ne", size, 0), *tests])
         selection = self.analysis.narrow(binder, preconditions)
         while not selection.free.isdisjoint(missing):
             selection = selection.operands[0]
-        if selection is not binder.operands[0]:
+        if selection is binder.operands[0]:
+            elements = self.list_elements(selection)
+        else:
             elements = self.compute(f"and i64 {self._peek(selection)}, -2")
             size = self.call("count_elements", elements)
         if preconditions:
@@ -231,21 +290,37 @@ class Emitter(Writer):
 
     # names
 
-    def _read(self, name: Term) -> str:
+    def _read(self, name: Term) -> Operand:
         if not is_in_state(name):
             return self.load(self.word(self.units.word_of(name)))
+        if partition := self.units.partitions.of_name(name):
+            return self.call("join", self._locate(name), partition.width)
         stored = self.compute(f"load i32, ptr {self._slot(name)}")
         return self.compute(f"zext i32 {stored} to i64")
 
-    def _slot(self, name: Term) -> str:
+    def _slot(self, name: Term) -> Operand:
         field = h.CURRENT if name.kind is Kind.VARIABLE else h.NEXT
         pointer = self.compute_once(f"getelementptr i64, ptr %p, i64 {field}")
         state = self.compute_once(f"load ptr, ptr {pointer}")
         place = self.units.layout.place_of(name)
         return self.compute(f"getelementptr i32, ptr {state}, i64 {place}")
 
+    def _locate(self, name: Term) -> Operand:
+        return self.compute(f"ptrtoint ptr {self._slot(name)} to i64")
+
+    def assign_term(self, name: Term, term: Term) -> None:
+        partitions = self.units.partitions
+        if partitions.of_name(name) and partitions.of_name(name) is partitions.of_name(term):
+            for columns in zip(*map(partitions.list_columns, (name, term)), strict=True):
+                self.assign(columns[0], self._read(columns[1]))
+        else:
+            self.assign(name, self.value(term))
+
     def assign(self, name: Term, value: Operand) -> None:
-        if is_in_state(name):
+        if partition := self.units.partitions.of_name(name):
+            pivots = self.units.partitions.pivot_ids[partition]
+            self.call("split", pivots, int(partition.by_prefix), value, self._locate(name))
+        elif is_in_state(name):
             self.store(self._slot(name), self.compute(f"trunc i64 {value} to i32"), "i32")
         else:
             self.store(self.word(self.units.word_of(name)), value)
@@ -254,13 +329,21 @@ class Emitter(Writer):
     @contextmanager
     def preserve(self, names: Iterable[Term]) -> Iterator[None]:
         """A block in which these names may be assigned."""
-        saved = {name: self._read(name) for name in names}
+        changed = dict.fromkeys(names)
+        columns = [
+            column for name in changed for column in self.units.partitions.list_columns(name)
+        ]
+        saved = self._save(columns)
+        changed |= dict.fromkeys(columns)
         outer = self.known
-        self.known = {term: outer[term] for term in outer if term.free.isdisjoint(saved)}
+        self.known = {term: outer[term] for term in outer if term.free.isdisjoint(changed)}
         yield
         for name, value in saved.items():
             self.assign(name, value)
         self.known = outer
+
+    def _save(self, names: list[Term]) -> dict[Term, Operand]:
+        return {name: self._read(name) for name in names}
 
     @contextmanager
     def bind(self, values: Mapping[Term, Operand]) -> Iterator[None]:
@@ -272,28 +355,60 @@ class Emitter(Writer):
     # loops
 
     def each(
-        self, name: Term, collection: Operand, size: Operand, body: Callable[[str], Operand | None]
-    ) -> str:
+        self,
+        name: Term,
+        collection: Operand,
+        size: Operand,
+        body: Callable[[Operand], Operand | None],
+    ) -> Operand:
         """A `loop` that binds a name to each item of a set or function."""
-        function, values = self.domains.get(collection, (name, 0))
-        entry = make(Kind.APPLY, function, name)
-        reads_entry = name not in function.free and entry in self.units.uses
+        entries = self._find_entries(collection, name)
 
-        def visit(index: str) -> Operand | None:
+        def visit(index: Operand) -> Operand | None:
             self.assign(name, self.call("item", collection, index))
-            if reads_entry and self.known.get(function) == values:
-                self.known[entry] = self.call("item", values, index)
+            if entries:
+                self.known[make(Kind.APPLY, entries[0], name)] = self.call(
+                    "item", entries[1], index
+                )
             return body(index)
 
         with self.preserve([name]):
             return self.loop(size, visit)
 
-    def for_all(self, name: Term, collection: Operand, size: Operand, formula: Term) -> str:
+    def _find_entries(self, collection: Operand, name: Term) -> tuple[Term, Operand] | None:
+        """The function and its values, if a loop over its domain applies it to the name."""
+        function, values = self.domains.get(collection, (name, 0))
+        is_read = name not in function.free and make(Kind.APPLY, function, name) in self.units.uses
+        return (function, values) if is_read and self.known.get(function) == values else None
+
+    def map_items(
+        self,
+        name: Term,
+        collection: Operand,
+        size: Operand,
+        image: Term,
+        kernel: str,
+        argument: Operand,
+    ) -> Operand:
+        """Calls a kernel that makes an object of the image of each item."""
+
+        def visit(_: Operand) -> None:
+            self.call("push", self.value(image))
+
+        first = self.mark()
+        self.each(name, collection, size, visit)
+        return self.call(kernel, first, argument)
+
+    def make_subset(self, first: Operand, whole: Operand) -> Operand:
+        """The set of some items of `whole`, which are on the stack in their order."""
+        return self.call("make_subset", first, whole)
+
+    def for_all(self, name: Term, collection: Operand, size: Operand, formula: Term) -> Operand:
         """The condition that a formula holds for each item."""
         index = self.each(name, collection, size, lambda _: self.negate(self.test(formula)))
         return self.compare("eq", index, size)
 
-    def mark(self) -> str:
+    def mark(self) -> Operand:
         """The top of the stack, where a new set or function begins."""
         return self.load(self.word(h.STACK))
 
@@ -303,10 +418,10 @@ class Emitter(Writer):
         size: Operand,
         image: Callable[[Operand], Operand] = lambda item: item,
         test: Callable[[Operand], Operand] | None = None,
-    ) -> str:
+    ) -> Operand:
         """Pushes the image of each item that passes a test, and returns the first address."""
 
-        def visit(index: str) -> None:
+        def visit(index: Operand) -> None:
             item = self.call("item", collection, index)
             with self.when(test(item)) if test else nullcontext():
                 self.call("push", image(item))
@@ -315,7 +430,11 @@ class Emitter(Writer):
         self.loop(size, visit)
         return first
 
-    def push_all(self, values: list[Operand]) -> str:
+    def build(self, kernel: str, items: list[Operand], argument: Operand) -> Operand:
+        """Calls a kernel that makes an object of these items."""
+        return self.call(kernel, self.push_all(items), argument)
+
+    def push_all(self, values: list[Operand]) -> Operand:
         """Pushes ids, and returns the address of the first."""
         first = self.mark()
         for value in values:

@@ -52,7 +52,7 @@ def _test_equal(code: Emitter, term: Term) -> Operand:
         return code.all_of(_compare_parts(code, left, right))
     if _choose_equality(left) != "equal":
         left, right = right, left
-    return code.check(_choose_equality(right), code.value(left), code.value(right))
+    return code.compare_later(left, right, _choose_equality(right))()
 
 
 def _choose_equality(term: Term) -> str:
@@ -65,7 +65,7 @@ def _choose_equality(term: Term) -> str:
 def _compare_parts(code: Emitter, left: Term, right: Term) -> list[Code]:
     """Evaluates all parts of written tuples, since any may fail. The tests are left to do."""
     if not are_parallel_tuples(left, right):
-        return [partial(code.check, "equal", code.value(left), code.value(right))]
+        return [code.compare_later(left, right)]
     pairs = zip(left.operands, right.operands, strict=True)
     return [test for parts in pairs for test in _compare_parts(code, *parts)]
 
@@ -80,12 +80,14 @@ def _evaluate_if(code: Emitter, term: Term) -> Operand:
 
 
 def list_set(code: Emitter, term: Term) -> tuple[Operand, Operand]:
-    """A set to loop over, and its size."""
+    """The id of a set, and its size."""
     elements = code.value(term)
     return elements, code.call("count_elements", elements)
 
 
 def _test_forall(code: Emitter, term: Term) -> Operand:
+    if tests := code.divide(term, code.test):
+        return code.all_of(tests)
     return code.for_all(term.data, *code.list_candidates(term), term.operands[1])
 
 
@@ -97,7 +99,8 @@ def _find_witness(code: Emitter, term: Term) -> tuple[Operand, Operand, Operand]
 
 
 def _test_exists(code: Emitter, term: Term) -> Operand:
-    return _find_witness(code, term)[2]
+    tests = code.divide(term, code.test)
+    return code.any_of(tests) if tests else _find_witness(code, term)[2]
 
 
 def _evaluate_choose(code: Emitter, term: Term) -> Operand:
@@ -111,7 +114,7 @@ def push_matches(
 ) -> Operand:
     """Pushes the items that satisfy a formula, and returns the address of the first."""
 
-    def visit(_: str) -> None:
+    def visit(_: Operand) -> None:
         with code.when(code.test(formula)):
             code.call("push", code.value(name))
 
@@ -121,29 +124,21 @@ def push_matches(
 
 
 def _evaluate_filter(code: Emitter, term: Term) -> Operand:
+    if parts := code.divide(term, code.value):
+        return code.build("join_pushed", [part() for part in parts], len(parts))
     elements, size = code.list_candidates(term)
     first = push_matches(code, term.data, elements, size, term.operands[1])
-    return code.call("make_subset", first, elements)
-
-
-def _push_images(code: Emitter, term: Term) -> tuple[Operand, Operand]:
-    """Pushes the body of a binder for each element. Returns the first address and the set."""
-
-    def visit(_: str) -> None:
-        code.call("push", code.value(term.operands[1]))
-
-    elements, size = list_set(code, term.operands[0])
-    first = code.mark()
-    code.each(term.data, elements, size, visit)
-    return first, elements
+    return code.make_subset(first, elements)
 
 
 def _evaluate_map(code: Emitter, term: Term) -> Operand:
-    return code.call("make_set", _push_images(code, term)[0], 0)
+    elements, image = term.operands
+    return code.map_items(term.data, *code.list_items(elements), image, "make_set", 0)
 
 
 def _evaluate_function(code: Emitter, term: Term) -> Operand:
-    return code.call("make_function", *_push_images(code, term))
+    keys, size = list_set(code, term.operands[0])
+    return code.map_items(term.data, keys, size, term.operands[1], "make_function", keys)
 
 
 def evaluate_call(code: Emitter, term: Term, mode: Mode = Mode.VALUE) -> Operand:
@@ -157,7 +152,7 @@ def evaluate_call(code: Emitter, term: Term, mode: Mode = Mode.VALUE) -> Operand
 
 
 def _evaluate_set(code: Emitter, term: Term) -> Operand:
-    return code.call("make_set", code.push_all(list(map(code.value, term.operands))), 0)
+    return code.build("make_set", list(map(code.value, term.operands)), 0)
 
 
 def _only_element(term: Term) -> Term | None:
@@ -185,17 +180,18 @@ def keys_of(term: Term) -> Term:
     return make(Kind.SET, *[number(index + 1) for index in range(len(term.operands))])
 
 
-def _push_fields(code: Emitter, term: Term) -> tuple[Operand, Operand]:
-    """Pushes the operands in the order of their keys. Returns the first address and the keys."""
+def _list_fields(code: Emitter, term: Term) -> tuple[list[Operand], Operand]:
+    """The operands in the order of their keys, and the keys."""
     keys = keys_of(term)
     # the ids of strings, and those of positive numbers, are in their order
     ranks = map(code.units.encode_constant, keys.operands)
     values = dict(zip(ranks, map(code.value, term.operands), strict=True))
-    return code.push_all([values[rank] for rank in sorted(values)]), code.value(keys)
+    return [values[rank] for rank in sorted(values)], code.value(keys)
 
 
 def _evaluate_product(code: Emitter, term: Term) -> Operand:
-    return code.call("product", *_push_fields(code, term))
+    factors, keys = _list_fields(code, term)
+    return code.call("product", code.push_all(factors), keys)
 
 
 # functions
@@ -204,7 +200,7 @@ def _evaluate_product(code: Emitter, term: Term) -> Operand:
 def _evaluate_record(code: Emitter, term: Term) -> Operand:
     if term.kind is Kind.TUPLE and len(term.operands) == 2:
         return strict("pair")(code, term)
-    return code.call("make_function", *_push_fields(code, term))
+    return code.build("make_function", *_list_fields(code, term))
 
 
 def _evaluate_domain(code: Emitter, term: Term) -> Operand:
@@ -212,7 +208,7 @@ def _evaluate_domain(code: Emitter, term: Term) -> Operand:
     (function,) = term.operands
     values = code.value(function)
     domain = code.call("domain", values)
-    if not function.has_effects:
+    if not function.has_effects and isinstance(domain, str):  # other sets may equal a constant
         code.domains[domain] = function, values
     return domain
 

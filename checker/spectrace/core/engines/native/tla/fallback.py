@@ -5,8 +5,8 @@ from __future__ import annotations
 import ctypes
 import threading
 import time
-from collections import defaultdict
-from collections.abc import Callable
+from collections import Counter, defaultdict
+from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import partial
 
@@ -67,6 +67,10 @@ class Fallback:
         """The units that the reference evaluator has evaluated."""
         self.expansions = 0
         """The states that it has expanded."""
+        self.doubts: Counter[int] = Counter()
+        """How often the code of each unit has raised a doubt."""
+        self.has_had_effects = False
+        """Might the model have printed or written anything so far?"""
         self.prepare: Callable[[Context], AbstractContextManager[object]] = nullcontext
         """Gives a block in which the evaluator has the registers of a context."""
         self.emit_steps: Callable[[Context], int] = self._emit_steps
@@ -86,6 +90,7 @@ class Fallback:
         self._meter = _HaltingMeter(heap)
         model = evaluator.model
         self._layout = units.layout
+        self._partitions = units.partitions
         self._actions = {action.term: index for index, action in enumerate(model.actions, 1)}
         self._callbacks = _EVALUATE(self._evaluate), _EXPAND(self._expand), _EVALUATE(self._print)
         for field, callback in zip((h.EVALUATE, h.EXPAND, h.PRINT), self._callbacks, strict=True):
@@ -95,20 +100,27 @@ class Fallback:
         context = self.contexts[address]
         unit = self._units.by_number[number]
         context.words[self._culprit] = context.words[self._culprit] or number
+        self.doubts[number] += 1
         is_term = unit.mode in (Mode.VALUE, Mode.REFERENCE)
         if unit.mode is not Mode.FORMULA and not (is_term and context.failures < MAX_FAILURES):
             context.words[h.STATUS] = h.DOUBT
             return 0
+        if unit.term.has_effects and context.words[h.MAY_RETRY]:
+            context.words[h.STATUS] = h.RETRY
+            return 0
+        self.has_had_effects |= unit.term.has_effects
         return self._serve(context, partial(self._evaluate_unit, context, unit))
 
     def _expand(self, address: int) -> int:
         context = self.contexts[address]
+        self.has_had_effects |= self._units.has_effects
         return self._serve(context, partial(self.emit_steps, context))
 
     def _print(self, first: int, end: int) -> int:
         try:
             with self.lock:
                 self._lines += 1
+                self.has_had_effects = True
                 started = 0 if self._lines % LINES_PER_TIMING else time.thread_time()
                 options = self.evaluator.context.options
                 if options.print and not options.quiet:
@@ -182,10 +194,11 @@ class Fallback:
         values = {}
         for name in term.free:
             if is_in_state(name):
-                value = states[name.kind][self._layout.place_of(name)]
+                places = map(self._layout.place_of, self._partitions.list_columns(name))
+                ids = [states[name.kind][place] for place in places]
             else:
-                value = context.words[self._units.word_of(name)]
-            values[name] = self._heap.decode(value)
+                ids = [context.words[self._units.word_of(name)]]
+            values[name] = self._partitions.decode(ids)
         if self._level:
             level = self._heap.decode(states[Kind.VARIABLE][-1])
             self.evaluator.level = values[self._level] = level
@@ -193,8 +206,17 @@ class Fallback:
 
     def read_state(self, context: Context, field: int) -> State:
         """The state at the address that a field holds."""
-        ids = context.read_ids(field, self._layout.size)
-        return tuple([self._heap.decode(ids[place]) for place in self._layout.places])
+        return self.decode_state(context.read_ids(field, self._layout.size))
+
+    def decode_state(self, ids: Sequence[int]) -> State:
+        spans = zip(self._layout.places, self._layout.widths, strict=True)
+        return tuple(
+            [self._partitions.decode(ids[place : place + width]) for place, width in spans]
+        )
+
+    def encode_state(self, state: State, context: Context) -> list[int]:
+        pairs = zip(self.evaluator.model.variables, state, strict=True)
+        return self._layout.arrange([self._partitions.encode(*pair, context) for pair in pairs])
 
     def _emit_steps(self, context: Context) -> int:
         """Emits all steps from the source, or all initial states."""
@@ -231,8 +253,7 @@ class Fallback:
         counter.value = evaluator.context.intermediate_states
 
     def _emit(self, context: Context, state: State) -> None:
-        ids = [self._heap.encode(value, context) for value in state]
-        context.write_ids(h.SUCCESSOR, self._layout.arrange(ids))
+        context.write_ids(h.SUCCESSOR, self.encode_state(state, context))
         self.emit(context.address)
         self.synchronise()
         if context.words[h.STATUS]:

@@ -43,6 +43,7 @@ from spectrace.core.tla.semantics.values import (
 
 ACCESS = get_kernels("heap/access")
 OPERATORS = get_kernels("heap/operators")
+PARTS = get_kernels("heap/parts")
 SCALARS = get_kernels("heap/scalars")
 SEQUENTIAL = get_kernels("heap/sequential")
 STEPS = get_kernels("heap/steps")
@@ -166,10 +167,12 @@ class Context:
         end = h.MEMOS + 2 * memo_bytes
         self._memory = reserve(end, huge_pages=not is_thrifty)
         self._stack = reserve(STACK_BYTES + STACK_SLACK_BYTES)
-        self._states = allocate_private(3 * (state_words + 1)).reshape(3, -1)
+        self._states = allocate_private(2 * (state_words + 1)).reshape(2, -1)
         self._fired = allocate_private(actions + 1)
         self.fired = self._fired[1:actions]
         """The steps of each action from the state that was expanded last."""
+        self.samples = np.zeros((h.SAMPLED_STATES, state_words), np.uint64)
+        """Some of the states that were expanded lately; unused rows are zeros."""
         self.address = self._memory.address
         self.words = self._memory.view(np.int64, h.UNITS // 8).data
         """The fields of heap_fields.py, and the bound names."""
@@ -195,8 +198,8 @@ class Context:
             h.MEMO_END: end,
             h.SUCCESSOR: address_of(self._states[0]),
             h.SPARE: address_of(self._states[1]),
-            h.RENAMED: address_of(self._states[2]),
             h.FIRED: address_of(self._fired),
+            h.SAMPLES: address_of(self.samples),
         }
         for field, value in fields.items():
             self.words[field] = value
@@ -204,6 +207,7 @@ class Context:
     def forget_ids(self) -> None:
         """Empties the caches and memos, which keep their sizes."""
         self._memory.clear(h.CACHE, self.words[h.MEMO_TOP])
+        self.samples[:] = 0
 
     def read_ids(self, field: int, count: int) -> Sequence[int]:
         """The ids at the address that a field holds."""
@@ -223,6 +227,15 @@ class Context:
         if words[h.STATUS]:
             raise MemoryLimitExceeded
         return value
+
+    def fill(self, kernel: Callable[..., int], arguments: Sequence[int], count: int) -> list[int]:
+        """Calls a kernel that writes so many ids to an address. Raises MemoryLimitExceeded."""
+        ids = np.zeros(count, np.uint32)
+        self.words[h.STATUS] = 0
+        kernel(self.address, *arguments, address_of(ids))
+        if self.words[h.STATUS]:
+            raise MemoryLimitExceeded
+        return list(ids.tolist())
 
 
 class Heap:
@@ -326,6 +339,12 @@ class Heap:
         start = (2 * value + h.ITEMS) // 4
         return self._ids[start : start + (self._ids[value // 2] >> h.LENGTH_SHIFT)]
 
+    def domain_of(self, function: int) -> int:
+        return self._ids[function // 2 + h.DOMAIN]
+
+    def is_sequence(self, function: int) -> bool:
+        return bool(self._ids[function // 2] & h.SEQUENCE)
+
     def encode(self, value: Value, context: Context) -> int:
         """The id of a value. Raises Unrepresentable, EvaluationError, MemoryLimitExceeded."""
         kind = type(value)
@@ -384,7 +403,7 @@ class Heap:
 
     def decode(self, value: int) -> Value:
         if value & 1:
-            return ((value ^ 1 << 31) - (1 << 31)) >> 1
+            return decode_number(value)
         if value in self._atoms:
             return self._atoms[value]
         decoded = self._decoded.get(value)
@@ -404,15 +423,26 @@ class Heap:
         items = [self.decode(item) for item in self.items(value)]
         if not value & h.FUNCTION:
             return frozenset(items)
-        if self._ids[value // 2] & h.SEQUENCE:
+        if self.is_sequence(value):
             return tuple(items)
-        keys = [self.decode(key) for key in self.items(self._ids[value // 2 + 1])]
+        keys = [self.decode(key) for key in self.items(self.domain_of(value))]
         return Function(zip(keys, items, strict=True))
 
 
 def encode_number(number: int) -> int:
     """The id of a number between MIN_NUMBER and MAX_NUMBER."""
     return (number << 1 | 1) & h.ID_MASK
+
+
+def decode_number(value: int) -> int:
+    """The number of a small id."""
+    return ((value ^ 1 << 31) - (1 << 31)) >> 1
+
+
+def class_of(value: int) -> int:
+    if value & h.SMALL_BIT or value & h.CLASS_MASK == h.BIG_NUMBER:
+        return h.NUMBER
+    return value & (h.CLASS_MASK if value & h.ATOM_BIT else h.FUNCTION)
 
 
 def _expand(value: LazySet | LazyFunction) -> Value:

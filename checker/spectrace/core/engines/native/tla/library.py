@@ -71,7 +71,7 @@ def _cardinality(code: Emitter, term: Term) -> Operand:
     elements = term.operands[0]
     if elements.kind is Kind.FILTER and code.units.uses[elements] == 1:
         return _count_matches(code, elements)
-    return code.to_id(list_set(code, elements)[1])
+    return code.to_id(code.count_elements(elements))
 
 
 def _quantify(code: Emitter, term: Term) -> Operand:
@@ -83,7 +83,7 @@ def _count_matches(code: Emitter, matches: Term) -> Operand:
     """The size of a FILTER."""
     total = code.cell(ZERO)
 
-    def visit(_: str) -> None:
+    def visit(_: Operand) -> None:
         step = code.select(code.test(matches.operands[1]), ONE - ZERO, 0)
         code.store(total, code.compute(f"add i64 {code.load(total)}, {step}"))
 
@@ -92,7 +92,7 @@ def _count_matches(code: Emitter, matches: Term) -> Operand:
 
 
 def _test_finite(code: Emitter, term: Term) -> Operand:
-    list_set(code, term.operands[0])
+    code.count_elements(term.operands[0])
     return 1
 
 
@@ -122,7 +122,7 @@ def _tail(code: Emitter, term: Term) -> Operand:
 def _flatten(code: Emitter, term: Term) -> Operand:
     parts, length = _list_sequence(code, term.operands[0])
 
-    def visit(index: str) -> None:
+    def visit(index: Operand) -> None:
         part = code.call("item", parts, index)
         code.call("count_entries", part)
         code.call("push_values", part)
@@ -179,11 +179,11 @@ def _sort(code: Emitter, term: Term) -> Operand:
     items, length = (_list_sequence if term.data == "TLC!SortSeq" else list_set)(code, collection)
     first = code.mark()
 
-    def insert(index: str) -> None:
+    def insert(index: Operand) -> None:
         item = code.call("item", items, index)
         code.call("push", item)
 
-        def move(moved: str) -> Operand:
+        def move(moved: Operand) -> Operand:
             position = code.compute(f"sub i64 {index}, {moved}")
             before = code.compute(f"sub i64 {position}, 1")
             other = code.call("get_pushed", first, before)
@@ -213,11 +213,11 @@ def _select_in_sequence(code: Emitter, term: Term) -> Operand:
     """The position of the first or the last match, or 0."""
     sequence, length = _list_sequence(code, term.operands[0])
 
-    def position(index: str) -> str:
+    def position(index: Operand) -> Operand:
         step = f"sub i64 {length}," if "Last" in term.data else "add i64 1,"
         return code.to_id(code.compute(f"{step} {index}"))
 
-    def matches(index: str) -> Operand:
+    def matches(index: Operand) -> Operand:
         item = code.call("apply", sequence, position(index))
         return code.check("truth", apply_operator(code, term.operands[1], item))
 
@@ -229,7 +229,7 @@ def _reverse_items(code: Emitter, sequence: Operand, length: Operand) -> Operand
     first = code.mark()
     last = code.compute(f"sub i64 {length}, 1")
 
-    def visit(index: str) -> None:
+    def visit(index: Operand) -> None:
         code.call("push", code.call("item", sequence, code.compute(f"sub i64 {last}, {index}")))
 
     code.loop(length, visit)
@@ -262,7 +262,7 @@ def _fold(
 ) -> Operand:
     result = code.cell(base)
 
-    def visit(index: str) -> None:
+    def visit(index: Operand) -> None:
         code.store(result, combine(code.call("item", collection, index), code.load(result)))
 
     code.loop(size, visit)
@@ -281,13 +281,13 @@ def _apply(code: Emitter, term: Term) -> Operand:
 def _fold_set(code: Emitter, term: Term) -> Operand:
     operator, base, elements = term.operands
     combine = partial(apply_operator, code, operator)
-    return _fold(code, *list_set(code, elements), code.value(base), combine)
+    return _fold(code, *code.list_items(elements), code.value(base), combine)
 
 
 def _fold_function(code: Emitter, term: Term) -> Operand:
     operator, base, function = term.operands
     combine = partial(apply_operator, code, operator)
-    return _fold(code, *list_values(code, function), code.value(base), combine)
+    return _fold(code, *code.list_entries(function), code.value(base), combine)
 
 
 def _fold_left(code: Emitter, term: Term) -> Operand:
@@ -306,7 +306,7 @@ def _map_then_fold(code: Emitter, term: Term) -> Operand:
     remaining = code.cell(elements)
     first = code.mark()
 
-    def take(_: str) -> None:
+    def take(_: Operand) -> None:
         rest = code.load(remaining)
         chosen = apply_operator(code, choose, rest)
         with code.when(code.negate(code.check("contains", rest, chosen))):

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 import threading
-from collections.abc import Iterable
 from contextlib import suppress
+from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
@@ -14,9 +14,9 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.core.base.threads import start_thread
-from spectrace.core.engines.native.jit.machine import create_engine, create_target_machine
+from spectrace.core.engines.native.jit.machine import Effort, create_engine, create_target_machine
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
-from spectrace.core.engines.native.kernels.kernel_code import get_kernels
+from spectrace.core.engines.native.kernels.kernel_code import KernelModule, get_kernels
 from spectrace.core.engines.native.tla import (
     bags,
     chance,
@@ -29,8 +29,19 @@ from spectrace.core.engines.native.tla import (
 )
 from spectrace.core.engines.native.tla.analysis import is_constant
 from spectrace.core.engines.native.tla.emitter import Emitter, Rules
-from spectrace.core.engines.native.tla.heap import ACCESS, OPERATORS, SCALARS, SEQUENTIAL, STEPS
+from spectrace.core.engines.native.tla.fallback import Fallback
+from spectrace.core.engines.native.tla.flat import FlatEmitter, Profile
+from spectrace.core.engines.native.tla.flat_parts import PartsEmitter
+from spectrace.core.engines.native.tla.heap import (
+    ACCESS,
+    OPERATORS,
+    PARTS,
+    SCALARS,
+    SEQUENTIAL,
+    STEPS,
+)
 from spectrace.core.engines.native.tla.rewriting import count_uses
+from spectrace.core.engines.native.tla.shapes import Shapes
 from spectrace.core.engines.native.tla.units import Mode, Unit, Units
 from spectrace.core.engines.native.tla.writer import Operand
 from spectrace.core.system.native import synchronise_code
@@ -52,27 +63,63 @@ WALKS = get_kernels("walks/tla_walks")
 
 # Optimising a unit takes about as long as it saves in this many runs, whatever its length.
 BUSY_RUNS = 200_000
-LOOP_FACTOR = 8  # a run of a unit with a loop counts as this many
+LOOP_FACTORS = (1, 8, 20)  # a run counts as so many, by the depth of the unit's loops
+JOIN_FACTOR = 3  # and as so many more if it may join a split variable
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
+LEVEL_FACTOR = 30  # so many times these runs pay for the second level of flat code
+RUNS_PER_RETRY = 50  # flat code with more retries is written again
+MIN_RETRIES = 1000
+DOUBT_RETRIES = 20  # a doubt counts as so many
+MAX_FAILURES = 3  # after these, a unit gets general code
+
+# For each level. Flat code is short and straight, so a careful choice of instructions gains only a
+# quarter, and takes six times as long.
+_EFFORTS = {1: Effort.QUICK, 2: Effort.LIGHT}
+_UNROLLED_LINES = {1: 1000, 2: 2500}  # of the longest loop that is unrolled
 
 _DEFINITION = re.compile(r"^define i64 @(\w+)(\(.*?\)) nounwind \{$(.*?)^\}$", re.M | re.S)
 
 
-class Linker:
-    """The table of the functions of a model's units.
+@dataclass
+class _Tier:
+    """The code that a unit has, and the counts at the time when it got it."""
 
+    level: int = 0
+    """0 if it is not optimised; else 1 or 2."""
+    failures: int = 0
+    """How often its flat code has had to be replaced."""
+    runs: int = 0
+    retries: int = 0
+    doubts: int = 0
+
+
+class Linker:
+    """The tables of the functions of a model's units.
+
+    shapes: None if it must not write flat code.
     in_background: optimise in a thread of its own, so that those of the search need not wait.
     """
 
-    def __init__(self, units: Units, rules: Rules, in_background: bool) -> None:
+    def __init__(
+        self,
+        units: Units,
+        rules: Rules,
+        fallback: Fallback,
+        shapes: Shapes | None,
+        in_background: bool,
+    ) -> None:
         self.functions = np.zeros(h.MAX_UNITS, np.int64)
-        """The address of each unit's code."""
+        """The address of each unit's fastest code."""
+        self.general = np.zeros(h.MAX_UNITS, np.int64)
+        """That of its code for values of all shapes."""
         self._units = units
         self._rules = rules
         self._in_background = in_background
         self._optimising: threading.Thread | None = None
         self._engines: list[Any] = []  # they own the code
-        self._unoptimised: list[Unit] = []
+        self._tiers: dict[Unit, _Tier] = {}
+        self._shapes = shapes
+        self._fallback = fallback
 
     def compile_pending(self) -> None:
         """Compiles the units that have no code yet, and those that they need."""
@@ -80,39 +127,95 @@ class Linker:
         for unit in pending:
             count_uses(self._units.uses, unit.term)
         if pending:
-            module = self._write_module(pending, inline=False)  # the list grows meanwhile
-            self._install(_compile(module, optimise=False), pending)
-            self._unoptimised += pending
+            module = _Module(Effort.NONE)
+            for unit in pending:  # the list grows meanwhile
+                self._write_general(module, unit)
+            self._install(module)
+            self._tiers |= {unit: _Tier() for unit in pending}
             self._units.pending = []
 
-    def optimise(self, records: NDArray[np.int64], busy_runs: int = BUSY_RUNS) -> None:
-        """Optimises the units that have been busy. Other threads may be running them.
+    def is_due(self, records: NDArray[np.int64], busy_runs: int) -> bool:
+        """Is there enough to optimise? It pays to wait until several units come together.
 
         records: the sums of the records of the units over all threads.
         """
         if self._optimising and self._optimising.is_alive():
-            return
-        runs = records[:, h.RUNS].tolist()
-        hits = records[:, h.HITS].tolist()
+            return False
+        return bool(self._list_busy(records, 2 * busy_runs))
 
-        def weigh(unit: Unit) -> int:
-            return int(runs[unit.number] * (LOOP_FACTOR if unit.has_loop else 1))
+    def _list_busy(self, records: NDArray[np.int64], busy_runs: int) -> list[Unit]:
+        runs: list[int] = records[:, h.RUNS].tolist()
+        retries = records[:, h.RETRIES].tolist()
 
-        if all(weigh(unit) < 2 * busy_runs for unit in self._unoptimised):
-            return  # wait for more to come together
+        def is_busy(unit: Unit, tier: _Tier) -> bool:
+            weight = (runs[unit.number] - tier.runs) * LOOP_FACTORS[: unit.loop_depth + 1][-1]
+            if tier.level == 0:
+                if any(map(self._units.partitions.of_name, unit.term.free)):
+                    weight *= JOIN_FACTOR
+                return weight >= busy_runs
+            if not self._may_flatten(unit):
+                return False
+            is_due = tier.level + 1 in _EFFORTS and weight >= LEVEL_FACTOR * busy_runs
+            return is_due or self._has_failed(unit, runs[unit.number], retries[unit.number])
+
+        return [unit for unit, tier in self._tiers.items() if is_busy(unit, tier)]
+
+    def _has_failed(self, unit: Unit, runs: int, retries: int) -> bool:
+        """Does its flat code often meet other shapes, or leave much to the reference evaluator?"""
+        tier = self._tiers[unit]
+        lost = retries - tier.retries + DOUBT_RETRIES * (self._count_doubts(unit) - tier.doubts)
+        return tier.level > 0 and lost > MIN_RETRIES + (runs - tier.runs) // RUNS_PER_RETRY
+
+    def _count_doubts(self, unit: Unit) -> int:
+        """Those in steps show only at the first unit."""
+        units = self._tiers if unit.emits_steps else [unit]
+        return sum(self._fallback.doubts[own.number] for own in units if own.mode is unit.mode)
+
+    def _may_flatten(self, unit: Unit) -> bool:
+        if not self._shapes or self._tiers[unit].failures >= MAX_FAILURES:
+            return False
+        if not (unit.goal and unit.emits_steps):
+            return not unit.term.has_effects
+        # Each effect makes the general code take the steps again, so they should be rare.
+        return not (unit.goal.is_initial or self._fallback.has_had_effects)
+
+    def optimise(self, records: NDArray[np.int64], busy_runs: int) -> None:
+        """Optimises the units that have been busy. Other threads may be running them."""
         if not synchronise_code():
             return  # running threads could not safely switch to new code
+        runs, hits, retries = (records[:, field].tolist() for field in (h.RUNS, h.HITS, h.RETRIES))
         for number, unit in self._units.by_number.items():
             is_missed = runs[number] > MIN_LOOKUPS_PER_HIT * hits[number] + busy_runs // 4
-            is_cheap = unit.mode is not Mode.REFERENCE and not unit.has_loop
+            is_cheap = unit.mode is not Mode.REFERENCE and not unit.loop_depth
             unit.skips_memo |= is_missed and is_cheap and bool(unit.keys)
-        busy = [unit for unit in self._unoptimised if weigh(unit) >= busy_runs]
-        module = self._write_module(busy, inline=True)
+        profile = Profile(runs, hits, frozenset(self._fallback.doubts))
+        modules = {effort: _Module(effort) for effort in (Effort.QUICK, Effort.LIGHT)}
+        called: set[Unit] = set()
+        unused: set[Unit] = set()  # the new code has them only in place, so they may be idle now
+        busy = self._list_busy(records, busy_runs)
+        while busy:
+            unit = min(busy, key=lambda unit: (unit in unused, unit.number))
+            busy.remove(unit)
+            tier = self._tiers[unit]
+            has_failed = self._has_failed(unit, runs[unit.number], retries[unit.number])
+            tier.runs, tier.retries = runs[unit.number], retries[unit.number]
+            tier.doubts = self._count_doubts(unit)
+            if unit in unused and not has_failed:
+                continue
+            tier.failures += has_failed
+            tier.level += not has_failed
+            if self._may_flatten(unit):
+                code = self._write_flat(modules[_EFFORTS[tier.level]], unit, profile)
+                called |= code.called
+                unused = (unused | code.inlined) - called
+            else:
+                self._write_general(modules[Effort.LIGHT], unit)
         self.compile_pending()
-        self._unoptimised = [unit for unit in self._unoptimised if unit not in busy]
 
         def install() -> None:
-            self._install(_compile(module, optimise=True), busy)
+            for module in modules.values():
+                if module.functions:
+                    self._install(module)
 
         if self._in_background:
             with suppress(RuntimeError):  # the system allows no more threads
@@ -120,40 +223,62 @@ class Linker:
                 return
         install()
 
-    def _install(self, engine: Any, units: Iterable[Unit]) -> None:
+    def _install(self, module: _Module) -> None:
+        engine = _compile(module.write(), module.effort)
         self._engines.append(engine)
-        for unit in units:
-            self.functions[unit.number] = engine.get_function_address(f"unit{unit.number}")
+        for unit in module.functions:
+            address = engine.get_function_address(f"unit{unit.number}")
+            if unit not in module.flat:
+                self.general[unit.number] = address
+            self.functions[unit.number] = address
 
-    def _write_module(self, units: Iterable[Unit], inline: bool) -> str:
-        definitions, declarations = _read_short_kernels() if inline else ({}, [])
-        inlined = {}
+    def _write_general(self, module: _Module, unit: Unit) -> None:
+        code = Emitter(self._units, unit, self._rules, module.name_kernel)
+        with registers.savepoint(code):
+            result = _write_body(code, unit)
+        module.functions[unit] = code.finish(f"unit{unit.number}", result)
+        unit.loop_depth = code.loop_depth
 
-        def name_kernel(kernel: str) -> str:
-            if kernel not in definitions:
-                return _address_kernel(kernel)
-            inlined[kernel] = definitions[kernel]
-            return f"@kernel.{kernel}"
-
-        functions = []
-        for unit in units:
-            code = Emitter(self._units, unit, self._rules, name_kernel)
-            with registers.savepoint(code):
-                result = _write_body(code, unit)
-            functions.append(code.finish(f"unit{unit.number}", result))
-            unit.has_loop = code.has_loop
-        return "\n".join([*functions, *inlined.values(), *declarations])
+    def _write_flat(self, module: _Module, unit: Unit, profile: Profile) -> FlatEmitter:
+        assert self._shapes
+        settings = self._shapes, profile, _write_body, _UNROLLED_LINES[self._tiers[unit].level]
+        emitter = PartsEmitter if self._units.partitions.listed else FlatEmitter
+        code = emitter(self._units, unit, self._rules, module.name_kernel, *settings)
+        module.functions[unit] = code.write_function(f"unit{unit.number}")
+        module.flat.add(unit)
+        self._shapes.heap.words[h.HAS_FLAT_STEPS] |= unit.emits_steps
+        return code
 
 
-def _compile(ir: str, optimise: bool) -> Any:
+class _Module:
+    """Functions that are compiled together. With some effort, they include the short kernels."""
+
+    def __init__(self, effort: Effort) -> None:
+        self.effort = effort
+        self.functions: dict[Unit, str] = {}
+        self.flat: set[Unit] = set()
+        self._definitions, self._declarations = _read_short_kernels() if effort else ({}, [])
+        self._inlined: dict[str, str] = {}
+
+    def name_kernel(self, kernel: str) -> str:
+        if kernel not in self._definitions:
+            return _address_kernel(kernel)
+        self._inlined[kernel] = self._definitions[kernel]
+        return f"@kernel.{kernel}"
+
+    def write(self) -> str:
+        return "\n".join([*self.functions.values(), *self._inlined.values(), *self._declarations])
+
+
+def _compile(ir: str, effort: Effort) -> Any:
     """An engine with the code of a module.
 
     Inlining and register allocation give the speed; LLVM's usual passes would triple the time.
     """
-    target = create_target_machine(opt=int(optimise))
+    target = create_target_machine(opt=int(effort is Effort.LIGHT))
     module = llvm.parse_assembly(ir)
     module.verify()
-    if optimise:
+    if effort is not Effort.NONE:
         passes = llvm.create_new_module_pass_manager()
         passes.add_always_inliner_pass()
         passes.add_sroa_pass()
@@ -194,9 +319,12 @@ def _address_kernel(kernel: str) -> str:
 
     A call by symbol would take three times as long to compile, which is more than a cache saves.
     """
-    modules = ACCESS, OPERATORS, SCALARS, STEPS, registers.REGISTERS, WALKS, SEQUENTIAL
-    module = next(module for module in modules if module.defines(kernel))
-    return f"inttoptr (i64 {module.address(kernel)} to ptr)"
+    return f"inttoptr (i64 {find_kernel(kernel).address(kernel)} to ptr)"
+
+
+def find_kernel(kernel: str) -> KernelModule:
+    modules = ACCESS, OPERATORS, SCALARS, STEPS, registers.REGISTERS, WALKS, SEQUENTIAL, PARTS
+    return next(module for module in modules if module.defines(kernel))
 
 
 @cache
@@ -207,4 +335,5 @@ def _read_short_kernels() -> tuple[dict[str, str], list[str]]:
         name: f"define internal i64 @kernel.{name}{parameters} alwaysinline {{{body}}}"
         for name, parameters, body in _DEFINITION.findall(text)
     }
-    return definitions, re.findall(r"^declare .*", text, re.M)
+    rotation = "declare i64 @llvm.fshr.i64(i64, i64, i64)"
+    return definitions, list(dict.fromkeys([*re.findall(r"^declare .*", text, re.M), rotation]))

@@ -5,13 +5,14 @@ from __future__ import annotations
 import ctypes
 import hashlib
 import weakref
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass
-from functools import partial
+from functools import cache, partial
 from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 from spectrace.core.base.deadline import MemoryLimitExceeded
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
@@ -19,6 +20,7 @@ from spectrace.core.engines.native.kernels.heap.register_fields import BANK, RAN
 from spectrace.core.engines.native.searching.memory import PAGER, address_of
 from spectrace.core.engines.native.searching.worker import Kernel, Rows, Worker
 from spectrace.core.engines.native.tla.analysis import Analysis, operator_of
+from spectrace.core.engines.native.tla.composition import reads_state_itself
 from spectrace.core.engines.native.tla.definitions import expand_builtin
 from spectrace.core.engines.native.tla.fallback import Fallback
 from spectrace.core.engines.native.tla.heap import (
@@ -32,10 +34,18 @@ from spectrace.core.engines.native.tla.heap import (
     reserve,
 )
 from spectrace.core.engines.native.tla.layout import plan_layout, plan_layout_with_action
-from spectrace.core.engines.native.tla.linker import BUSY_RUNS, RULES, STATEFUL_RULES, Linker
+from spectrace.core.engines.native.tla.linker import (
+    BUSY_RUNS,
+    RULES,
+    STATEFUL_RULES,
+    Linker,
+    find_kernel,
+)
+from spectrace.core.engines.native.tla.partition import Partition, Partitions
 from spectrace.core.engines.native.tla.registers import Bank
-from spectrace.core.engines.native.tla.rewriting import Rewriter
-from spectrace.core.engines.native.tla.units import ACTION_NUMBER, Goal, Mode, Units
+from spectrace.core.engines.native.tla.rewriting import Rewriter, count_uses
+from spectrace.core.engines.native.tla.shapes import CONSTANT_SHARE, Shapes
+from spectrace.core.engines.native.tla.units import ACTION_NUMBER, Emission, Goal, Mode, Units
 from spectrace.core.system.cores import count_cores
 from spectrace.core.system.memory import UNLIMITED, address_space_left
 from spectrace.core.tla.effects import EffectRule, list_terms
@@ -44,13 +54,23 @@ from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.expressions import literal_value
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.symmetry import Canonicalizer
-from spectrace.core.tla.semantics.terms import LITERALS, Kind, Term, Variable, make, number
+from spectrace.core.tla.semantics.terms import (
+    LITERALS,
+    TRUE,
+    Kind,
+    Term,
+    Variable,
+    make,
+    number,
+    substitute,
+    walk,
+)
 from spectrace.core.tla.semantics.values import Function, LazySet, State, Value
 
 FORMAT_VERSION = 3  # of ids, objects and rows; saved searches are valid only under the same one
+SPLIT_AFTER = 10_000
 ADDRESS_SHARE = 10  # under `ulimit -v`; the heap reserves three times what it may use
 MEMO_SHARE = 16  # the memos of all threads get one part in this many of the memory
-CONSTANT_SHARE = 8  # when the heap is emptied, one part in this many may stay for constants
 MANY_INITIAL_STATES = 1 << 20
 MAX_MEMO_BYTES = 1 << 29  # of one thread
 GENEROUS_CONTEXTS = 2  # further ones are thrifty, and rely on the shared memo
@@ -77,6 +97,10 @@ class Tuning:
     """After how many runs a unit is optimised."""
     interpreted: frozenset[Kind | str] = frozenset()
     """Operators to leave to the reference evaluator."""
+    flat: bool = True
+    """Is optimised code written for the shapes of the values so far?"""
+    split_after: int | None = SPLIT_AFTER
+    """After how many states a search may start again with variables in parts; None for never."""
 
 
 def limit_threads(threads: int) -> int:
@@ -95,6 +119,8 @@ class Machine:
 
     make_rewriter: Callable[[Analysis, Term], Rewriter] = Rewriter
     emit_kernel = "emit"
+    may_flatten = True
+    """Are its steps taken only by the kernel `generate`, which can start a state again?"""
 
     def __init__(
         self,
@@ -104,6 +130,7 @@ class Machine:
         threads: int,
         tuning: Tuning,
         names_actions: bool = False,
+        partitions: Sequence[Partition] = (),
     ) -> None:
         if not model.variables or model.init is None or model.next is None:
             raise NotCompilable("the model has no states")
@@ -133,28 +160,30 @@ class Machine:
         self.has_effects = any(term.has_effects for term in self._roots.values())
         self.canonicalizer = Canonicalizer(evaluator)
         self._group = self.canonicalizer.permutations
-        self.layout = plan_layout(
-            len(model.variables), self._roots.get(h.VIEW), bool(self._group), self.has_level
-        )
+        expand = cache(partial(expand_builtin, model, Rewriter(analysis, level)))
+        self.partitions = Partitions(partitions, model.variables, self.heap, expand)
+        widths = self.partitions.widths
+        if view := self._roots.get(h.VIEW):
+            view = self._roots[h.VIEW] = make(Kind.TUPLE, *self._list_columns(view.operands))
+        self.layout = plan_layout(widths, view, bool(self._group), self.has_level)
         self._names_actions = names_actions
         if names_actions:
             view = self._roots[h.VIEW] = self._fill_view()
-            self.layout = plan_layout_with_action(len(model.variables), view, self.has_level)
+            self.layout = plan_layout_with_action(widths, view, self.has_level)
         self.state_words = self.layout.state_words
         self.key_words = self.layout.key_words
         self.words = self.key_words + self.state_words
         if not self.key_words:
             self._roots.pop(h.VIEW, None)
-        expand = partial(expand_builtin, model, Rewriter(analysis, level))
-        self.units = Units(
-            analysis, self._encode_constant, expand, tuning.memos, model.variables, self.layout
-        )
+        states = model.variables, self.layout, self.partitions
+        self.units = Units(analysis, self._encode_constant, expand, tuning.memos, *states)
         self.fallback = Fallback(
             evaluator, self.heap, self.units, level if self.has_level else None
         )
         # With more threads than cores, one more would hardly get to run.
         in_background = 1 < threads <= count_cores()
         self.units.is_stateful = self._rewriter.is_stateful or for_init.is_stateful
+        self.units.has_effects = self.has_effects
         self._first_registers = dict(evaluator.context.registers)
         self.saved_registers: dict[Value, Value] = {}
         """Those of the search that is resumed."""
@@ -163,12 +192,24 @@ class Machine:
             bank.words[RANDOM] = evaluator.context.options.seed % 2**64
             self.fallback.prepare = lambda _: bank.lend(evaluator)
         rules = STATEFUL_RULES if self.units.is_stateful else RULES
-        self._linker = Linker(self.units, rules.without(tuning.interpreted), in_background)
+        self._constants = np.zeros(h.MAX_UNITS, np.int64)
+        self._shapes = Shapes(self.heap, self.units, self._constants.data.__getitem__, self._fold)
+        self.is_flat = tuning.flat and self.may_flatten and not self.units.is_stateful
+        """Will busy units get flat code?"""
+        self.labels_steps = False
+        """Will a context ask for the action of each row? Set it before `compile`."""
+        self._linker = Linker(
+            self.units,
+            rules.without(tuning.interpreted),
+            self.fallback,
+            self._shapes if self.is_flat else None,
+            in_background,
+        )
         # the states in the middle of compositions, and then the steps of each action
         self._counters = 1 + len(model.actions)
-        self._constants = np.zeros(h.MAX_UNITS, np.int64)
         self._known_constants: dict[Term, int] = {}
         self._variable_order = np.array(self._rank_variables(), np.int64)
+        self._key_places = self._list_key_places()
         self._memo_bytes = min(MAX_MEMO_BYTES, memory // (MEMO_SHARE * threads))
         is_shared = threads > GENEROUS_CONTEXTS
         self._shared_bytes = is_shared * threads * min(SHARED_MEMO_BYTES, self._memo_bytes // 2)
@@ -212,34 +253,75 @@ class Machine:
         """For each rewritten term, one as it was written."""
         return self._rewriters[0].find_originals() | self._rewriters[1].find_originals()
 
+    def _list_columns(self, terms: Iterable[Term]) -> list[Term]:
+        return [column for term in terms for column in self.partitions.list_columns(term)]
+
     def _fill_view(self) -> Term:
         """A view that fills whole words. Without one in the model, it lists the variables."""
         view = self._roots.get(h.VIEW)
         variables = (make(Kind.VARIABLE, data=variable) for variable in self.model.variables)
-        parts = view.operands if view else tuple(variables)
+        parts = view.operands if view else self._list_columns(variables)
         return make(Kind.TUPLE, *parts, *[number(0)] * (len(parts) % 2 if parts else 2))
 
     def _rank_variables(self) -> list[int]:
         """The order in which permuted states are compared, as far as it matters for the view."""
         order = list(self.model.comparison_order or range(len(self.model.variables)))
         view = self._roots.get(h.VIEW)
-        if view is None:
-            return order
-        shown = {name.data.index for name in view.free}
+        shown = {name.data.index for name in view.free} if view else set(order)
         while order and order[-1] not in shown:
             order.pop()
-        return [index if index in shown else index | h.HIDDEN for index in order]
+        ranked = []
+        for index in order:
+            places = self.layout.list_places(index)
+            hidden = 0 if index in shown else h.HIDDEN
+            # Functions are compared by their whole domains first.
+            ranked += [place | h.KEYS_ONLY for place in places if len(places) > 1]
+            ranked += [place | hidden for place in places]
+        return ranked
+
+    def _list_key_places(self) -> NDArray[np.int64] | None:
+        """Where a state has the ids of its key; None if the view has to compute them."""
+        view = self._roots.get(h.VIEW)
+        if view is None:
+            return np.arange(self.layout.size, dtype=np.int64)
+        if self._names_actions or any(part.kind is not Kind.VARIABLE for part in view.operands):
+            return None
+        return np.array(list(map(self.layout.place_of, view.operands)), np.int64)
+
+    def _may_defer_keys(self) -> bool:
+        is_pure = not (self.units.is_stateful or self._roots.get(h.VIEW, TRUE).has_effects)
+        return is_pure and self.may_flatten and not self._names_actions
+
+    def _plan_emission(self) -> Emission | None:
+        """None if each step needs the kernel `emit`."""
+        has_checks = h.STEP_PROPERTY in self._roots or not self._can_skip_stuttering()
+        if has_checks or self.labels_steps or not self._may_defer_keys():
+            return None
+        constraint = self._roots.get(h.CONSTRAINT, TRUE)
+        if any(map(reads_state_itself, walk([constraint]))):
+            return None
+        if any(name.kind is not Kind.VARIABLE for name in constraint.free):
+            return None
+        primed = {name: make(Kind.NEXT, data=name.data) for name in constraint.free}
+        emission = Emission(substitute(constraint, primed))
+        count_uses(self.units.uses, emission.constraint)
+        return emission
 
     def hash_layout(self) -> str:
         names = [variable.name for variable in self.model.variables]
-        layout = FORMAT_VERSION, names, self.layout
+        partitions = [partition.to_json() for partition in self.partitions.listed]
+        layout = FORMAT_VERSION, names, self.layout, *partitions
         return hashlib.sha256(repr(layout).encode()).hexdigest()
 
     def compile(self) -> None:
         """The heap must already have the values of a saved search."""
         variables = self.model.variables
         goals = {
-            field: Goal(frozenset(make(kind, data=v) for v in variables), kernel=self.emit_kernel)
+            field: Goal(
+                frozenset(make(kind, data=variable) for variable in variables),
+                kernel=self.emit_kernel,
+                is_initial=field == h.INIT,
+            )
             for field, kind in ((h.INIT, Kind.VARIABLE), (h.STEPS, Kind.NEXT))
         }
         modes = {h.INIT: Mode.STEPS, h.STEPS: Mode.STEPS, h.VIEW: Mode.VIEW}
@@ -250,7 +332,7 @@ class Machine:
         if self._names_actions:
             named = make(Kind.TUPLE, *self._roots[h.VIEW].operands, ACTION_NUMBER)
             shared[h.VIEW] = self.units.get(Mode.VIEW, named).number
-        shared[h.FUNCTIONS] = address_of(self._linker.functions)
+        shared[h.GENERAL_CODE] = address_of(self._linker.general)
         shared[h.CONSTANTS] = address_of(self._constants)
         shared[h.VARIABLES] = self.layout.size
         shared[h.STATE_WORDS] = self.state_words
@@ -263,8 +345,14 @@ class Machine:
         shared[h.VARIABLE_ORDER] = address_of(self._variable_order)
         shared[h.ACTIONS] = self._counters
         shared[h.SKIPS_STUTTERING] = int(self._can_skip_stuttering())
+        shared[h.KEY_PLACES] = 0 if self._key_places is None else address_of(self._key_places)
+        shared[h.KEY_IDS] = 0 if self._key_places is None else len(self._key_places)
+        shared[h.MAY_DEFER_KEYS] = int(self._may_defer_keys())
+        self.units.emission = self._plan_emission()
         if self.bank is not None:
             self.bank.update(self._first_registers)
+        with self.borrow() as context:
+            self.partitions.encode_pivots(context)
         self._linker.compile_pending()
 
     def stop_naming_actions(self) -> None:
@@ -316,6 +404,20 @@ class Machine:
         with self.borrow() as context:
             return 0 if isinstance(value, LazySet) else self.heap.encode(value, context)
 
+    def _fold(self, kernel: str, pushed: list[int], arguments: list[int]) -> int | None:
+        """The result of a kernel that is called now, if code may hold it in place of the call."""
+        with self.borrow() as context:
+            words = context.words
+            first = words[h.STACK] = words[h.STACK_START]
+            context.write_ids(h.STACK, pushed)
+            words[h.STACK] += h.ID_BYTES * len(pushed)
+            words[h.STATUS] = 0
+            start = [first] if kernel in ("make_set", "make_function", "join_pushed") else []
+            result = getattr(find_kernel(kernel), kernel)(context.address, *start, *arguments)
+            is_valid = not words[h.STATUS] and result >= 0
+        is_id = kernel not in ("search", "contains", "is_subset", "check_pair", "find_part")
+        return result if is_valid and (not is_id or self._shapes.embed(result)) else None
+
     def add_formulas(self, terms: Iterable[Term]) -> list[int]:
         """Compiles more formulas without free bound names. Returns the numbers of their units."""
         units = [self.units.get(Mode.FORMULA, self._rewriter.rewrite(term)) for term in terms]
@@ -358,9 +460,12 @@ class Machine:
         """Optimises the code that has been busy, if there is enough of it."""
         count = len(self.units.by_number) + 1
         contexts = list(self.fallback.contexts.values())
-        records = [context.records[:count, : h.RUNS + 1] for context in contexts]
+        records = np.sum([context.records[:count] for context in contexts], axis=0)
         with self.fallback.lock:
-            self._linker.optimise(np.sum(records, axis=0), self.tuning.busy_runs)
+            if self._linker.is_due(records, self.tuning.busy_runs):
+                states = np.concatenate([context.samples for context in contexts]).view(np.uint32)
+                self._shapes.observe(states[states[:, self.layout.places[0]] != 0].tolist())
+                self._linker.optimise(records, self.tuning.busy_runs)
 
     # contexts
 
@@ -385,6 +490,7 @@ class Machine:
         memo_bytes = self._memo_bytes * has_memos
         context = Context(self.heap, self.state_words, self._counters, memo_bytes, is_thrifty)
         self.fallback.contexts[context.address] = context
+        context.words[h.CODE] = address_of(self._linker.functions)
         context.words[BANK] = 0 if self.bank is None else self.bank.address
         return context
 
@@ -418,11 +524,12 @@ class Machine:
         heap = self.heap
         registers = None if self.bank is None else self.bank.save()
         in_code = [heap.words[h.GROUP], *self._known_constants.values()]
+        in_code += self.partitions.pivot_ids.values()
         units = np.flatnonzero(self._constants[: len(self.units.by_number) + 1])
         ends = np.array([heap.end_of(value) for value in self._constants[units].tolist()], np.int64)
         # A constant that was computed late would keep too much, so it is computed again.
         early = ends[ends < heap.words[h.LIMIT] // CONSTANT_SHARE].tolist()
-        end = max(kept_bytes, *map(heap.end_of, in_code), *early)
+        end = max(kept_bytes, self._shapes.embedded_end, *map(heap.end_of, in_code), *early)
         self._constants[units[ends > end]] = 0
         self._shared_memo.clear(0, self._shared_bytes)
         for context in self.fallback.contexts.values():
@@ -510,14 +617,13 @@ class Machine:
     # rows
 
     def decode_row(self, row: Rows) -> State:
-        ids = row[self.key_words :].view(np.uint32).tolist()
-        return tuple([self.heap.decode(ids[place]) for place in self.layout.places])
+        return self.fallback.decode_state(row[self.key_words :].view(np.uint32).tolist())
 
     def encode_row(self, state: State, level: int) -> Rows | None:
         """The row of a state; None if its view has no value."""
         row = np.zeros(self.words, np.uint64)
         with self.borrow() as context:
-            ids = self.layout.arrange([self.heap.encode(value, context) for value in state])
+            ids = self.fallback.encode_state(state, context)
             ids += [encode_number(level)] * self.has_level
             row[self.key_words :].view(np.uint32)[: len(ids)] = ids
             status = STEPS.complete_row(context.address, address_of(row))

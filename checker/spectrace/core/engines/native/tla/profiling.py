@@ -59,9 +59,10 @@ def _mask_variables(machine: Machine) -> dict[str, list[int]]:
     """Without a view, the key of a row is its canonical state."""
     first = machine.key_words if machine.model.view else 0
     masks = {}
-    for variable, place in zip(machine.model.variables, machine.layout.places, strict=True):
+    for index, variable in enumerate(machine.model.variables):
         masks[variable.name] = [0] * machine.words
-        masks[variable.name][first + place // 2] = h.ID_MASK << 32 * (place % 2)
+        for place in machine.layout.list_places(index):
+            masks[variable.name][first + place // 2] |= h.ID_MASK << 32 * (place % 2)
     return masks
 
 
@@ -82,6 +83,8 @@ class _Timer:
         self._machine = exploration.machine
         self._context = self._machine.make_context(has_memos=False)
         self._context.words[h.UNCHECKED] = 1
+        # Flat code would not notice that the constraint is replaced.
+        self._context.words[h.CODE] = self._machine.heap.words[h.GENERAL_CODE]
         self.states = self._search.sample(SAMPLE)
         self._fields = self._search.describe_rows(self.states)
 

@@ -217,19 +217,21 @@ def _merge_updates(term: Term) -> Term:
     old = make(Kind.APPLY, earlier, key)
     function, earlier_key, earlier_value = earlier.operands
     if key is earlier_key and value.kind is Kind.EXCEPT and list_updates(value)[0] is old:
-        merged = _replace(value, old, earlier_value)
+        merged = replace_part(value, old, earlier_value)
         return _merge_updates(make(Kind.EXCEPT, function, key, merged))
     function = earlier
     while function.kind is Kind.EXCEPT and _are_distinct(key, function.operands[1]):
         function = function.operands[0]
-    return make(Kind.EXCEPT, earlier, key, _replace(value, old, make(Kind.APPLY, function, key)))
+    return make(
+        Kind.EXCEPT, earlier, key, replace_part(value, old, make(Kind.APPLY, function, key))
+    )
 
 
 def _are_distinct(left: Term, right: Term) -> bool:
     return left.kind is right.kind and left.kind in LITERALS and left is not right
 
 
-def _replace(term: Term, old: Term, new: Term) -> Term:
+def replace_part(term: Term, old: Term, new: Term) -> Term:
     """Replaces a part, except where a binder gives its names another meaning."""
 
     @cache

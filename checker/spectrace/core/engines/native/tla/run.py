@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from math import inf
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -32,8 +33,9 @@ from spectrace.core.engines.native.tla.graph import TlaGraph
 from spectrace.core.engines.native.tla.heap import MIN_HEAP_BYTES, STEPS, Context
 from spectrace.core.engines.native.tla.heap import NotCompilable as NotCompilable
 from spectrace.core.engines.native.tla.machine import Machine, Tuning, limit_threads
-from spectrace.core.engines.native.tla.saving import FolderWithHeap
-from spectrace.core.engines.native.tla.search import ActionTally, TlaMemorySearch
+from spectrace.core.engines.native.tla.partition import Partition
+from spectrace.core.engines.native.tla.saving import FolderWithHeap, read_partitions
+from spectrace.core.engines.native.tla.search import TRIAL_SECONDS, ActionTally, TlaMemorySearch
 from spectrace.core.engines.native.tla.sequential import SequentialMachine, SequentialSearch
 from spectrace.core.engines.profiles import ActionCounts
 from spectrace.core.system.clocks import perf_counter
@@ -87,6 +89,9 @@ class TlaExploration(SearchRunner):
     evaluator: evaluates what the machine code leaves open.
     """
 
+    may_split = True
+    """May the search start again with some variables in parts?"""
+
     def __init__(
         self,
         model: Model,
@@ -106,6 +111,9 @@ class TlaExploration(SearchRunner):
         self._is_compiled = False
         self._serialised: TlaDiskSearch | None = None
         self.disk_folder: SearchFolder | None = None  # once the search has run there
+        self._split_after: int | None = None  # while the layout may still change
+        self._is_trial = False
+        self._reported = 0  # states
         self._peak_bytes = 0  # before the search moved to disk
 
     @with_deep_stack
@@ -129,8 +137,10 @@ class TlaExploration(SearchRunner):
         self.end = None if limits.time_limit is None else perf_counter() + limits.time_limit
         self._memory = memory_budget(limits)
         threads = limit_threads(threads)
-        self.machine = machine = self._make_machine(threads)
-        tally = ActionTally(machine)
+        is_resumed = bool(folder and folder.resumes)
+        variables = len(self.model.variables)
+        partitions = read_partitions(folder, variables) if folder and is_resumed else []
+        self.machine = machine = self._make_machine(threads, partitions)
         if machine.has_effects or self.is_sequential:  # the order of evaluation matters
             threads = 1
         if folder and machine.sets_registers and not EffectRule(self.model).is_resumable():
@@ -140,6 +150,69 @@ class TlaExploration(SearchRunner):
             )
         if folder and self.is_sequential:
             raise NotCompilable("it goes depth first, or the spec reads statistics")
+        # Only flat code gains from parts. A saved search would repeat the effects of its trial.
+        if (
+            self.may_split
+            and machine.is_flat
+            and not (folder and (is_resumed or machine.has_effects))
+        ):
+            self._split_after = self._tuning.split_after
+        try:
+            with self.evaluator.session():
+                searched = None
+                if self._split_after is not None:
+                    searched = self._try_layout(limits, threads, progress, folder, disk)
+                if searched is None:
+                    searched = self._search(limits, threads, progress, folder, disk)
+                return self._conclude(searched, threads)
+        except BaseException:
+            self.close()
+            raise
+
+    def _try_layout(
+        self,
+        limits: Limits,
+        threads: int,
+        progress: Callable[[Progress], None] | None,
+        folder: SearchFolder | None,
+        disk: Callable[[], SearchFolder] | None,
+    ) -> SearchOutcome | None:
+        """Begins a search that may stop to split variables. None if it has to start again."""
+        if folder:
+            searched = self._search_briefly(limits, threads)
+        else:
+            searched = self._search(limits, threads, progress, None, disk)
+        self._split_after = None
+        if searched.stopped_by != "layout" and (not folder or searched.stopped_by == "interrupt"):
+            return searched
+        assert isinstance(self.search, TlaMemorySearch)
+        if self.search.partitions or self.machine.heap.words[h.HALT]:
+            self.machine = self._make_machine(threads, self.search.partitions)
+            self._is_compiled = False
+        self.close()
+        return None
+
+    def _search_briefly(self, limits: Limits, threads: int) -> SearchOutcome:
+        """The trial for a search that is saved. Its folder must have only the final layout."""
+        self._make_kernel()
+        end, self.end = self.end, min(self.end or inf, perf_counter() + TRIAL_SECONDS)
+        on_actions, self.on_actions = self.on_actions, None
+        self._is_trial = True
+        try:
+            return self._search(limits, threads, None, None, None)
+        finally:
+            self.end, self.on_actions, self._is_trial = end, on_actions, False
+
+    def _search(
+        self,
+        limits: Limits,
+        threads: int,
+        progress: Callable[[Progress], None] | None,
+        folder: SearchFolder | None,
+        disk: Callable[[], SearchFolder] | None,
+    ) -> SearchOutcome:
+        machine = self.machine
+        tally = ActionTally(machine)
         saved = FolderWithHeap.of(folder, machine) if folder else None
 
         def find_disk() -> SearchFolder:
@@ -148,7 +221,11 @@ class TlaExploration(SearchRunner):
             return saved if saved and found is folder else FolderWithHeap.of(found, machine)
 
         def report(snapshot: Progress) -> None:
-            machine.optimise()
+            if not isinstance(self.search, TlaMemorySearch) or self.is_sequential:
+                machine.optimise()
+            if snapshot.distinct < self._reported:  # the search has started again
+                return
+            self._reported = snapshot.distinct
             if self.on_actions:
                 on_disk = self._serialised
                 self.on_actions(on_disk.count_actions() if on_disk else tally.update(self.search))
@@ -156,27 +233,22 @@ class TlaExploration(SearchRunner):
                 self._update_statistics(snapshot)
                 progress(replace(snapshot, memory=snapshot.memory + machine.used_bytes))
 
-        try:
-            with self.evaluator.session():
-                with machine.share_registers():
-                    searched = self._run_search(
-                        limits, threads, report, saved, find_disk if disk else None, None
-                    )
-                if self.on_actions:
-                    on_disk = self._serialised
-                    counts = on_disk.count_actions() if on_disk else tally.finish(self.search)
-                    machine.stop_naming_actions()
-                    self.on_actions(counts)
-                return self._conclude(searched, threads)
-        except BaseException:
-            self.close()
-            raise
+        with machine.share_registers():
+            searched = self._run_search(
+                limits, threads, report, saved, find_disk if disk else None, None
+            )
+        if self.on_actions and searched.stopped_by != "layout":
+            on_disk = self._serialised
+            counts = on_disk.count_actions() if on_disk else tally.finish(self.search)
+            machine.stop_naming_actions()
+            self.on_actions(counts)
+        return searched
 
-    def _make_machine(self, threads: int) -> Machine:
+    def _make_machine(self, threads: int, partitions: Sequence[Partition]) -> Machine:
         start = self.model, self.evaluator, self._memory
         if not (self.depth_first or self.continues):
             with suppress(NotCompilable):  # the spec may need exact statistics
-                return Machine(*start, threads, self._tuning, bool(self.on_actions))
+                return Machine(*start, threads, self._tuning, bool(self.on_actions), partitions)
         return SequentialMachine(*start, 1, self._tuning, bool(self.on_actions))
 
     @property
@@ -224,7 +296,7 @@ class TlaExploration(SearchRunner):
             with enforce_deadline(self.end):
                 self.machine.compile()
             self._is_compiled = True
-            self._compile_seconds = perf_counter() - started
+            self._compile_seconds += perf_counter() - started
         return self.machine.make_kernel(self.deadlock)
 
     def _make_search(self, *settings: Any) -> MemorySearch:
@@ -235,6 +307,7 @@ class TlaExploration(SearchRunner):
             exact.depth_first, exact.continues = self.depth_first, self.continues
             return exact
         search = TlaMemorySearch(self.machine, kernel, limits, *others)
+        search.split_after, search.is_trial = self._split_after, self._is_trial
         search.may_compress = not (self.model.temporal_properties or self.on_actions)
         return search
 
@@ -303,8 +376,10 @@ class TlaExploration(SearchRunner):
         self._searched = searched
         uncounted = 0 if self._serialised else machine.used_bytes
         peak = max(self._peak_bytes, searched.peak_memory_bytes + uncounted)
+        heap_bytes = 0 if self._serialised else machine.heap.used_bytes + machine.heap.atom_bytes
+        per_state = searched.bytes_per_state + heap_bytes / max(1, searched.distinct)
         outcome = TlaOutcome(
-            replace(searched, peak_memory_bytes=peak),
+            replace(searched, peak_memory_bytes=peak, bytes_per_state=per_state),
             generated=initial + searched.transitions + int(searched.stats[0]),
             initial_generated=initial,
             levels=self.search.level_sizes,

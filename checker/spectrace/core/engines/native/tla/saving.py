@@ -24,6 +24,7 @@ from spectrace.core.engines.native.searching.checksums import (
 )
 from spectrace.core.engines.native.tla.heap import OPERATORS
 from spectrace.core.engines.native.tla.machine import Machine
+from spectrace.core.engines.native.tla.partition import Partition
 from spectrace.core.engines.native.tla.registers import decode_register
 from spectrace.core.system.files import flush
 from spectrace.core.tla.semantics.values import Boolean, ModelValue, Value
@@ -109,6 +110,15 @@ def read_released_texts(path: Path) -> list[str] | None:
     return None
 
 
+def read_partitions(folder: SearchFolder, variables: int) -> list[Partition]:
+    """Those of a saved search. If they are damaged, `read` finds that the layout has changed."""
+    with suppress(OSError, ValueError, LookupError, TypeError, AttributeError):
+        saved = json.loads(folder.file.read_bytes())["search"][FILE].get("partitions", [])
+        partitions = list(map(Partition.from_json, saved))
+        return [own for own in partitions if 0 <= own.variable < variables and own.pivots]
+    return []
+
+
 def _read_atom(atom: int, written: Any) -> Value:
     return ModelValue(written) if atom & h.CLASS_MASK >= h.MODEL_VALUE else written
 
@@ -156,5 +166,6 @@ class FolderWithHeap(SearchFolder):
         values["atoms"], values["texts"] = list_atoms(self.heap_file.machine)
         values["initial"] = self.heap_file.machine.initial_generated
         values["by_id"] = self.heap_file.machine.heap.words[h.FUNCTIONS_BY_ID]
+        values["partitions"] = [own.to_json() for own in self.heap_file.machine.partitions.listed]
         values["data"] = self.heap_file.machine.model.data_hashes.copy()
         super().write(version, layout_hash, {**search, FILE: values})

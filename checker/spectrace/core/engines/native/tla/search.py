@@ -12,14 +12,21 @@ from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.kernels.event_fields import CUT
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.searching.checkpoint import SavedLevels
-from spectrace.core.engines.native.searching.search import MemorySearch, SearchOutcome
+from spectrace.core.engines.native.searching.search import FIRST_SLICE, MemorySearch, SearchOutcome
 from spectrace.core.engines.native.searching.states import StateStore
 from spectrace.core.engines.native.searching.worker import Rows
 from spectrace.core.engines.native.tla.machine import Machine
+from spectrace.core.engines.native.tla.partition import Partition
+from spectrace.core.engines.native.tla.splitting import choose_partitions
 from spectrace.core.engines.profiles import ActionCounts
 from spectrace.core.system.clocks import perf_counter
 
 EXIT_SECONDS = 1.0  # for finishing the level in which the spec evaluates `TLCSet("exit", TRUE)`
+UNOPTIMISED_SECONDS = 0.2
+TRIAL_SECONDS = 1.0  # a search that has taken longer does not start again to split variables
+LATE_FACTOR = 5  # nor one with so many times `split_after` states
+MIN_REMAINING = 0.5  # nor one with less work to do, as a multiple of the work that is done
+MUCH_REMAINING = 8  # with this much, a small gain is worth it too
 
 
 class TlaMemorySearch(MemorySearch):
@@ -30,6 +37,12 @@ class TlaMemorySearch(MemorySearch):
         self._machine = machine
         self._context = machine.fallback.evaluator.context
         self._exit_time: float | None = None
+        self.split_after: int | None = None
+        """If it is set, the search stops after so many states to split variables, if any."""
+        self.is_trial = False
+        """Does it stop there even if there are none?"""
+        self.partitions: list[Partition] = []
+        """Those with which it should start again, if it has stopped for "layout"."""
 
     def run(self) -> SearchOutcome:
         fallback = self._machine.fallback
@@ -71,10 +84,29 @@ class TlaMemorySearch(MemorySearch):
             if perf_counter() > self._exit_time:
                 return "exit"
         machine.heap.make_room()
+        if self._chooses_partitions():
+            return "layout"
         is_full = machine.heap.words[h.FULL] or machine.heap.has_too_many_atoms
         if is_full or self.used_bytes + machine.used_bytes > self.memory:
             return super()._halt_reason() or "memory"
         return super()._halt_reason()
+
+    def _chooses_partitions(self) -> bool:
+        if self.split_after is None or self._halt.cell[0] or self._distinct < self.split_after:
+            return False
+        is_early = self._distinct < LATE_FACTOR * max(self.split_after, FIRST_SLICE)
+        is_early &= self._measure_spent() < TRIAL_SECONDS
+        remaining = self._guess_remaining_share()
+        if is_early and remaining >= MIN_REMAINING and not self._machine.fallback.has_had_effects:
+            rows = np.concatenate([*self.states()])
+            self.partitions = choose_partitions(self._machine, rows, remaining >= MUCH_REMAINING)
+        self.split_after = None
+        return bool(self.partitions) or self.is_trial
+
+    def _upgrade_if_due(self) -> None:
+        """Code is not optimised while it may soon be discarded."""
+        if self.split_after is None or self._measure_spent() > UNOPTIMISED_SECONDS:
+            self._machine.optimise()
 
     def _run_round(self) -> int | None:
         """The counts end at the first error, so one thread repeats a round that has gone beyond."""

@@ -41,6 +41,7 @@ class ExactRewriter(Rewriter):
 class SequentialMachine(Machine):
     make_rewriter = ExactRewriter
     emit_kernel = "emit_and_store"
+    may_flatten = False
 
     def _can_skip_stuttering(self) -> bool:
         return False

@@ -8,7 +8,7 @@ show the difference.
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import partial
+from functools import partial, reduce
 
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.tla.analysis import is_constant, is_tail_recursive
@@ -71,7 +71,7 @@ def solve(code: Emitter, todo: Conjuncts, goal: Goal, guards: int = 0) -> None:
         for disjunct in term.operands:
             _solve_disjunct(code, (disjunct, *rest), goal, guards)
     elif term.kind is Kind.EQUAL and _assigns(term, goal):
-        code.assign(term.operands[0], code.value(term.operands[1]))
+        code.assign_term(*term.operands)
         solve(code, rest, _without(goal, term.operands[0]))
     elif term.kind in (Kind.IN, Kind.SUBSETEQ) and _assigns(term, goal):
         _solve_in(code, term, rest, goal)
@@ -142,7 +142,7 @@ def _share(code: Emitter, rest: Conjuncts) -> Conjuncts:
 
 
 def _solve_elsewhere(code: Emitter, todo: Conjuncts, goal: Goal) -> None:
-    code.call("enter", code.units.get(Mode.STEPS, make(Kind.AND, *todo), goal).number)
+    code.enter(code.units.get(Mode.STEPS, make(Kind.AND, *todo), goal))
 
 
 def _solve_guard(code: Emitter, guard: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
@@ -160,7 +160,7 @@ def _solve_guard(code: Emitter, guard: Term, rest: Conjuncts, goal: Goal, guards
         return
     ways = count_ways(code, guard)
 
-    def repeat(_: str) -> Operand:
+    def repeat(_: Operand) -> Operand:
         solve(code, rest, goal, guards + 1)
         return code.check("has_stopped")
 
@@ -222,7 +222,8 @@ def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards
     if goal.draws_values:
         shuffle_elements(code, term.operands[0], bind_and_visit)
     else:
-        code.each(name, *code.list_candidates(term, goal.missing), visit)
+        passes = _has_way if goal.missing else None
+        code.each(name, *code.list_candidates(term, goal.missing, passes), visit)
 
 
 def _can_enter(code: Emitter, call: Term, rest: Conjuncts, goal: Goal) -> bool:
@@ -261,7 +262,7 @@ def _solve_composition(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -
         half = len(term.operands) // 2
         for name, default in zip(term.operands[:half], term.operands[half:], strict=True):
             if name in goal.missing:
-                code.assign(name, code.value(default))
+                code.assign_term(name, default)
         if not goal.is_test:
             _count_intermediate_state(code)
         solve(code, rest, goal.outer)
@@ -279,7 +280,7 @@ def _count_intermediate_state(code: Emitter) -> None:
 
 
 def _evaluate_enabled(code: Emitter, term: Term) -> Operand:
-    with code.preserve(sort_terms(term.data)):
+    with code.preserve(sort_terms(term.data)), code.until_stopped():
         solve(code, term.operands, Goal(frozenset(term.data), is_test=True))
     return code.call("resume")
 
@@ -294,6 +295,12 @@ def count_ways(code: Emitter, guard: Term) -> Operand:
     if is_constant(guard) or code.deserves_unit(guard):
         return code.recall(code.units.get(Mode.WAYS, guard))
     return count_ways_here(code, guard)
+
+
+def _has_way(code: Emitter, guard: Term) -> Operand:
+    if not code.analysis.has_ways(guard):
+        return code.test(guard)
+    return code.compare("ugt", count_ways(code, guard), NO_WAY)
 
 
 def count_ways_here(code: Emitter, guard: Term) -> Operand:
@@ -333,10 +340,12 @@ def _multiply_ways(code: Emitter, guards: Conjuncts) -> Operand:
 
 def _count_quantified(code: Emitter, guard: Term) -> Operand:
     is_sum = guard.kind is Kind.EXISTS
-    elements, size = code.list_candidates(guard)
+    if is_sum and (summands := code.divide(guard, partial(count_ways, code))):
+        return reduce(partial(code.call, "add"), [summand() for summand in summands])
+    elements, size = code.list_candidates(guard, passes=_has_way)
     total = code.cell(NO_WAY if is_sum else ONE_WAY)
 
-    def visit(index: str) -> Operand | None:
+    def visit(index: Operand) -> Operand | None:
         position = index
         if not is_sum:  # TLC takes the first element, and then the others from last to first
             mirrored = code.compute(f"sub i64 {size}, {index}")

@@ -9,10 +9,11 @@ from enum import Enum, auto
 from functools import cache, partial
 
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
-from spectrace.core.engines.native.tla.analysis import Analysis
+from spectrace.core.engines.native.tla.analysis import MAX_KEYS, Analysis
 from spectrace.core.engines.native.tla.composition import expand_composition
 from spectrace.core.engines.native.tla.heap import NotCompilable
 from spectrace.core.engines.native.tla.layout import Layout
+from spectrace.core.engines.native.tla.partition import Partitions
 from spectrace.core.tla.semantics.terms import Kind, Term, Variable, new_bound
 
 ACTION_NUMBER = new_bound("action")  # reads the number of the current action, which is not an id
@@ -44,6 +45,15 @@ class Goal:
     """The one that gets each step."""
     draws_values: bool = False
     """Are the ways tried in random order?"""
+    is_initial: bool = False
+
+
+@dataclass(frozen=True)
+class Emission:
+    """All that decides whether a step gets a row, so that flat code can write it without `emit`."""
+
+    constraint: Term
+    """For the next state."""
 
 
 @dataclass(eq=False)
@@ -55,10 +65,14 @@ class Unit:
     """Only for STEPS."""
     keys: tuple[Term, ...] | None
     """The paths that its memo is keyed by; None if it has no memo."""
-    has_loop: bool = False
-    """Does its code have a loop? That is known once the code is written."""
+    loop_depth: int = 0
+    """How deeply the loops of its code are nested. That is known once the code is written."""
     skips_memo: bool = False
     """Has its memo had too few hits to be used by optimised code?"""
+
+    @property
+    def emits_steps(self) -> bool:
+        return self.goal is not None and not self.goal.is_test
 
 
 class Units:
@@ -78,15 +92,20 @@ class Units:
         memos: bool,
         variables: tuple[Variable, ...],
         layout: Layout,
+        partitions: Partitions,
     ) -> None:
         self.layout = layout
+        self.partitions = partitions
+        self.variables = variables
+        self.emission: Emission | None = None
         self.expand_composition = cache(partial(expand_composition, variables=variables))
         self.analysis = analysis
         self.encode_constant = encode_constant
-        self.expand_builtin = cache(expand_builtin)
+        self.expand_builtin = expand_builtin
         self._memos = memos
         self.is_stateful = False
         """Does the code use registers or chance? Then it matters how often a term is evaluated."""
+        self.has_effects = False
         self.uses: Counter[Term] = Counter()
         """How often each term is an operand."""
         self.homes: dict[Term, Unit] = {}
@@ -100,6 +119,9 @@ class Units:
         self._words: dict[Term, int] = {ACTION_NUMBER: h.ACTION}
         self._names: dict[Hashable, Term] = {}
 
+    def find(self, mode: Mode, term: Term) -> Unit | None:
+        return self._known.get((mode, term, None))
+
     def get(self, mode: Mode, term: Term, goal: Goal | None = None) -> Unit:
         unit = self._known.get((mode, term, goal))
         if unit is not None:
@@ -109,11 +131,23 @@ class Units:
             raise NotCompilable("the model is too large to compile")
         has_memo = mode in (Mode.VALUE, Mode.REFERENCE, Mode.WAYS)
         has_memo &= self._memos or not term.free
-        unit = Unit(number, mode, term, goal, self.analysis.keys(term) if has_memo else None)
+        unit = Unit(number, mode, term, goal, self.list_keys(term) if has_memo else None)
         self._known[mode, term, goal] = self.by_number[number] = unit
         if mode is not Mode.REFERENCE:
             self.pending.append(unit)
         return unit
+
+    def list_keys(self, term: Term) -> tuple[Term, ...] | None:
+        """The keys for a memo of a term. The columns of a split variable stand for it."""
+        keys = self.analysis.keys(term)
+        if keys is None or not self.partitions.listed:
+            return keys
+        wholes = [
+            key.operands[0] if key.kind is Kind.DOMAIN and self.partitions.find(key) else key
+            for key in keys
+        ]
+        columns = [column for key in wholes for column in self.partitions.list_columns(key)]
+        return tuple(columns) if len(columns) <= MAX_KEYS else None
 
     def word_of(self, name: Term) -> int:
         """The word of a context that holds a name which is no part of a state."""

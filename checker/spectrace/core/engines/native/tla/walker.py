@@ -81,6 +81,8 @@ class WalkRewriter(Rewriter):
 class WalkMachine(Machine):
     """Has code for each instance, in place of that for all steps. Creating it compiles it."""
 
+    may_flatten = False
+
     def __init__(
         self,
         evaluator: Evaluator,

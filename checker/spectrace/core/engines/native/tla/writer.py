@@ -8,7 +8,7 @@ numbers, i1 for conditions.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from itertools import count
 
 from spectrace.core.tla.semantics.terms import Term
@@ -23,7 +23,9 @@ class Writer:
 
     def __init__(self, name_kernel: Callable[[str], str]) -> None:
         self._name_kernel = name_kernel
-        self.has_loop = False
+        self.loop_depth = 0
+        """The most loops that are open at once."""
+        self._open_loops = 0
         self.known: dict[Term, Operand] = {}
         """The values that are available at this point of the code."""
         self._head = ["%p = inttoptr i64 %c to ptr"]
@@ -38,7 +40,7 @@ class Writer:
 
     # instructions
 
-    def compute(self, instruction: str) -> str:
+    def compute(self, instruction: str) -> Operand:
         register = f"%r{next(self._numbers)}"
         self._lines.append(f"{register} = {instruction}")
         return register
@@ -50,15 +52,15 @@ class Writer:
             self._head.append(f"{self._in_head[instruction]} = {instruction}")
         return self._in_head[instruction]
 
-    def call(self, kernel: str, *arguments: Operand) -> str:
+    def call(self, kernel: str, *arguments: Operand) -> Operand:
         listed = "".join([f", i64 {argument}" for argument in arguments])
         return self.compute(f"call i64 {self._name_kernel(kernel)}(i64 %c{listed})")
 
-    def check(self, kernel: str, *arguments: Operand) -> str:
+    def check(self, kernel: str, *arguments: Operand) -> Operand:
         """Calls a kernel that is a test."""
         return self.compare("ne", self.call(kernel, *arguments), 0)
 
-    def compare(self, relation: str, left: Operand, right: Operand) -> str:
+    def compare(self, relation: str, left: Operand, right: Operand) -> Operand:
         return self.compute(f"icmp {relation} i64 {left}, {right}")
 
     def negate(self, condition: Operand) -> Operand:
@@ -66,16 +68,16 @@ class Writer:
             return 1 - condition
         return self.compute(f"xor i1 {condition}, 1")
 
-    def select(self, condition: Operand, if_true: Operand, if_false: Operand) -> str:
+    def select(self, condition: Operand, if_true: Operand, if_false: Operand) -> Operand:
         return self.compute(f"select i1 {condition}, i64 {if_true}, i64 {if_false}")
 
-    def to_id(self, number: Operand) -> str:
+    def to_id(self, number: Operand) -> Operand:
         """The id of a small natural number."""
         return self.compute(f"or i64 {self.compute(f'shl i64 {number}, 1')}, 1")
 
     # memory
 
-    def word(self, field: int) -> str:
+    def word(self, field: int) -> Operand:
         """A pointer to a word of the context."""
         return self.compute(f"getelementptr i64, ptr %p, i64 {field}")
 
@@ -86,10 +88,10 @@ class Writer:
         self.store(pointer, initial)
         return pointer
 
-    def load(self, pointer: str) -> str:
+    def load(self, pointer: Operand) -> Operand:
         return self.compute(f"load i64, ptr {pointer}")
 
-    def store(self, pointer: str, value: Operand, kind: str = "i64") -> None:
+    def store(self, pointer: Operand, value: Operand, kind: str = "i64") -> None:
         self._lines.append(f"store {kind} {value}, ptr {pointer}")
 
     # control
@@ -102,13 +104,21 @@ class Writer:
         yield
         self.known = outer
 
+    def region(self) -> AbstractContextManager[None]:
+        """The same for a block that may not run."""
+        return self.scope()
+
+    def repetition(self) -> AbstractContextManager[None]:
+        """The same for one of several copies of some code."""
+        return self.scope()
+
     @contextmanager
     def when(self, condition: Operand) -> Iterator[None]:
         inside = self._new_label()
         after = self._new_label()
         self._branch(condition, inside, after)
         self._start(inside)
-        with self.scope():
+        with self.region():
             yield
         self._jump(after)
         self._start(after)
@@ -124,7 +134,7 @@ class Writer:
         results = []
         for label, code in zip(labels, (if_true, if_false), strict=True):
             self._start(label)
-            with self.scope():
+            with self.region():
                 results.append(f"[{code()}, %{self._block}]")
             self._jump(after)
         self._start(after)
@@ -146,7 +156,7 @@ class Writer:
             return self._short_circuit(tests[1:], decisive)
         after = self._new_label()
         results = []
-        with self.scope():
+        with self.region():
             for test in tests[1:]:
                 label = self._new_label()
                 results.append(f"[{int(decisive)}, %{self._block}]")
@@ -158,9 +168,8 @@ class Writer:
         self._start(after)
         return self.compute(f"phi i1 {', '.join(results)}")
 
-    def loop(self, times: Operand, body: Callable[[str], Operand | None]) -> str:
+    def loop(self, times: Operand, body: Callable[[Operand], Operand | None]) -> Operand:
         """Runs `body` with 0, 1, ... until its result is true. Returns that index, or `times`."""
-        self.has_loop = True
         head, inside, step, after = (self._new_label() for _ in range(4))
         following = f"%r{next(self._numbers)}"
         before = self._block
@@ -169,8 +178,11 @@ class Writer:
         index = self.compute(f"phi i64 [0, %{before}], [{following}, %{step}]")
         self._branch(self.compare("slt", index, times), inside, after)
         self._start(inside)
-        with self.scope():
+        self._open_loops += 1
+        self.loop_depth = max(self.loop_depth, self._open_loops)
+        with self.region():
             is_done = body(index)
+        self._open_loops -= 1
         if is_done is None:
             self._jump(step)
         else:

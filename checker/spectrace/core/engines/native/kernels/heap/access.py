@@ -444,7 +444,7 @@ def enter(context, unit):
     if load(context, fields.STATUS) == 0:
         record = unit_record(context, unit)
         store(record, fields.RUNS, load(record, fields.RUNS) + 1)
-        call_at(load(load(load(context, fields.HEAP), fields.FUNCTIONS), unit), context)
+        call_at(load(load(context, fields.CODE), unit), context)
     return 0
 
 

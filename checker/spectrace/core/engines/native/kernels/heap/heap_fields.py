@@ -89,7 +89,7 @@ HAS_MADE_STRINGS = next(_shared)  # may the heap hold strings that Python has ne
 BIG_NUMBERS = next(_shared)  # the address of their table of atoms
 TEXTS = next(_shared)  # of that for the strings and the names of model values
 PRINT = next(_shared)  # of the function (characters, end) that prints a line
-FUNCTIONS = next(_shared)  # of the machine code of each unit; 0 if it has none
+GENERAL_CODE = next(_shared)  # of the machine code of each unit for all shapes; 0 if it has none
 CONSTANTS = next(_shared)  # of the value of each constant unit; 0 until it is known
 EVALUATE = next(_shared)  # of the reference evaluator's function (context, unit)
 EXPAND = next(_shared)  # of its function (context) that emits all steps
@@ -118,9 +118,19 @@ RANKED_VARIABLES = next(_shared)  # their number; later variables do not matter 
 ACTIONS = next(_shared)  # their number
 SKIPS_STUTTERING = next(_shared)  # is there nothing to evaluate for a stuttering step?
 IS_SHARED = next(_shared)  # may several threads add objects?
+KEY_PLACES = next(_shared)  # the address of the position of each id of a key in a state; or 0
+KEY_IDS = next(_shared)  # their number
+HAS_FLAT_STEPS = next(_shared)  # may the steps of a state have to be taken again?
+MAY_DEFER_KEYS = next(_shared)  # may the keys of all successors be written after the last?
 FUNCTIONS_BY_ID = next(_shared)  # 1 if saved keys have the least ids, and not the least entries
 
 HIDDEN = 1 << 32  # marks an index in VARIABLE_ORDER whose variable the view does not read
+KEYS_ONLY = 1 << 33  # one of a part that is compared by its domain here, and as a whole later
+
+# values in parts (parts.py)
+UNSPLIT = FALSE
+LISTED_ITEMS = 500  # the most that a loop over all parts can have
+LIST_BYTES = 2048  # the buffer for them, with room for a header and a vector
 
 TOP = 64  # the bytes in use. It is written often, so it has its own cache line.
 
@@ -155,7 +165,6 @@ NANOSECONDS = next(_context)
 # buffers of one state each
 SUCCESSOR = next(_context)
 SPARE = next(_context)  # the next state while a state predicate is evaluated, for ENABLED
-RENAMED = next(_context)
 
 # one expansion
 SOURCE = next(_context)  # the address of its state; 0 for the initial states
@@ -169,6 +178,8 @@ VIOLATED = next(_context)  # is there a violation among them?
 STUTTERED = next(_context)  # 1 once the step property has been evaluated for a stuttering step
 FIRED = next(_context)  # the address of the steps of each action
 UNCHECKED = next(_context)  # 1 if properties are not evaluated
+DEFERS_KEYS = next(_context)  # 1 while keys are written after the last successor
+MAY_RETRY = next(_context)  # 1 while flat code takes steps; an effect then has to set RETRY
 REPORTED = next(_context)  # the events that were reported: each kind only once, as TLC finds it
 
 # more addresses of kernels, for values that may be incomparable
@@ -188,6 +199,13 @@ BLOCK_TOP = next(_context)
 BLOCK_END = next(_context)
 BLOCK_EPOCH = next(_context)
 
+# flat code (../../tla/flat.py)
+CODE = next(_context)  # the address of the table of the units' code: the fastest, or GENERAL_CODE
+SAMPLES = next(_context)  # of a ring of some expanded states
+EXPANDED = next(_context)  # the number of all of them
+SAMPLED_STATES = 256
+SAMPLING_PERIOD = 61
+
 BOUND_NAMES = 64  # the word of the first bound name
 MAX_BOUND_NAMES = 1 << 18
 UNITS = 8 * (BOUND_NAMES + MAX_BOUND_NAMES)  # the offset of a record for each unit
@@ -199,11 +217,17 @@ CACHE_BYTES = 1 << 18
 QUICK_CACHE = CACHE + CACHE_BYTES  # of the cache of quick operators
 QUICK_CACHE_BYTES = 1 << 15
 ABSENT = 70  # its tag for a value that can be compared with a set; operators.py has the lower ones
+PART = 74  # with 78, tags in the other cache for the part of an element
+ORDER = 82  # and for the order of two objects
 RENAME_CACHE = QUICK_CACHE + QUICK_CACHE_BYTES  # of the cache of permuted values
-RENAME_CACHE_BYTES = 1 << 19
+RENAME_CACHE_BYTES = 1 << 18
 LEAST_CACHE = RENAME_CACHE + RENAME_CACHE_BYTES  # of the cache of least permutations
-LEAST_CACHE_BYTES = 1 << 18
-MEMOS = LEAST_CACHE + LEAST_CACHE_BYTES  # the offset of the tables of memos
+LEAST_CACHE_BYTES = 1 << 19
+RESULTS = LEAST_CACHE + LEAST_CACHE_BYTES  # of the cache of flat code, with two words an entry
+RESULT_BITS = 14
+WIDE_RESULTS = RESULTS + (16 << RESULT_BITS) + 4096  # of that with four; a tag needs the slack
+WIDE_RESULT_BITS = 12
+MEMOS = WIDE_RESULTS + (32 << WIDE_RESULT_BITS) + 4096  # the offset of the tables of memos
 
 # An entry of each of these caches has two words. It starts as zeros, which no lookup takes for a
 # result, and it cannot become wrong while ids keep their meaning, since objects never change.
@@ -227,11 +251,13 @@ RESTING_MASK = 7  # while the memo uses only its first entry, the mask of its ta
 EARLIER_HITS = 8  # HITS when the size was last considered
 COST = 9  # a moving average of the nanoseconds of its timed runs; 0 before the first
 CREDIT = 10  # the nanoseconds that the shared memo has saved lately
+RETRIES = 11  # how often its flat code has met another shape
 
 # STATUS. While it is not 0, values are meaningless, and no unit runs.
 DOUBT = 1  # the reference evaluator has to evaluate the current unit
 FAILED = 2  # it has found an error, or the search was halted
 STOPPED = 4  # no more steps are needed
+RETRY = 8  # the general code has to take all steps of the state again
 
 # REPORTED
 INVARIANT_EVENT = 1

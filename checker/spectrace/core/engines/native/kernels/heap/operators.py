@@ -108,9 +108,9 @@ def check_absent(context, elements, value):
     return 0
 
 
-@kernel(TERNARY)
-def canonical(context, state, out, is_exact):
-    return canonicalise(context, state, out, is_exact)
+@kernel("int64(int64, int64, int64, int64, int64)")
+def canonical(context, states, stride, count, is_exact):
+    return canonicalise(context, states, stride, count, is_exact)
 
 
 @kernel(UNARY)

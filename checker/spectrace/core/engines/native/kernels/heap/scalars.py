@@ -278,6 +278,8 @@ def print_line(context, output, result):
     if result:
         push_packed(context, GAP)
         push_text(context, result, TLA)
+    if load(context, fields.STATUS) == 0 and load(context, fields.MAY_RETRY):
+        store(context, fields.STATUS, fields.RETRY)
     if load(context, fields.STATUS) == 0:
         call_at(load(load(context, fields.HEAP), fields.PRINT), first, load(context, fields.STACK))
     store(context, fields.STACK, first)

@@ -23,7 +23,7 @@ from ..table import CALLED, called, inlined
 from . import heap_fields
 from . import serial_fields as fields
 from .intrinsics import frame_address, release
-from .steps import begin, holds, use_states, write_key
+from .steps import begin, holds, use_states, write_keys
 from .store import intern
 from .values import (
     class_of,
@@ -268,7 +268,7 @@ def read_rows(context, dictionary, at, rows, with_keys):
             break
         copy_bytes(top, row + 8 * key_words, heap_fields.ID_BYTES * n)
         if with_keys and key_words:
-            write_key(context, row + 8 * key_words, row)
+            write_keys(context, row, 1)
     return load(context, heap_fields.STATUS)
 
 

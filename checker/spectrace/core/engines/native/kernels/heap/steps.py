@@ -37,6 +37,8 @@ from .values import (
 
 MIN_PAGE_BYTES = 1 << 12
 CACHE_LINE = 64
+CACHED_TABLE_BITS = 15  # a heap with such a table is in the processor's caches
+KEYS_AT_ONCE = 32
 ONE_LEVEL = 2  # the difference between the ids of consecutive small numbers
 
 
@@ -54,7 +56,7 @@ def run_unit(context, unit):
         return np.int64(0)
     record = unit_record(context, unit)
     store(record, fields.RUNS, load(record, fields.RUNS) + 1)
-    function = load(load(heap, fields.FUNCTIONS), unit)
+    function = load(load(context, fields.CODE), unit)
     top = load(context, fields.STACK)
     if (
         function
@@ -78,6 +80,46 @@ def run(context, unit):
 def call_unit(context, unit):
     """`run_unit` without a copy of its code."""
     return call_at(load(context, fields.RUN), context, unit)
+
+
+@inlined
+def count_retry(context, unit):
+    """Is there a point in running the general code? After a doubt, values have no shape."""
+    status = load(context, fields.STATUS)
+    if status and status & fields.STOPPED == 0:
+        return False
+    record = unit_record(context, unit)
+    store(record, fields.RETRIES, load(record, fields.RETRIES) + 1)
+    return True
+
+
+@inlined
+def use_general_code(context):
+    """Returns the table that was in use."""
+    code = load(context, fields.CODE)
+    store(context, fields.CODE, load(load(context, fields.HEAP), fields.GENERAL_CODE))
+    return code
+
+
+@kernel("int64(int64, int64, int64)")
+def retry(context, unit, top):
+    """Runs the general code of a unit whose flat code has met another shape."""
+    if not count_retry(context, unit):
+        return 0
+    store(context, fields.STATUS, 0)
+    store(context, fields.STACK, top)
+    code = use_general_code(context)
+    value = call_at(load(load(context, fields.CODE), unit), context)
+    store(context, fields.CODE, code)
+    return value
+
+
+@kernel("int64(int64, int64)")
+def retry_steps(context, unit):
+    """The same for a unit that may have emitted steps, so that `generate` has to start again."""
+    if count_retry(context, unit):
+        store(context, fields.STATUS, fields.RETRY)
+    return 0
 
 
 @inlined
@@ -149,7 +191,11 @@ def holds(context, unit):
     if unit == 0:
         return True
     value = call_unit(context, unit)
-    if value != fields.TRUE and value != fields.FALSE:
+    if (
+        value != fields.TRUE
+        and value != fields.FALSE
+        and load(context, fields.STATUS) != fields.RETRY
+    ):
         store(context, fields.STATUS, fields.FAILED)
     return value == fields.TRUE
 
@@ -175,36 +221,65 @@ def begin(context):
 # steps
 
 
-@called
-def write_key(context, state, row):
-    """Writes what tells a state from others: the view of its least permutation."""
+@inlined
+def write_view(context, state, row):
     heap = load(context, fields.HEAP)
-    n = load(heap, fields.VARIABLES)
-    view = load(heap, fields.VIEW)
-    if load(heap, fields.GROUP):
-        renamed = load(context, fields.RENAMED)
-        put32(renamed, n, get32(state, n))  # the level
-        call_at(
-            load(heap, fields.CANONICAL),
-            context,
-            state,
-            renamed,
-            view | load(heap, fields.EXACT_ORDER),
-        )
-        state = renamed
-    if view:
-        use_states(context, state, load(context, fields.SPARE))
-        state = load(context, fields.STACK)
-        call_unit(context, view)
-        n = count_pushed(context, state) if load(context, fields.STATUS) == 0 else 0
-        store(context, fields.STACK, state)
     store(row, load(heap, fields.KEY_WORDS) - 1, 0)
-    for index in range(n):
-        put32(row, index, get32(state, index))
+    places = load(heap, fields.KEY_PLACES)
+    if places:
+        for index in range(load(heap, fields.KEY_IDS)):
+            put32(row, index, get32(state, load(places, index)))
+        return
+    use_states(context, state, load(context, fields.SPARE))
+    first = load(context, fields.STACK)
+    call_unit(context, load(heap, fields.VIEW))
+    for index in range(count_pushed(context, first) if load(context, fields.STATUS) == 0 else 0):
+        put32(row, index, get32(first, index))
+    store(context, fields.STACK, first)
+
+
+@called
+def write_keys(context, rows, count):
+    """Writes what tells the state of each row from others: the view of its least permutation."""
+    heap = load(context, fields.HEAP)
+    key_bytes = 8 * load(heap, fields.KEY_WORDS)
+    width = key_bytes + 8 * load(heap, fields.STATE_WORDS)
+    top = load(context, fields.STACK)
+    for start in range(0, count, KEYS_AT_ONCE):
+        n = min(count - start, KEYS_AT_ONCE)
+        states, stride = rows + start * width + key_bytes, width
+        if load(heap, fields.GROUP):
+            is_exact = load(heap, fields.VIEW) | load(heap, fields.EXACT_ORDER)
+            states = call_at(load(heap, fields.CANONICAL), context, states, stride, n, is_exact)
+            stride = fields.ID_BYTES * (load(heap, fields.VARIABLES) + 2)
+        for index in range(n):
+            write_view(context, states + index * stride, rows + (start + index) * width)
+        store(context, fields.STACK, top)
 
 
 @inlined
-def write_row(context, state):
+def draft_row(context, state, source):
+    """Copies a state to the next row, which does not count yet. Returns 0 if it equals the source.
+
+    It reads one id at a time, since a wider load would wait until the stores of them all are done.
+    """
+    heap = load(context, fields.HEAP)
+    key_words = load(heap, fields.KEY_WORDS)
+    state_words = load(heap, fields.STATE_WORDS)
+    rows = load(context, fields.ROWS)
+    target = load(context, fields.OUT) + 8 * (rows * (key_words + state_words) + key_words)
+    if rows >= load(context, fields.CAP):
+        target = state
+    different = np.int64(0)
+    for index in range(2 * state_words):
+        value = get32(state, index)
+        different |= value ^ get32(source, index)
+        put32(target, index, value)
+    return different
+
+
+@inlined
+def keep_row(context):
     heap = load(context, fields.HEAP)
     rows = load(context, fields.ROWS)
     store(context, fields.ROWS, rows + 1)
@@ -212,15 +287,14 @@ def write_row(context, state):
         key_words = load(heap, fields.KEY_WORDS)
         state_words = load(heap, fields.STATE_WORDS)
         row = load(context, fields.OUT) + 8 * rows * (key_words + state_words)
-        copy(state, row + 8 * key_words, state_words)
         if load(context, fields.LABELS):
             store(load(context, fields.LABELS), rows, load(context, fields.ACTION))
-        if key_words:
-            write_key(context, state, row)
+        if key_words and not load(context, fields.DEFERS_KEYS):
+            write_keys(context, row, 1)
 
 
-@kernel("int64(int64)")
-def emit(context):
+@inlined
+def handle_state(context, is_cut):
     """Handles the state in SUCCESSOR as TLC does: as a successor, or as an initial state."""
     if load(context, fields.STATUS):
         return 0
@@ -233,8 +307,8 @@ def emit(context):
     store(context, fields.GENERATED, load(context, fields.GENERATED) + weight)
     store(fired, load(context, fields.ACTION), load(fired, load(context, fields.ACTION)) + weight)
     # A stuttering step leads to its source, which is stored and checked already.
-    may_skip = source != 0 and load(heap, fields.SKIPS_STUTTERING) != 0
-    if may_skip and not differ(source, state, load(heap, fields.STATE_WORDS)):
+    is_stuttering = draft_row(context, state, source or state) == 0
+    if is_stuttering and source and load(heap, fields.SKIPS_STUTTERING):
         if (
             load(context, fields.STUTTERED)
             | load(context, fields.UNCHECKED)
@@ -245,12 +319,12 @@ def emit(context):
             holds(context, load(heap, fields.STEP_PROPERTY))  # it cannot be false, but it can fail
         return 0
     use_states(context, state, spare)
-    is_inside = holds(context, load(heap, fields.CONSTRAINT))
+    is_inside = not is_cut and holds(context, load(heap, fields.CONSTRAINT))
     if source and is_inside:
         use_states(context, source, state)
         is_inside = holds(context, load(heap, fields.STEP_CONSTRAINT))
     if is_inside:
-        write_row(context, state)
+        keep_row(context)
     else:
         store(context, fields.CUT, load(context, fields.CUT) + weight)
     if load(context, fields.UNCHECKED) == 0 and load(context, fields.VIOLATED) == 0:
@@ -274,6 +348,17 @@ def emit(context):
     ):
         store(context, fields.STATUS, fields.STOPPED)
     return 0
+
+
+@kernel("int64(int64)")
+def emit(context):
+    return handle_state(context, False)
+
+
+@kernel("int64(int64)")
+def emit_cut(context):
+    """For a state that is known to violate a constraint."""
+    return handle_state(context, True)
 
 
 @inlined
@@ -301,6 +386,16 @@ def restart(context):
         store(load(context, fields.FIRED), action, 0)
 
 
+@inlined
+def sample_state(context, state):
+    expanded = load(context, fields.EXPANDED)
+    store(context, fields.EXPANDED, expanded + 1)
+    if expanded < fields.SAMPLED_STATES or expanded % fields.SAMPLING_PERIOD == 0:
+        words = load(load(context, fields.HEAP), fields.STATE_WORDS)
+        slot = expanded & fields.SAMPLED_STATES - 1
+        copy(state, load(context, fields.SAMPLES) + 8 * words * slot, words)
+
+
 @called
 def generate(context, row, out, cap):
     """Emits the successors of a row; for 0, the initial states. Returns whether that succeeded."""
@@ -308,8 +403,22 @@ def generate(context, row, out, cap):
     store(context, fields.SOURCE, row + 8 * load(heap, fields.KEY_WORDS) if row else 0)
     store(context, fields.OUT, out)
     store(context, fields.CAP, cap)
+    if row:
+        sample_state(context, load(context, fields.SOURCE))
+        store(context, fields.DEFERS_KEYS, load(heap, fields.MAY_DEFER_KEYS))
+        store(context, fields.MAY_RETRY, load(heap, fields.HAS_FLAT_STEPS))
     restart(context)
     call_unit(context, load(heap, fields.STEPS if row else fields.INIT))
+    store(context, fields.MAY_RETRY, 0)
+    if load(context, fields.STATUS) & fields.RETRY:
+        restart(context)
+        code = use_general_code(context)
+        call_unit(context, load(heap, fields.STEPS))
+        store(context, fields.CODE, code)
+    if load(context, fields.DEFERS_KEYS):
+        store(context, fields.DEFERS_KEYS, 0)
+        if load(heap, fields.KEY_WORDS) and load(context, fields.STATUS) == 0:
+            write_keys(context, out, min(load(context, fields.ROWS), cap))
     if load(context, fields.STATUS) == 0 or load(context, fields.STATUS) & fields.STOPPED:
         return True
     if load(heap, fields.HALT):
@@ -340,7 +449,8 @@ def prefetch_values(context, row):
     heap = load(context, fields.HEAP)
     state_bytes = 8 * load(heap, fields.STATE_WORDS)
     following = row + 16 * load(heap, fields.KEY_WORDS) + state_bytes
-    if (following + state_bytes ^ row) < MIN_PAGE_BYTES:  # or it may not be readable
+    is_readable = (following + state_bytes ^ row) < MIN_PAGE_BYTES
+    if is_readable and load(heap, fields.TABLE_BITS) > CACHED_TABLE_BITS:
         for index in range(load(heap, fields.VARIABLES)):
             value = get32(following, index)
             address = heap + offset_of(value if is_object(value) else 0)
@@ -394,9 +504,8 @@ def screen(row, _parent, _want, memo):
 def complete_row(context, row):
     """Writes the key of a row that has its state. Returns the status."""
     begin(context)
-    key_words = load(load(context, fields.HEAP), fields.KEY_WORDS)
-    if key_words:
-        write_key(context, row + 8 * key_words, row)
+    if load(load(context, fields.HEAP), fields.KEY_WORDS):
+        write_keys(context, row, 1)
     return load(context, fields.STATUS)
 
 

@@ -30,6 +30,7 @@ from .values import (
     OTHER_SEED,
     any_number,
     are_comparable,
+    are_objects,
     are_small,
     cache_offset,
     class_of,
@@ -409,6 +410,19 @@ def compare(context, left, right):
     return np.int64(0)
 
 
+@inlined
+def is_smaller(context, left, right):
+    """`compare` through a cache. Sets have many values, but their elements have few."""
+    if not are_objects(left, right):
+        return compare(context, left, right) < 0
+    entry = cache_entry(context, left, right, fields.ORDER)
+    known = read_cache(entry, left, right, fields.ORDER)
+    if known == 0:
+        known = fields.TRUE if compare(context, left, right) < 0 else fields.FALSE
+        write_cache(context, entry, left, right, fields.ORDER, known)
+    return known == fields.TRUE
+
+
 @called
 def count_smaller(context, items, n, value):
     """How many of these sorted items are less than a value."""
@@ -416,7 +430,7 @@ def count_smaller(context, items, n, value):
     high = n
     while low < high:
         middle = (low + high) >> 1
-        if compare(context, get32(items, middle), value) < 0:
+        if is_smaller(context, get32(items, middle), value):
             low = middle + 1
         else:
             high = middle
@@ -452,7 +466,7 @@ def merge_items(context, left, left_end, right, right_end, out):
     """Merges two sorted lists of ids, keeping duplicates. Returns the end of the output."""
     while left < left_end or right < right_end:
         if right == right_end or (
-            left < left_end and compare(context, get32(left, 0), get32(right, 0)) <= 0
+            left < left_end and not is_smaller(context, get32(right, 0), get32(left, 0))
         ):
             put32(out, 0, get32(left, 0))
             left += fields.ID_BYTES
@@ -471,7 +485,7 @@ def sort_items(context, first, n):
         value = get32(first, position)
         start = position - position % width
         hole = position
-        while hole > start and compare(context, get32(first, hole - 1), value) > 0:
+        while hole > start and is_smaller(context, value, get32(first, hole - 1)):
             put32(first, hole, get32(first, hole - 1))
             hole -= 1
         put32(first, hole, value)

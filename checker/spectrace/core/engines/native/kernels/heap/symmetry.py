@@ -250,55 +250,84 @@ def find_least_function(context, function, tied, is_exact):
     return pack_ids(least, intern(context, first, np.int64(0)))
 
 
+@called
+def find_least_variable(context, value, tied, is_exact):
+    if length_of(context, tied) == 1:
+        return pack_ids(rename(context, value, get32(items_of(context, tied), 0)), tied)
+    is_by_id = not is_exact and load(load(context, fields.HEAP), fields.FUNCTIONS_BY_ID) != 0
+    if has_atomic_keys(context, value) and not is_by_id:
+        return find_least_function(context, value, tied, is_exact)
+    if is_long(context, value) and not is_sequence(context, value):
+        elements = value if is_set(value) else domain_of(context, value)
+        tied = narrow_by_elements(context, elements, tied, is_exact)
+    return find_least(context, value, tied, is_exact)
+
+
 @inlined
 def minimise(context, value, tied, is_exact):
     """Like `find_least`, through the cache."""
-    if length_of(context, tied) == 1:
-        return pack_ids(rename(context, value, get32(items_of(context, tied), 0)), tied)
     # A variable may have the value of an element, so its entries differ by a bit.
     key = tied | OF_VARIABLE
     entry = least_entry(context, value, key)
     if is_hit(entry, value, key):
         return load(entry, fields.CACHE_RESULT)
-    is_by_id = not is_exact and load(load(context, fields.HEAP), fields.FUNCTIONS_BY_ID) != 0
-    if has_atomic_keys(context, value) and not is_by_id:
-        result = find_least_function(context, value, tied, is_exact)
-        return remember_least(context, value, key, result)
-    if is_long(context, value) and not is_sequence(context, value):
-        elements = value if is_set(value) else domain_of(context, value)
-        tied = narrow_by_elements(context, elements, tied, is_exact)
-    return remember_least(context, value, key, find_least(context, value, tied, is_exact))
+    return remember_least(context, value, key, find_least_variable(context, value, tied, is_exact))
+
+
+@inlined
+def minimise_variable(context, index, states, stride, count, out, is_exact, takes_long):
+    """Takes one variable of some states. Returns whether it has left out any value."""
+    out_stride = fields.ID_BYTES * (load(load(context, fields.HEAP), fields.VARIABLES) + 2)
+    place = index & fields.ID_MASK
+    has_left_out = False
+    for row in range(count):
+        value = get32(states + row * stride, place)
+        own = out + row * out_stride
+        tied = get32(own, -1)
+        if index != place and length_of(context, tied) == 1:  # it only serves to break ties
+            continue
+        if index & fields.KEYS_ONLY:
+            if is_exact and is_function(value):
+                put32(
+                    own, -1, upper_id(minimise(context, domain_of(context, value), tied, is_exact))
+                )
+        elif not is_exact and is_long(context, value) != takes_long:
+            has_left_out = True
+        else:
+            result = minimise(context, value, tied, is_exact)
+            put32(own, place, result)
+            put32(own, -1, upper_id(result))
+    return has_left_out
 
 
 @called
-def canonicalise(context, state, out, is_exact):
-    """Writes the same permutation of a state for every state of its orbit.
+def canonicalise(context, states, stride, count, is_exact):
+    """Pushes the same permutation of a state for every state of its orbit, for several states.
 
-    Variables that the view does not read may be left out.
+    Each has a word before its variables, and the level after them. Variables that the view does
+    not read may be left out. Each lookup waits for that of the variable before, so the states take
+    turns. Returns the address of the first variable.
 
+    stride: the bytes from one state to the next.
     is_exact: it must be the least in TLC's order. Otherwise ids are compared, and short values
         come first; a permutation changes no length.
     """
     heap = load(context, fields.HEAP)
-    tied = load(heap, fields.GROUP)
-    postponed = load(context, fields.STACK)
-    for rank in range(load(heap, fields.RANKED_VARIABLES)):
-        index = load(load(heap, fields.VARIABLE_ORDER), rank)
-        # The view does not read such a variable, so it only serves to break ties.
-        if index & fields.HIDDEN and length_of(context, tied) == 1:
-            continue
-        index &= fields.ID_MASK
-        value = get32(state, index)
-        if not is_exact and is_long(context, value):
-            push_id(context, index)
-            continue
-        result = minimise(context, value, tied, is_exact)
-        put32(out, index, result)
-        tied = upper_id(result)
-    for address in range(postponed, load(context, fields.STACK), fields.ID_BYTES):
-        index = get32(address, 0)
-        result = minimise(context, get32(state, index), tied, is_exact)
-        put32(out, index, result)
-        tied = upper_id(result)
+    n = load(heap, fields.VARIABLES)
+    out = skip_ids(load(context, fields.STACK), 1)
+    for row in range(count):
+        put32(out, row * (n + 2) - 1, load(heap, fields.GROUP))  # the permutations that are tied
+        if load(heap, fields.HAS_LEVEL):
+            put32(out, row * (n + 2) + n, get32(states + row * stride, n))
+    postponed = skip_ids(out, count * (n + 2))
     store(context, fields.STACK, postponed)
-    return 0
+    order = load(heap, fields.VARIABLE_ORDER)
+    for rank in range(load(heap, fields.RANKED_VARIABLES)):
+        if minimise_variable(
+            context, load(order, rank), states, stride, count, out, is_exact, False
+        ):
+            push_id(context, rank)
+    for address in range(postponed, load(context, fields.STACK), fields.ID_BYTES):
+        index = load(order, get32(address, 0))
+        minimise_variable(context, index, states, stride, count, out, is_exact, True)
+    return out

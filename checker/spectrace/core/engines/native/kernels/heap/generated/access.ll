@@ -1,4 +1,4 @@
-; made from f45ae604af4e522911efe29d48318436b04b5da43f103ad4d2a692825ebbf2d8
+; made from 1b5aea776971d17b943642946558e1da2bb2f06b13d22339dbff975692108712
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
@@ -27,7 +27,7 @@ define i64 @equal(i64 %0, i64 %1, i64 %2) nounwind {
   %8 = icmp eq i64 %7, 0
   br i1 %8, label %9, label %15
 9:
-  %10 = add i64 %0, 296
+  %10 = add i64 %0, 304
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8
   %13 = inttoptr i64 %12 to ptr
@@ -217,7 +217,7 @@ define i64 @has_domain(i64 %0, i64 %1, i64 %2) nounwind {
   %32 = icmp eq i64 %2, %31
   br i1 %32, label %39, label %33
 33:
-  %34 = add i64 %0, 296
+  %34 = add i64 %0, 304
   %35 = inttoptr i64 %34 to ptr
   %36 = load i64, ptr %35, align 8
   %37 = inttoptr i64 %36 to ptr
@@ -327,7 +327,7 @@ define i64 @calculate(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
     i64 2, label %20
   ]
 10:
-  %11 = add i64 %0, 320
+  %11 = add i64 %0, 328
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
   %14 = inttoptr i64 %13 to ptr
@@ -505,7 +505,7 @@ define i64 @less(i64 %0, i64 %1, i64 %2) nounwind {
   %6 = icmp eq i64 %5, 0
   br i1 %6, label %7, label %14
 7:
-  %8 = add i64 %0, 320
+  %8 = add i64 %0, 328
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
   %11 = inttoptr i64 %10 to ptr
@@ -528,7 +528,7 @@ define i64 @at_most(i64 %0, i64 %1, i64 %2) nounwind {
   %6 = icmp eq i64 %5, 0
   br i1 %6, label %7, label %14
 7:
-  %8 = add i64 %0, 320
+  %8 = add i64 %0, 328
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
   %11 = inttoptr i64 %10 to ptr
@@ -562,7 +562,7 @@ define i64 @is_between(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 16:
   %17 = and i64 %1, 255
   %18 = icmp eq i64 %17, 14
-  %19 = add i64 %0, 320
+  %19 = add i64 %0, 328
   %20 = inttoptr i64 %19 to ptr
   %21 = load i64, ptr %20, align 8
   %22 = inttoptr i64 %21 to ptr
@@ -597,7 +597,7 @@ define i64 @is_natural(i64 %0, i64 %1) nounwind {
   %11 = icmp eq i64 %10, 14
   br i1 %11, label %20, label %12
 12:
-  %13 = add i64 %0, 320
+  %13 = add i64 %0, 328
   %14 = inttoptr i64 %13 to ptr
   %15 = load i64, ptr %14, align 8
   %16 = inttoptr i64 %15 to ptr
@@ -782,7 +782,7 @@ define i64 @peek(i64 %0, i64 %1, i64 %2) nounwind {
   %65 = zext i32 %64 to i64
   br label %72
 66:
-  %67 = add i64 %0, 312
+  %67 = add i64 %0, 320
   %68 = inttoptr i64 %67 to ptr
   %69 = load i64, ptr %68, align 8
   %70 = inttoptr i64 %69 to ptr
@@ -883,7 +883,7 @@ define i64 @apply(i64 %0, i64 %1, i64 %2) nounwind {
   %65 = zext i32 %64 to i64
   br label %72
 66:
-  %67 = add i64 %0, 312
+  %67 = add i64 %0, 320
   %68 = inttoptr i64 %67 to ptr
   %69 = load i64, ptr %68, align 8
   %70 = inttoptr i64 %69 to ptr
@@ -1044,7 +1044,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %134 = or i1 %133, %132
   br i1 %134, label %135, label %170
 135:
-  %136 = add i64 %0, 304
+  %136 = add i64 %0, 312
   %137 = inttoptr i64 %136 to ptr
   %138 = load i64, ptr %137, align 8
   %139 = inttoptr i64 %138 to ptr
@@ -1213,7 +1213,7 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %113 = or i1 %112, %111
   br i1 %113, label %114, label %143
 114:
-  %115 = add i64 %0, 304
+  %115 = add i64 %0, 312
   %116 = inttoptr i64 %115 to ptr
   %117 = load i64, ptr %116, align 8
   %118 = inttoptr i64 %117 to ptr
@@ -1387,7 +1387,7 @@ define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %66 = or i1 %65, %64
   br i1 %66, label %67, label %108
 67:
-  %68 = add i64 %0, 304
+  %68 = add i64 %0, 312
   %69 = inttoptr i64 %68 to ptr
   %70 = load i64, ptr %69, align 8
   %71 = inttoptr i64 %70 to ptr
@@ -1713,7 +1713,7 @@ define noundef i64 @enter(i64 %0, i64 %1) nounwind {
   %4 = inttoptr i64 %3 to ptr
   %5 = load i64, ptr %4, align 8
   %6 = icmp eq i64 %5, 0
-  br i1 %6, label %7, label %26
+  br i1 %6, label %7, label %23
 7:
   %8 = shl nsw i64 %1, 7
   %9 = add i64 %0, 2097688
@@ -1722,20 +1722,17 @@ define noundef i64 @enter(i64 %0, i64 %1) nounwind {
   %12 = load i64, ptr %11, align 8
   %13 = add nsw i64 %12, 1
   store i64 %13, ptr %11, align 8
-  %14 = add i64 %0, 32
+  %14 = add i64 %0, 384
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
-  %17 = add i64 %16, 224
-  %18 = inttoptr i64 %17 to ptr
-  %19 = load i64, ptr %18, align 8
-  %20 = shl i64 %1, 3
-  %21 = add i64 %19, %20
-  %22 = inttoptr i64 %21 to ptr
-  %23 = load i64, ptr %22, align 8
-  %24 = inttoptr i64 %23 to ptr
-  %25 = tail call i64 %24(i64 %0)
-  br label %26
-26:
+  %17 = shl i64 %1, 3
+  %18 = add i64 %16, %17
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = inttoptr i64 %20 to ptr
+  %22 = tail call i64 %21(i64 %0)
+  br label %23
+23:
   ret i64 0
 }
 define i64 @recall0(i64 %0, i64 %1) nounwind {

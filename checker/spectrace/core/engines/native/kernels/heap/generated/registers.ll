@@ -1,4 +1,4 @@
-; made from 9ed22aef410c045092f05e44224f6a41f72780718937b496d587995883c24f95
+; made from aa5c0d512e394ba57ea518a2854d06557b28da4bb5989c8d3cfb3a028f5831e6
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1
@@ -223,7 +223,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %71, label %72, label %169
 72:
   %73 = phi i64 [ %3, %69 ], [ %181, %169 ]
-  %74 = add i64 %1, 352
+  %74 = add i64 %1, 360
   %75 = inttoptr i64 %74 to ptr
   %76 = load i64, ptr %75, align 8
   %77 = icmp eq i64 %3, 0
@@ -232,13 +232,13 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %80 = xor i64 %79, %78
   %81 = add nsw i64 %80, %76
   %82 = add nsw i64 %81, %32
-  %83 = add i64 %1, 360
+  %83 = add i64 %1, 368
   %84 = inttoptr i64 %83 to ptr
   %85 = load i64, ptr %84, align 8
   %86 = icmp sgt i64 %82, %85
   br i1 %86, label %95, label %87
 87:
-  %88 = add i64 %1, 368
+  %88 = add i64 %1, 376
   %89 = inttoptr i64 %88 to ptr
   %90 = load i64, ptr %89, align 8
   %91 = add i64 %70, 128
@@ -323,7 +323,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %160 = add i64 %70, 128
   %161 = inttoptr i64 %160 to ptr
   %162 = load i64, ptr %161, align 8
-  %163 = add i64 %1, 368
+  %163 = add i64 %1, 376
   %164 = inttoptr i64 %163 to ptr
   store i64 %162, ptr %164, align 8
   %165 = add nsw i64 %159, %32
@@ -1463,10 +1463,10 @@ define noundef i64 @close_savepoint(i64 %0, i64 %1, i64 %2) nounwind {
   %19 = select i1 %17, i1 %18, i1 false
   br i1 %19, label %20, label %28
 20:
-  %21 = add i64 %0, 232
+  %21 = add i64 %0, 224
   %22 = inttoptr i64 %21 to ptr
   %23 = load i64, ptr %22, align 8
-  %24 = add i64 %0, 216
+  %24 = add i64 %0, 208
   %25 = inttoptr i64 %24 to ptr
   %26 = load i64, ptr %25, align 8
   %27 = icmp sgt i64 %23, %26

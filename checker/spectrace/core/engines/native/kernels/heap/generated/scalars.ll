@@ -1,4 +1,4 @@
-; made from 9cacf047fbafa776f816af75f8284c91dddc9805456b4e31bdd9accf83ecb189
+; made from f4197d80ab79bbdfed325d83b6aa5ee141160b3bca91b1ca708b3c67a19b8f1c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [4 x i64] [i64 297750249798, i64 1163219540, i64 435728179558, i64 1702195828], align 8
 @1 = private constant [6 x i64] [i64 34, i64 92, i64 110, i64 116, i64 114, i64 102], align 8
@@ -2051,7 +2051,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br i1 %71, label %72, label %169
 72:
   %73 = phi i64 [ %3, %69 ], [ %181, %169 ]
-  %74 = add i64 %1, 352
+  %74 = add i64 %1, 360
   %75 = inttoptr i64 %74 to ptr
   %76 = load i64, ptr %75, align 8
   %77 = icmp eq i64 %3, 0
@@ -2060,13 +2060,13 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %80 = xor i64 %79, %78
   %81 = add nsw i64 %80, %76
   %82 = add nsw i64 %81, %32
-  %83 = add i64 %1, 360
+  %83 = add i64 %1, 368
   %84 = inttoptr i64 %83 to ptr
   %85 = load i64, ptr %84, align 8
   %86 = icmp sgt i64 %82, %85
   br i1 %86, label %95, label %87
 87:
-  %88 = add i64 %1, 368
+  %88 = add i64 %1, 376
   %89 = inttoptr i64 %88 to ptr
   %90 = load i64, ptr %89, align 8
   %91 = add i64 %70, 128
@@ -2151,7 +2151,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %160 = add i64 %70, 128
   %161 = inttoptr i64 %160 to ptr
   %162 = load i64, ptr %161, align 8
-  %163 = add i64 %1, 368
+  %163 = add i64 %1, 376
   %164 = inttoptr i64 %163 to ptr
   store i64 %162, ptr %164, align 8
   %165 = add nsw i64 %159, %32
@@ -3161,10 +3161,10 @@ define i64 @print_line(i64 %0, i64 %1, i64 %2) nounwind {
   %10 = load i64, ptr %9, align 8
   %11 = call fastcc i32 @8(ptr %4, ptr %5, i64 %0, i64 %1, i64 0)
   %12 = icmp eq i32 %11, 0
-  br i1 %12, label %39, label %46
+  br i1 %12, label %45, label %52
 13:
-  %14 = phi i64 [ %19, %13 ], [ %42, %41 ]
-  %15 = phi i64 [ %20, %13 ], [ 8224, %41 ]
+  %14 = phi i64 [ %19, %13 ], [ %48, %47 ]
+  %15 = phi i64 [ %20, %13 ], [ 8224, %47 ]
   %16 = trunc nuw nsw i64 %15 to i32
   %17 = and i32 %16, 255
   %18 = inttoptr i64 %14 to ptr
@@ -3173,41 +3173,50 @@ define i64 @print_line(i64 %0, i64 %1, i64 %2) nounwind {
   store i64 %19, ptr %9, align 8
   %20 = lshr i64 %15, 8
   %21 = icmp eq i64 %20, 0
-  br i1 %21, label %43, label %13
+  br i1 %21, label %49, label %13
 22:
   %23 = add i64 %0, 40
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
   %26 = icmp eq i64 %25, 0
-  br i1 %26, label %27, label %37
+  br i1 %26, label %27, label %43
 27:
-  %28 = add i64 %0, 32
+  %28 = add i64 %0, 288
   %29 = inttoptr i64 %28 to ptr
   %30 = load i64, ptr %29, align 8
-  %31 = add i64 %30, 216
-  %32 = inttoptr i64 %31 to ptr
-  %33 = load i64, ptr %32, align 8
-  %34 = load i64, ptr %9, align 8
-  %35 = inttoptr i64 %33 to ptr
-  %36 = tail call i64 %35(i64 %10, i64 %34)
-  br label %37
-37:
-  store i64 %10, ptr %9, align 8
-  %38 = select i1 %40, i64 258, i64 %2
-  br label %46
-39:
-  %40 = icmp eq i64 %2, 0
-  br i1 %40, label %22, label %41
-41:
-  %42 = load i64, ptr %9, align 8
-  br label %13
+  %31 = icmp eq i64 %30, 0
+  br i1 %31, label %33, label %32
+32:
+  store i64 8, ptr %24, align 8
+  br label %43
+33:
+  %34 = add i64 %0, 32
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = add i64 %36, 216
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i64, ptr %38, align 8
+  %40 = load i64, ptr %9, align 8
+  %41 = inttoptr i64 %39 to ptr
+  %42 = tail call i64 %41(i64 %10, i64 %40)
+  br label %43
 43:
-  %44 = call fastcc i32 @8(ptr %6, ptr %7, i64 %0, i64 %2, i64 0)
-  %45 = icmp eq i32 %44, 0
-  br i1 %45, label %22, label %46
-46:
-  %47 = phi i64 [ %38, %37 ], [ undef, %3 ], [ undef, %43 ]
-  ret i64 %47
+  store i64 %10, ptr %9, align 8
+  %44 = select i1 %46, i64 258, i64 %2
+  br label %52
+45:
+  %46 = icmp eq i64 %2, 0
+  br i1 %46, label %22, label %47
+47:
+  %48 = load i64, ptr %9, align 8
+  br label %13
+49:
+  %50 = call fastcc i32 @8(ptr %6, ptr %7, i64 %0, i64 %2, i64 0)
+  %51 = icmp eq i32 %50, 0
+  br i1 %51, label %22, label %52
+52:
+  %53 = phi i64 [ %44, %43 ], [ undef, %3 ], [ undef, %49 ]
+  ret i64 %53
 }
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.abs.i64(i64, i1 immarg)

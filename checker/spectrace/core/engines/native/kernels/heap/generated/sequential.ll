@@ -1,4 +1,4 @@
-; made from 0e3e0e7f2e96cd3315e0526acbebf1888d9254e6bedbdac6a0761d26c563327f
+; made from ffe32668846cb96c3d5ead3a68365c2bfa994f4f95c33c33d7b05980d0216c29
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %3 = add i64 %1, 64
@@ -50,7 +50,7 @@ define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
 43:
   %44 = phi i64 [ %42, %41 ], [ %11, %2 ]
   store i64 %44, ptr %13, align 8
-  %45 = add i64 %0, 240
+  %45 = add i64 %0, 232
   %46 = inttoptr i64 %45 to ptr
   store i64 0, ptr %46, align 8
   %47 = load i64, ptr %4, align 8
@@ -313,19 +313,19 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %5 = add i64 %4, 16
   %6 = inttoptr i64 %5 to ptr
   %7 = load i64, ptr %6, align 8
-  %8 = add i64 %0, 232
+  %8 = add i64 %0, 224
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
   %11 = add i64 %0, 40
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
   %14 = icmp eq i64 %13, 0
-  br i1 %14, label %15, label %444
+  br i1 %14, label %15, label %387
 15:
   %16 = add i64 %0, 32
   %17 = inttoptr i64 %16 to ptr
   %18 = load i64, ptr %17, align 8
-  %19 = add i64 %0, 200
+  %19 = add i64 %0, 192
   %20 = inttoptr i64 %19 to ptr
   %21 = load i64, ptr %20, align 8
   %22 = add i64 %0, 176
@@ -337,10 +337,10 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %28 = add i64 %0, 72
   %29 = inttoptr i64 %28 to ptr
   %30 = load i64, ptr %29, align 8
-  %31 = add i64 %0, 272
+  %31 = add i64 %0, 264
   %32 = inttoptr i64 %31 to ptr
   %33 = load i64, ptr %32, align 8
-  %34 = add i64 %0, 240
+  %34 = add i64 %0, 232
   %35 = inttoptr i64 %34 to ptr
   %36 = load i64, ptr %35, align 8
   %37 = add nsw i64 %36, %30
@@ -354,1314 +354,1262 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %44 = load i64, ptr %43, align 8
   %45 = add nsw i64 %44, %30
   store i64 %45, ptr %43, align 8
-  %46 = icmp eq i64 %21, 0
-  br i1 %46, label %181, label %47
-47:
-  %48 = add i64 %18, 408
-  %49 = inttoptr i64 %48 to ptr
-  %50 = load i64, ptr %49, align 8
-  %51 = icmp eq i64 %50, 0
-  br i1 %51, label %181, label %52
-52:
-  %53 = add i64 %18, 328
-  %54 = inttoptr i64 %53 to ptr
-  %55 = load i64, ptr %54, align 8
-  %56 = icmp sgt i64 %55, 3
-  br i1 %56, label %57, label %128
-57:
-  %58 = tail call i64 @llvm.usub.sat.i64(i64 %55, i64 12)
-  %59 = icmp samesign ult i64 %55, 13
-  br i1 %59, label %93, label %60
-60:
-  %61 = phi i64 [ %90, %60 ], [ 0, %57 ]
-  %62 = phi i64 [ %91, %60 ], [ 0, %57 ]
-  %63 = shl nsw i64 %62, 3
-  %64 = add nsw i64 %63, %21
-  %65 = add nsw i64 %63, %24
-  %66 = inttoptr i64 %64 to ptr
-  %67 = load <4 x i64>, ptr %66, align 8
-  %68 = add i64 %64, 32
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load <4 x i64>, ptr %69, align 8
-  %71 = add i64 %64, 64
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load <4 x i64>, ptr %72, align 8
-  %74 = inttoptr i64 %65 to ptr
-  %75 = load <4 x i64>, ptr %74, align 8
-  %76 = add i64 %65, 32
-  %77 = inttoptr i64 %76 to ptr
-  %78 = load <4 x i64>, ptr %77, align 8
-  %79 = add i64 %65, 64
-  %80 = inttoptr i64 %79 to ptr
-  %81 = load <4 x i64>, ptr %80, align 8
-  %82 = icmp ne <4 x i64> %67, %75
-  %83 = icmp ne <4 x i64> %70, %78
-  %84 = or <4 x i1> %82, %83
-  %85 = icmp ne <4 x i64> %73, %81
-  %86 = or <4 x i1> %84, %85
-  %87 = bitcast <4 x i1> %86 to i4
-  %88 = icmp ne i4 %87, 0
-  %89 = zext i1 %88 to i64
-  %90 = or i64 %61, %89
-  %91 = add nuw nsw i64 %62, 12
-  %92 = icmp slt i64 %91, %58
-  br i1 %92, label %60, label %93
-93:
-  %94 = phi i64 [ 0, %57 ], [ %90, %60 ]
-  %95 = shl nsw i64 %58, 3
-  %96 = add nsw i64 %95, %21
-  %97 = add nsw i64 %95, %24
-  %98 = sub nsw i64 %55, %58
-  %99 = add nsw i64 %98, -4
-  %100 = inttoptr i64 %96 to ptr
-  %101 = load <4 x i64>, ptr %100, align 8
-  %102 = shl i64 %99, 2
-  %103 = and i64 %102, -8
-  %104 = add i64 %103, %96
-  %105 = inttoptr i64 %104 to ptr
-  %106 = load <4 x i64>, ptr %105, align 8
-  %107 = shl i64 %99, 3
-  %108 = add i64 %107, %96
+  %46 = icmp ne i64 %21, 0
+  %47 = select i1 %46, i64 %21, i64 %24
+  %48 = load i64, ptr %17, align 8
+  %49 = add i64 %48, 336
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i64, ptr %50, align 8
+  %52 = add i64 %48, 328
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i64, ptr %53, align 8
+  %55 = load i64, ptr %9, align 8
+  %56 = add i64 %0, 200
+  %57 = inttoptr i64 %56 to ptr
+  %58 = load i64, ptr %57, align 8
+  %59 = add nsw i64 %54, %51
+  %60 = mul nsw i64 %55, %59
+  %61 = add nsw i64 %60, %51
+  %62 = shl nsw i64 %61, 3
+  %63 = add nsw i64 %62, %58
+  %64 = add i64 %0, 208
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i64, ptr %65, align 8
+  %67 = icmp slt i64 %55, %66
+  %68 = select i1 %67, i64 %63, i64 %24
+  %69 = tail call i64 @llvm.smax.i64(i64 %54, i64 0)
+  %70 = shl nuw i64 %69, 1
+  %71 = icmp sgt i64 %70, 0
+  br i1 %71, label %72, label %370
+72:
+  %73 = phi i64 [ %85, %72 ], [ 0, %15 ]
+  %74 = phi i64 [ %75, %72 ], [ 0, %15 ]
+  %75 = add nuw nsw i64 %74, 1
+  %76 = shl i64 %74, 2
+  %77 = add i64 %76, %24
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i32, ptr %78, align 4
+  %80 = add i64 %76, %47
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i32, ptr %81, align 4
+  %83 = xor i32 %82, %79
+  %84 = zext i32 %83 to i64
+  %85 = or i64 %73, %84
+  %86 = add i64 %76, %68
+  %87 = inttoptr i64 %86 to ptr
+  store i32 %79, ptr %87, align 4
+  %88 = icmp eq i64 %75, %70
+  br i1 %88, label %368, label %72
+89:
+  %90 = add i64 %18, 408
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = icmp eq i64 %92, 0
+  br i1 %93, label %124, label %94
+94:
+  %95 = add i64 %0, 256
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  %98 = add i64 %0, 272
+  %99 = inttoptr i64 %98 to ptr
+  %100 = load i64, ptr %99, align 8
+  %101 = or i64 %100, %97
+  %102 = add i64 %0, 248
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load i64, ptr %103, align 8
+  %105 = or i64 %101, %104
+  %106 = icmp eq i64 %105, 0
+  br i1 %106, label %107, label %387
+107:
+  store i64 1, ptr %96, align 8
+  %108 = add i64 %18, 288
   %109 = inttoptr i64 %108 to ptr
-  %110 = load <4 x i64>, ptr %109, align 8
-  %111 = inttoptr i64 %97 to ptr
-  %112 = load <4 x i64>, ptr %111, align 8
-  %113 = add i64 %103, %97
+  %110 = load i64, ptr %109, align 8
+  %111 = icmp eq i64 %110, 0
+  br i1 %111, label %387, label %112
+112:
+  %113 = add i64 %0, 88
   %114 = inttoptr i64 %113 to ptr
-  %115 = load <4 x i64>, ptr %114, align 8
-  %116 = add i64 %107, %97
-  %117 = inttoptr i64 %116 to ptr
-  %118 = load <4 x i64>, ptr %117, align 8
-  %119 = icmp ne <4 x i64> %101, %112
-  %120 = icmp ne <4 x i64> %106, %115
-  %121 = or <4 x i1> %119, %120
-  %122 = icmp ne <4 x i64> %110, %118
-  %123 = or <4 x i1> %121, %122
-  %124 = bitcast <4 x i1> %123 to i4
-  %125 = icmp ne i4 %124, 0
-  %126 = zext i1 %125 to i64
-  %127 = or i64 %94, %126
-  br label %416
-128:
-  %129 = and i64 %55, 2
-  %130 = icmp eq i64 %129, 0
-  br i1 %130, label %139, label %131
-131:
-  %132 = inttoptr i64 %21 to ptr
-  %133 = load <2 x i64>, ptr %132, align 8
-  %134 = inttoptr i64 %24 to ptr
-  %135 = load <2 x i64>, ptr %134, align 8
-  %136 = icmp ne <2 x i64> %133, %135
-  %137 = bitcast <2 x i1> %136 to i2
-  %138 = zext i2 %137 to i64
-  br label %139
-139:
-  %140 = phi i64 [ %138, %131 ], [ 0, %128 ]
-  %141 = phi i64 [ 16, %131 ], [ 0, %128 ]
-  %142 = and i64 %55, 1
-  %143 = icmp eq i64 %142, 0
-  br i1 %143, label %416, label %144
+  %115 = load i64, ptr %114, align 8
+  %116 = inttoptr i64 %115 to ptr
+  %117 = tail call i64 %116(i64 %0, i64 %110)
+  %118 = and i64 %117, -257
+  %119 = icmp eq i64 %118, 2
+  br i1 %119, label %387, label %120
+120:
+  %121 = load i64, ptr %12, align 8
+  %122 = icmp eq i64 %121, 8
+  br i1 %122, label %387, label %123
+123:
+  store i64 2, ptr %12, align 8
+  br label %387
+124:
+  %125 = add i64 %0, 56
+  %126 = inttoptr i64 %125 to ptr
+  store i64 %24, ptr %126, align 8
+  %127 = add i64 %0, 64
+  %128 = inttoptr i64 %127 to ptr
+  store i64 %27, ptr %128, align 8
+  %129 = add i64 %18, 296
+  %130 = inttoptr i64 %129 to ptr
+  %131 = load i64, ptr %130, align 8
+  %132 = icmp eq i64 %131, 0
+  br i1 %132, label %147, label %133
+133:
+  %134 = add i64 %0, 88
+  %135 = inttoptr i64 %134 to ptr
+  %136 = load i64, ptr %135, align 8
+  %137 = inttoptr i64 %136 to ptr
+  %138 = tail call i64 %137(i64 %0, i64 %131)
+  %139 = and i64 %138, -257
+  %140 = icmp eq i64 %139, 2
+  br i1 %140, label %145, label %141
+141:
+  %142 = load i64, ptr %12, align 8
+  %143 = icmp eq i64 %142, 8
+  br i1 %143, label %145, label %144
 144:
-  %145 = add i64 %141, %21
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load i64, ptr %146, align 8
-  %148 = add i64 %141, %24
-  %149 = inttoptr i64 %148 to ptr
-  %150 = load i64, ptr %149, align 8
-  %151 = icmp ne i64 %147, %150
-  %152 = zext i1 %151 to i64
-  %153 = or i64 %140, %152
-  br label %416
-154:
-  %155 = add i64 %0, 264
-  %156 = inttoptr i64 %155 to ptr
-  %157 = load i64, ptr %156, align 8
-  %158 = add i64 %0, 280
-  %159 = inttoptr i64 %158 to ptr
-  %160 = load i64, ptr %159, align 8
-  %161 = or i64 %160, %157
-  %162 = add i64 %0, 256
-  %163 = inttoptr i64 %162 to ptr
-  %164 = load i64, ptr %163, align 8
-  %165 = or i64 %161, %164
-  %166 = icmp eq i64 %165, 0
-  br i1 %166, label %167, label %444
-167:
-  store i64 1, ptr %156, align 8
-  %168 = add i64 %18, 288
+  store i64 2, ptr %12, align 8
+  br label %145
+145:
+  %146 = icmp ne i64 %138, 258
+  br label %147
+147:
+  %148 = phi i1 [ %146, %145 ], [ false, %124 ]
+  %149 = xor i1 %46, true
+  %150 = or i1 %148, %149
+  br i1 %150, label %156, label %151
+151:
+  store i64 %21, ptr %126, align 8
+  store i64 %24, ptr %128, align 8
+  %152 = add i64 %18, 304
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i64, ptr %153, align 8
+  %155 = icmp eq i64 %154, 0
+  br i1 %155, label %158, label %373
+156:
+  %157 = or i1 %46, %148
+  br i1 %157, label %289, label %158
+158:
+  %159 = load i64, ptr %17, align 8
+  %160 = load i64, ptr %9, align 8
+  %161 = add nsw i64 %160, 1
+  store i64 %161, ptr %9, align 8
+  %162 = load i64, ptr %65, align 8
+  %163 = icmp slt i64 %160, %162
+  br i1 %163, label %164, label %294
+164:
+  %165 = add i64 %159, 336
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load i64, ptr %166, align 8
+  %168 = add i64 %159, 328
   %169 = inttoptr i64 %168 to ptr
   %170 = load i64, ptr %169, align 8
-  %171 = icmp eq i64 %170, 0
-  br i1 %171, label %444, label %172
-172:
-  %173 = add i64 %0, 88
-  %174 = inttoptr i64 %173 to ptr
-  %175 = load i64, ptr %174, align 8
-  %176 = inttoptr i64 %175 to ptr
-  %177 = tail call i64 %176(i64 %0, i64 %170)
-  %178 = and i64 %177, -257
-  %179 = icmp eq i64 %178, 2
-  br i1 %179, label %444, label %180
+  %171 = load i64, ptr %57, align 8
+  %172 = shl i64 %160, 3
+  %173 = add nsw i64 %170, %167
+  %174 = mul nsw i64 %173, %172
+  %175 = add nsw i64 %174, %171
+  %176 = add i64 %0, 216
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i64, ptr %177, align 8
+  %179 = icmp eq i64 %178, 0
+  br i1 %179, label %184, label %180
 180:
-  store i64 2, ptr %12, align 8
-  br label %444
-181:
-  %182 = add i64 %0, 56
+  %181 = load i64, ptr %39, align 8
+  %182 = add i64 %178, %172
   %183 = inttoptr i64 %182 to ptr
-  store i64 %24, ptr %183, align 8
-  %184 = add i64 %0, 64
-  %185 = inttoptr i64 %184 to ptr
-  store i64 %27, ptr %185, align 8
-  %186 = add i64 %18, 296
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load i64, ptr %187, align 8
-  %189 = icmp eq i64 %188, 0
-  br i1 %189, label %430, label %419
-190:
-  store i64 %21, ptr %183, align 8
-  store i64 %24, ptr %185, align 8
-  %191 = add i64 %18, 304
-  %192 = inttoptr i64 %191 to ptr
-  %193 = load i64, ptr %192, align 8
-  %194 = icmp eq i64 %193, 0
-  br i1 %194, label %198, label %433
-195:
-  %196 = xor i1 %431, true
-  %197 = and i1 %46, %196
-  br i1 %197, label %198, label %341
-198:
-  %199 = load i64, ptr %17, align 8
-  %200 = load i64, ptr %9, align 8
-  %201 = add nsw i64 %200, 1
-  store i64 %201, ptr %9, align 8
-  %202 = add i64 %0, 216
-  %203 = inttoptr i64 %202 to ptr
-  %204 = load i64, ptr %203, align 8
-  %205 = icmp slt i64 %200, %204
-  br i1 %205, label %206, label %346
-206:
-  %207 = add i64 %199, 336
-  %208 = inttoptr i64 %207 to ptr
-  %209 = load i64, ptr %208, align 8
-  %210 = add i64 %199, 328
+  store i64 %181, ptr %183, align 8
+  br label %184
+184:
+  %185 = icmp eq i64 %167, 0
+  br i1 %185, label %294, label %186
+186:
+  %187 = add i64 %0, 280
+  %188 = inttoptr i64 %187 to ptr
+  %189 = load i64, ptr %188, align 8
+  %190 = icmp eq i64 %189, 0
+  br i1 %190, label %191, label %294
+191:
+  %192 = load i64, ptr %17, align 8
+  %193 = add i64 %192, 336
+  %194 = inttoptr i64 %193 to ptr
+  %195 = load i64, ptr %194, align 8
+  %196 = shl i64 %195, 3
+  %197 = add i64 %0, 48
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load i64, ptr %198, align 8
+  %200 = add i64 %196, %175
+  %201 = add i64 %192, 368
+  %202 = inttoptr i64 %201 to ptr
+  %203 = add i64 %0, 88
+  %204 = inttoptr i64 %203 to ptr
+  %205 = load i64, ptr %202, align 8
+  %206 = icmp eq i64 %205, 0
+  br i1 %206, label %278, label %207
+207:
+  %208 = add i64 %192, 352
+  %209 = inttoptr i64 %208 to ptr
+  %210 = add i64 %192, 360
   %211 = inttoptr i64 %210 to ptr
-  %212 = load i64, ptr %211, align 8
-  %213 = add i64 %0, 208
-  %214 = inttoptr i64 %213 to ptr
-  %215 = load i64, ptr %214, align 8
-  %216 = shl i64 %200, 3
-  %217 = add nsw i64 %212, %209
-  %218 = mul nsw i64 %217, %216
-  %219 = add nsw i64 %218, %215
-  %220 = shl nsw i64 %209, 3
-  %221 = add nsw i64 %219, %220
-  %222 = icmp sgt i64 %212, 3
-  br i1 %222, label %223, label %234
-223:
-  %224 = phi i64 [ %231, %223 ], [ 0, %206 ]
-  %225 = shl nsw i64 %224, 3
-  %226 = add nsw i64 %225, %24
-  %227 = add nsw i64 %225, %221
-  %228 = inttoptr i64 %226 to ptr
-  %229 = load <4 x i64>, ptr %228, align 8
-  %230 = inttoptr i64 %227 to ptr
-  store <4 x i64> %229, ptr %230, align 8
-  %231 = add nuw nsw i64 %224, 4
-  %232 = add nuw nsw i64 %224, 8
-  %233 = icmp sgt i64 %232, %212
-  br i1 %233, label %234, label %223
-234:
-  %235 = phi i64 [ 0, %206 ], [ %231, %223 ]
-  %236 = and i64 %212, 2
-  %237 = icmp eq i64 %236, 0
-  br i1 %237, label %246, label %238
-238:
-  %239 = shl nsw i64 %235, 3
-  %240 = add nsw i64 %239, %24
-  %241 = add nsw i64 %239, %221
-  %242 = inttoptr i64 %240 to ptr
-  %243 = load <2 x i64>, ptr %242, align 8
-  %244 = inttoptr i64 %241 to ptr
-  store <2 x i64> %243, ptr %244, align 8
-  %245 = add nsw i64 %235, 2
-  br label %246
+  %212 = add i64 %192, 312
+  %213 = inttoptr i64 %212 to ptr
+  %214 = add i64 %192, 328
+  %215 = inttoptr i64 %214 to ptr
+  %216 = load i64, ptr %215, align 8
+  %217 = add i64 %216, %195
+  %218 = shl i64 %217, 3
+  %219 = load i64, ptr %213, align 8
+  %220 = load i64, ptr %211, align 8
+  %221 = or i64 %220, %219
+  %222 = load i64, ptr %209, align 8
+  %223 = inttoptr i64 %222 to ptr
+  %224 = tail call i64 %223(i64 %0, i64 %200, i64 %218, i64 1, i64 %221)
+  %225 = load i64, ptr %17, align 8
+  %226 = add i64 %225, 336
+  %227 = inttoptr i64 %226 to ptr
+  %228 = load i64, ptr %227, align 8
+  %229 = shl i64 %228, 3
+  br label %278
+230:
+  %231 = add i64 %280, 432
+  %232 = inttoptr i64 %231 to ptr
+  %233 = load i64, ptr %232, align 8
+  %234 = icmp slt i64 %233, 1
+  br i1 %234, label %277, label %252
+235:
+  %236 = load i64, ptr %26, align 8
+  store i64 %281, ptr %126, align 8
+  store i64 %236, ptr %128, align 8
+  %237 = load i64, ptr %198, align 8
+  %238 = add i64 %280, 312
+  %239 = inttoptr i64 %238 to ptr
+  %240 = load i64, ptr %239, align 8
+  %241 = load i64, ptr %204, align 8
+  %242 = inttoptr i64 %241 to ptr
+  %243 = tail call i64 %242(i64 %0, i64 %240)
+  %244 = load i64, ptr %12, align 8
+  %245 = icmp eq i64 %244, 0
+  br i1 %245, label %246, label %277
 246:
-  %247 = phi i64 [ %245, %238 ], [ %235, %234 ]
-  %248 = and i64 %212, 1
-  %249 = icmp eq i64 %248, 0
-  br i1 %249, label %257, label %250
-250:
-  %251 = shl i64 %247, 3
-  %252 = add i64 %251, %24
-  %253 = inttoptr i64 %252 to ptr
-  %254 = load i64, ptr %253, align 8
-  %255 = add i64 %251, %221
-  %256 = inttoptr i64 %255 to ptr
-  store i64 %254, ptr %256, align 8
-  br label %257
-257:
-  %258 = add i64 %0, 224
-  %259 = inttoptr i64 %258 to ptr
-  %260 = load i64, ptr %259, align 8
-  %261 = icmp eq i64 %260, 0
-  br i1 %261, label %266, label %262
-262:
-  %263 = load i64, ptr %39, align 8
-  %264 = add i64 %260, %216
+  %247 = load i64, ptr %198, align 8
+  %248 = sub nsw i64 %247, %237
+  %249 = freeze i64 %248
+  %250 = ashr i64 %249, 2
+  %251 = icmp slt i64 %250, 1
+  br i1 %251, label %277, label %267
+252:
+  %253 = phi i64 [ %254, %252 ], [ 0, %230 ]
+  %254 = add nuw nsw i64 %253, 1
+  %255 = shl i64 %253, 3
+  %256 = add i64 %255, %287
+  %257 = inttoptr i64 %256 to ptr
+  %258 = load i64, ptr %257, align 8
+  %259 = shl i64 %258, 2
+  %260 = add i64 %259, %281
+  %261 = inttoptr i64 %260 to ptr
+  %262 = load i32, ptr %261, align 4
+  %263 = shl i64 %253, 2
+  %264 = add i64 %263, %175
   %265 = inttoptr i64 %264 to ptr
-  store i64 %263, ptr %265, align 8
-  br label %266
-266:
-  %267 = icmp eq i64 %209, 0
-  br i1 %267, label %346, label %268
-268:
-  %269 = load i64, ptr %17, align 8
-  %270 = add i64 %269, 320
-  %271 = inttoptr i64 %270 to ptr
-  %272 = load i64, ptr %271, align 8
-  %273 = add i64 %269, 312
-  %274 = inttoptr i64 %273 to ptr
-  %275 = load i64, ptr %274, align 8
-  %276 = add i64 %269, 368
-  %277 = inttoptr i64 %276 to ptr
-  %278 = load i64, ptr %277, align 8
-  %279 = icmp eq i64 %278, 0
-  br i1 %279, label %299, label %280
-280:
-  %281 = add i64 %0, 192
-  %282 = inttoptr i64 %281 to ptr
-  %283 = load i64, ptr %282, align 8
-  %284 = shl i64 %272, 2
-  %285 = add i64 %284, %24
+  store i32 %262, ptr %265, align 4
+  %266 = icmp eq i64 %233, %254
+  br i1 %266, label %277, label %252
+267:
+  %268 = phi i64 [ %269, %267 ], [ 0, %246 ]
+  %269 = add nuw nsw i64 %268, 1
+  %270 = shl i64 %268, 2
+  %271 = add i64 %270, %237
+  %272 = inttoptr i64 %271 to ptr
+  %273 = load i32, ptr %272, align 4
+  %274 = add i64 %270, %175
+  %275 = inttoptr i64 %274 to ptr
+  store i32 %273, ptr %275, align 4
+  %276 = icmp eq i64 %269, %250
+  br i1 %276, label %277, label %267
+277:
+  store i64 %199, ptr %198, align 8
+  br label %294
+278:
+  %279 = phi i64 [ %229, %207 ], [ %196, %191 ]
+  %280 = phi i64 [ %225, %207 ], [ %192, %191 ]
+  %281 = phi i64 [ %224, %207 ], [ %200, %191 ]
+  %282 = add i64 %175, -8
+  %283 = add i64 %282, %279
+  %284 = inttoptr i64 %283 to ptr
+  store i64 0, ptr %284, align 8
+  %285 = add i64 %280, 424
   %286 = inttoptr i64 %285 to ptr
-  %287 = load i32, ptr %286, align 4
-  %288 = add i64 %283, %284
-  %289 = inttoptr i64 %288 to ptr
-  store i32 %287, ptr %289, align 4
-  %290 = add i64 %269, 352
+  %287 = load i64, ptr %286, align 8
+  %288 = icmp eq i64 %287, 0
+  br i1 %288, label %235, label %230
+289:
+  %290 = add i64 %0, 240
   %291 = inttoptr i64 %290 to ptr
   %292 = load i64, ptr %291, align 8
-  %293 = add i64 %269, 360
-  %294 = inttoptr i64 %293 to ptr
-  %295 = load i64, ptr %294, align 8
-  %296 = or i64 %295, %275
-  %297 = inttoptr i64 %292 to ptr
-  %298 = tail call i64 %297(i64 %0, i64 %24, i64 %283, i64 %296)
-  br label %299
-299:
-  %300 = phi i64 [ %283, %280 ], [ %24, %268 ]
-  %301 = icmp eq i64 %275, 0
-  br i1 %301, label %320, label %302
-302:
-  %303 = load i64, ptr %26, align 8
-  store i64 %300, ptr %183, align 8
-  store i64 %303, ptr %185, align 8
-  %304 = add i64 %0, 48
-  %305 = inttoptr i64 %304 to ptr
-  %306 = load i64, ptr %305, align 8
-  %307 = add i64 %0, 88
+  %293 = add nsw i64 %292, %30
+  store i64 %293, ptr %291, align 8
+  br label %294
+294:
+  %295 = phi i1 [ false, %289 ], [ true, %158 ], [ true, %184 ], [ true, %186 ], [ true, %277 ]
+  %296 = add i64 %0, 272
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load i64, ptr %297, align 8
+  %299 = icmp eq i64 %298, 0
+  br i1 %299, label %300, label %353
+300:
+  %301 = add i64 %0, 248
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i64, ptr %302, align 8
+  %304 = icmp eq i64 %303, 0
+  br i1 %304, label %305, label %353
+305:
+  store i64 %24, ptr %126, align 8
+  store i64 %27, ptr %128, align 8
+  br i1 %295, label %325, label %306
+306:
+  %307 = add i64 %18, 272
   %308 = inttoptr i64 %307 to ptr
   %309 = load i64, ptr %308, align 8
-  %310 = inttoptr i64 %309 to ptr
-  %311 = tail call i64 %310(i64 %0, i64 %275)
-  %312 = load i64, ptr %12, align 8
-  %313 = icmp eq i64 %312, 0
-  br i1 %313, label %314, label %318
-314:
-  %315 = load i64, ptr %305, align 8
-  %316 = sub nsw i64 %315, %306
-  %317 = ashr i64 %316, 2
-  br label %318
-318:
-  %319 = phi i64 [ %317, %314 ], [ 0, %302 ]
-  store i64 %306, ptr %305, align 8
-  br label %320
-320:
-  %321 = phi i64 [ %319, %318 ], [ %272, %299 ]
-  %322 = phi i64 [ %306, %318 ], [ %300, %299 ]
-  %323 = add i64 %269, 336
-  %324 = inttoptr i64 %323 to ptr
-  %325 = load i64, ptr %324, align 8
-  %326 = shl i64 %325, 3
-  %327 = add i64 %219, -8
-  %328 = add i64 %327, %326
-  %329 = inttoptr i64 %328 to ptr
-  store i64 0, ptr %329, align 8
-  %330 = icmp slt i64 %321, 1
-  br i1 %330, label %346, label %331
-331:
-  %332 = phi i64 [ %333, %331 ], [ 0, %320 ]
-  %333 = add nuw nsw i64 %332, 1
-  %334 = shl i64 %332, 2
-  %335 = add i64 %334, %322
-  %336 = inttoptr i64 %335 to ptr
-  %337 = load i32, ptr %336, align 4
-  %338 = add i64 %334, %219
+  %310 = icmp eq i64 %309, 0
+  br i1 %310, label %325, label %311
+311:
+  %312 = add i64 %0, 88
+  %313 = inttoptr i64 %312 to ptr
+  %314 = load i64, ptr %313, align 8
+  %315 = inttoptr i64 %314 to ptr
+  %316 = tail call i64 %315(i64 %0, i64 %309)
+  %317 = and i64 %316, -257
+  %318 = icmp eq i64 %317, 2
+  br i1 %318, label %323, label %319
+319:
+  %320 = load i64, ptr %12, align 8
+  %321 = icmp eq i64 %320, 8
+  br i1 %321, label %323, label %322
+322:
+  store i64 2, ptr %12, align 8
+  br label %323
+323:
+  %324 = icmp eq i64 %316, 258
+  br label %325
+325:
+  %326 = phi i1 [ true, %305 ], [ %324, %323 ], [ true, %306 ]
+  br i1 %46, label %327, label %328
+327:
+  store i64 %21, ptr %126, align 8
+  store i64 %24, ptr %128, align 8
+  br label %328
+328:
+  br i1 %326, label %329, label %349
+329:
+  %330 = select i1 %46, i64 288, i64 280
+  %331 = add i64 %330, %18
+  %332 = inttoptr i64 %331 to ptr
+  %333 = load i64, ptr %332, align 8
+  %334 = icmp eq i64 %333, 0
+  br i1 %334, label %353, label %335
+335:
+  %336 = add i64 %0, 88
+  %337 = inttoptr i64 %336 to ptr
+  %338 = load i64, ptr %337, align 8
   %339 = inttoptr i64 %338 to ptr
-  store i32 %337, ptr %339, align 4
-  %340 = icmp eq i64 %321, %333
-  br i1 %340, label %346, label %331
-341:
-  %342 = add i64 %0, 248
-  %343 = inttoptr i64 %342 to ptr
-  %344 = load i64, ptr %343, align 8
-  %345 = add nsw i64 %344, %30
-  store i64 %345, ptr %343, align 8
-  br label %346
+  %340 = tail call i64 %339(i64 %0, i64 %333)
+  %341 = and i64 %340, -257
+  %342 = icmp eq i64 %341, 2
+  br i1 %342, label %347, label %343
+343:
+  %344 = load i64, ptr %12, align 8
+  %345 = icmp eq i64 %344, 8
+  br i1 %345, label %347, label %346
 346:
-  %347 = phi i1 [ false, %341 ], [ true, %198 ], [ true, %266 ], [ true, %320 ], [ true, %331 ]
-  %348 = add i64 %0, 280
-  %349 = inttoptr i64 %348 to ptr
-  %350 = load i64, ptr %349, align 8
+  store i64 2, ptr %12, align 8
+  br label %347
+347:
+  %348 = icmp eq i64 %340, 258
+  br i1 %348, label %353, label %349
+349:
+  %350 = load i64, ptr %12, align 8
   %351 = icmp eq i64 %350, 0
-  br i1 %351, label %352, label %399
+  br i1 %351, label %352, label %353
 352:
-  %353 = add i64 %0, 256
-  %354 = inttoptr i64 %353 to ptr
-  %355 = load i64, ptr %354, align 8
-  %356 = icmp eq i64 %355, 0
-  br i1 %356, label %357, label %399
-357:
-  store i64 %24, ptr %183, align 8
-  store i64 %27, ptr %185, align 8
-  br i1 %347, label %374, label %358
+  store i64 1, ptr %302, align 8
+  br label %353
+353:
+  br i1 %46, label %354, label %355
+354:
+  store i64 %21, ptr %126, align 8
+  store i64 %24, ptr %128, align 8
+  br label %387
+355:
+  store i64 %24, ptr %126, align 8
+  store i64 %27, ptr %128, align 8
+  %356 = load i64, ptr %12, align 8
+  %357 = icmp eq i64 %356, 0
+  br i1 %357, label %358, label %387
 358:
-  %359 = add i64 %18, 272
+  %359 = add i64 %0, 248
   %360 = inttoptr i64 %359 to ptr
   %361 = load i64, ptr %360, align 8
   %362 = icmp eq i64 %361, 0
-  br i1 %362, label %374, label %363
+  br i1 %362, label %363, label %367
 363:
-  %364 = add i64 %0, 88
-  %365 = inttoptr i64 %364 to ptr
-  %366 = load i64, ptr %365, align 8
-  %367 = inttoptr i64 %366 to ptr
-  %368 = tail call i64 %367(i64 %0, i64 %361)
-  %369 = and i64 %368, -257
-  %370 = icmp eq i64 %369, 2
-  br i1 %370, label %372, label %371
-371:
-  store i64 2, ptr %12, align 8
-  br label %372
-372:
-  %373 = icmp eq i64 %368, 258
-  br label %374
-374:
-  %375 = phi i1 [ true, %357 ], [ %373, %372 ], [ true, %358 ]
-  br i1 %46, label %377, label %376
-376:
-  store i64 %21, ptr %183, align 8
-  store i64 %24, ptr %185, align 8
-  br label %377
-377:
-  br i1 %375, label %378, label %395
-378:
-  %379 = select i1 %46, i64 280, i64 288
-  %380 = add i64 %379, %18
-  %381 = inttoptr i64 %380 to ptr
-  %382 = load i64, ptr %381, align 8
-  %383 = icmp eq i64 %382, 0
-  br i1 %383, label %399, label %384
-384:
-  %385 = add i64 %0, 88
-  %386 = inttoptr i64 %385 to ptr
-  %387 = load i64, ptr %386, align 8
-  %388 = inttoptr i64 %387 to ptr
-  %389 = tail call i64 %388(i64 %0, i64 %382)
-  %390 = and i64 %389, -257
-  %391 = icmp eq i64 %390, 2
-  br i1 %391, label %393, label %392
-392:
-  store i64 2, ptr %12, align 8
-  br label %393
-393:
-  %394 = icmp eq i64 %389, 258
-  br i1 %394, label %399, label %395
-395:
-  %396 = load i64, ptr %12, align 8
-  %397 = icmp eq i64 %396, 0
-  br i1 %397, label %398, label %399
-398:
-  store i64 1, ptr %354, align 8
-  br label %399
-399:
-  br i1 %46, label %401, label %400
-400:
-  store i64 %21, ptr %183, align 8
-  store i64 %24, ptr %185, align 8
-  br label %444
-401:
-  store i64 %24, ptr %183, align 8
-  store i64 %27, ptr %185, align 8
-  %402 = load i64, ptr %12, align 8
-  %403 = icmp eq i64 %402, 0
-  br i1 %403, label %404, label %444
-404:
-  %405 = add i64 %0, 256
-  %406 = inttoptr i64 %405 to ptr
-  %407 = load i64, ptr %406, align 8
-  %408 = icmp eq i64 %407, 0
-  br i1 %408, label %409, label %415
-409:
-  %410 = load i64, ptr %9, align 8
-  %411 = add i64 %0, 216
-  %412 = inttoptr i64 %411 to ptr
-  %413 = load i64, ptr %412, align 8
-  %414 = icmp sgt i64 %410, %413
-  br i1 %414, label %415, label %444
-415:
+  %364 = load i64, ptr %9, align 8
+  %365 = load i64, ptr %65, align 8
+  %366 = icmp sgt i64 %364, %365
+  br i1 %366, label %367, label %387
+367:
   store i64 4, ptr %12, align 8
-  br label %444
-416:
-  %417 = phi i64 [ %127, %93 ], [ %153, %144 ], [ %140, %139 ]
-  %418 = icmp eq i64 %417, 0
-  br i1 %418, label %154, label %181
-419:
-  %420 = add i64 %0, 88
+  br label %387
+368:
+  %369 = icmp eq i64 %85, 0
+  br label %370
+370:
+  %371 = phi i1 [ true, %15 ], [ %369, %368 ]
+  %372 = and i1 %46, %371
+  br i1 %372, label %89, label %124
+373:
+  %374 = add i64 %0, 88
+  %375 = inttoptr i64 %374 to ptr
+  %376 = load i64, ptr %375, align 8
+  %377 = inttoptr i64 %376 to ptr
+  %378 = tail call i64 %377(i64 %0, i64 %154)
+  %379 = and i64 %378, -257
+  %380 = icmp eq i64 %379, 2
+  br i1 %380, label %385, label %381
+381:
+  %382 = load i64, ptr %12, align 8
+  %383 = icmp eq i64 %382, 8
+  br i1 %383, label %385, label %384
+384:
+  store i64 2, ptr %12, align 8
+  br label %385
+385:
+  %386 = icmp eq i64 %378, 258
+  br i1 %386, label %158, label %289
+387:
+  %388 = load i64, ptr %12, align 8
+  %389 = and i64 %388, 2
+  %390 = icmp eq i64 %389, 0
+  br i1 %390, label %392, label %391
+391:
+  store i64 %10, ptr %9, align 8
+  br label %392
+392:
+  %393 = icmp eq i64 %7, 0
+  br i1 %393, label %1086, label %394
+394:
+  %395 = load i64, ptr %12, align 8
+  %396 = icmp eq i64 %395, 0
+  br i1 %396, label %397, label %1086
+397:
+  %398 = load i64, ptr %9, align 8
+  %399 = add i64 %0, 208
+  %400 = inttoptr i64 %399 to ptr
+  %401 = load i64, ptr %400, align 8
+  %402 = icmp sgt i64 %398, %401
+  br i1 %402, label %403, label %406
+403:
+  %404 = add i64 %7, 144
+  %405 = inttoptr i64 %404 to ptr
+  store i64 0, ptr %405, align 8
+  store i64 4, ptr %12, align 8
+  br label %1086
+406:
+  %407 = add i64 %7, 64
+  %408 = inttoptr i64 %407 to ptr
+  %409 = load i64, ptr %408, align 8
+  %410 = add i64 %0, 32
+  %411 = inttoptr i64 %410 to ptr
+  %412 = load i64, ptr %411, align 8
+  %413 = add i64 %0, 192
+  %414 = inttoptr i64 %413 to ptr
+  %415 = load i64, ptr %414, align 8
+  %416 = add i64 %0, 176
+  %417 = inttoptr i64 %416 to ptr
+  %418 = load i64, ptr %417, align 8
+  %419 = icmp sgt i64 %398, %10
+  %420 = add i64 %409, 112
   %421 = inttoptr i64 %420 to ptr
   %422 = load i64, ptr %421, align 8
-  %423 = inttoptr i64 %422 to ptr
-  %424 = tail call i64 %423(i64 %0, i64 %188)
-  %425 = and i64 %424, -257
-  %426 = icmp eq i64 %425, 2
-  br i1 %426, label %428, label %427
-427:
-  store i64 2, ptr %12, align 8
-  br label %428
-428:
-  %429 = icmp ne i64 %424, 258
-  br label %430
-430:
-  %431 = phi i1 [ %429, %428 ], [ false, %181 ]
-  %432 = or i1 %46, %431
-  br i1 %432, label %195, label %190
-433:
-  %434 = add i64 %0, 88
-  %435 = inttoptr i64 %434 to ptr
-  %436 = load i64, ptr %435, align 8
-  %437 = inttoptr i64 %436 to ptr
-  %438 = tail call i64 %437(i64 %0, i64 %193)
-  %439 = and i64 %438, -257
-  %440 = icmp eq i64 %439, 2
-  br i1 %440, label %442, label %441
-441:
-  store i64 2, ptr %12, align 8
-  br label %442
+  br i1 %419, label %423, label %840
+423:
+  %424 = add i64 %0, 200
+  %425 = inttoptr i64 %424 to ptr
+  %426 = load i64, ptr %425, align 8
+  %427 = shl i64 %10, 3
+  %428 = inttoptr i64 %409 to ptr
+  %429 = load i64, ptr %428, align 8
+  %430 = mul nsw i64 %429, %427
+  %431 = add nsw i64 %430, %426
+  %432 = add i64 %409, 96
+  %433 = inttoptr i64 %432 to ptr
+  %434 = load i64, ptr %433, align 8
+  %435 = add i64 %409, 104
+  %436 = inttoptr i64 %435 to ptr
+  %437 = load i64, ptr %436, align 8
+  %438 = add i64 %409, 424
+  %439 = inttoptr i64 %438 to ptr
+  %440 = load i64, ptr %439, align 8
+  %441 = icmp sgt i64 %440, 4
+  br i1 %441, label %442, label %533
 442:
-  %443 = icmp eq i64 %438, 258
-  br i1 %443, label %198, label %341
-444:
-  %445 = load i64, ptr %12, align 8
-  %446 = and i64 %445, 2
-  %447 = icmp eq i64 %446, 0
-  br i1 %447, label %449, label %448
-448:
-  store i64 %10, ptr %9, align 8
-  br label %449
-449:
-  %450 = icmp eq i64 %7, 0
-  br i1 %450, label %1134, label %451
-451:
-  %452 = load i64, ptr %12, align 8
-  %453 = icmp eq i64 %452, 0
-  br i1 %453, label %454, label %1134
-454:
-  %455 = load i64, ptr %9, align 8
-  %456 = add i64 %0, 216
-  %457 = inttoptr i64 %456 to ptr
-  %458 = load i64, ptr %457, align 8
-  %459 = icmp sgt i64 %455, %458
-  br i1 %459, label %460, label %463
-460:
-  %461 = add i64 %7, 144
-  %462 = inttoptr i64 %461 to ptr
-  store i64 0, ptr %462, align 8
-  store i64 4, ptr %12, align 8
-  br label %1134
-463:
-  %464 = add i64 %7, 64
-  %465 = inttoptr i64 %464 to ptr
-  %466 = load i64, ptr %465, align 8
-  %467 = add i64 %0, 32
-  %468 = inttoptr i64 %467 to ptr
-  %469 = load i64, ptr %468, align 8
-  %470 = add i64 %0, 200
-  %471 = inttoptr i64 %470 to ptr
-  %472 = load i64, ptr %471, align 8
-  %473 = add i64 %0, 176
-  %474 = inttoptr i64 %473 to ptr
-  %475 = load i64, ptr %474, align 8
-  %476 = icmp sgt i64 %455, %10
-  %477 = add i64 %466, 112
-  %478 = inttoptr i64 %477 to ptr
-  %479 = load i64, ptr %478, align 8
-  br i1 %476, label %480, label %897
-480:
-  %481 = add i64 %0, 208
-  %482 = inttoptr i64 %481 to ptr
-  %483 = load i64, ptr %482, align 8
-  %484 = shl i64 %10, 3
-  %485 = inttoptr i64 %466 to ptr
-  %486 = load i64, ptr %485, align 8
-  %487 = mul nsw i64 %486, %484
-  %488 = add nsw i64 %487, %483
-  %489 = add i64 %466, 96
-  %490 = inttoptr i64 %489 to ptr
-  %491 = load i64, ptr %490, align 8
-  %492 = add i64 %466, 104
-  %493 = inttoptr i64 %492 to ptr
-  %494 = load i64, ptr %493, align 8
-  %495 = add i64 %466, 424
-  %496 = inttoptr i64 %495 to ptr
-  %497 = load i64, ptr %496, align 8
-  %498 = icmp sgt i64 %497, 4
-  br i1 %498, label %499, label %590
-499:
-  %500 = tail call i64 @llvm.usub.sat.i64(i64 %497, i64 12)
-  %501 = icmp samesign ult i64 %497, 13
-  br i1 %501, label %544, label %502
-502:
-  %503 = phi i64 [ %541, %502 ], [ -7046029254386353131, %499 ]
-  %504 = phi i64 [ %542, %502 ], [ 0, %499 ]
-  %505 = shl nsw i64 %504, 3
-  %506 = add nsw i64 %505, %488
-  %507 = inttoptr i64 %506 to ptr
-  %508 = load <8 x i32>, ptr %507, align 8
-  %509 = add i64 %506, 32
-  %510 = inttoptr i64 %509 to ptr
-  %511 = load <8 x i32>, ptr %510, align 8
-  %512 = add i64 %506, 64
-  %513 = inttoptr i64 %512 to ptr
-  %514 = load <8 x i32>, ptr %513, align 8
-  %515 = add <8 x i32> %508, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %516 = bitcast <8 x i32> %515 to <4 x i64>
-  %517 = bitcast <8 x i32> %515 to <4 x i64>
-  %518 = and <4 x i64> %517, splat (i64 4294967295)
-  %519 = lshr <4 x i64> %516, splat (i64 32)
-  %520 = mul nuw <4 x i64> %518, %519
-  %521 = add <8 x i32> %511, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %522 = bitcast <8 x i32> %521 to <4 x i64>
-  %523 = bitcast <8 x i32> %521 to <4 x i64>
-  %524 = and <4 x i64> %523, splat (i64 4294967295)
-  %525 = lshr <4 x i64> %522, splat (i64 32)
-  %526 = mul nuw <4 x i64> %524, %525
-  %527 = add <8 x i32> %514, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %528 = bitcast <8 x i32> %527 to <4 x i64>
-  %529 = bitcast <8 x i32> %527 to <4 x i64>
-  %530 = and <4 x i64> %529, splat (i64 4294967295)
-  %531 = lshr <4 x i64> %528, splat (i64 32)
-  %532 = mul nuw <4 x i64> %530, %531
-  %533 = add <4 x i64> %526, %520
-  %534 = add <4 x i64> %533, %532
-  %535 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %534)
-  %536 = xor i64 %535, %503
-  %537 = zext i64 %536 to i128
-  %538 = mul nuw i128 %537, 15485907386658061715
-  %539 = lshr i128 %538, 64
-  %540 = xor i128 %539, %538
-  %541 = trunc i128 %540 to i64
-  %542 = add nuw nsw i64 %504, 12
-  %543 = icmp slt i64 %542, %500
-  br i1 %543, label %502, label %544
-544:
-  %545 = phi i64 [ -7046029254386353131, %499 ], [ %541, %502 ]
-  %546 = shl nsw i64 %500, 3
-  %547 = add nsw i64 %546, %488
-  %548 = sub nsw i64 %497, %500
-  %549 = inttoptr i64 %547 to ptr
-  %550 = load <8 x i32>, ptr %549, align 8
-  %551 = shl i64 %548, 2
-  %552 = and i64 %551, -8
-  %553 = add i64 %547, -16
-  %554 = add i64 %553, %552
-  %555 = inttoptr i64 %554 to ptr
-  %556 = load <8 x i32>, ptr %555, align 8
-  %557 = shl i64 %497, 3
-  %558 = add i64 %488, -32
-  %559 = add i64 %558, %557
-  %560 = inttoptr i64 %559 to ptr
-  %561 = load <8 x i32>, ptr %560, align 8
-  %562 = add <8 x i32> %550, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %563 = bitcast <8 x i32> %562 to <4 x i64>
-  %564 = bitcast <8 x i32> %562 to <4 x i64>
-  %565 = and <4 x i64> %564, splat (i64 4294967295)
-  %566 = lshr <4 x i64> %563, splat (i64 32)
-  %567 = mul nuw <4 x i64> %565, %566
-  %568 = add <8 x i32> %556, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %569 = bitcast <8 x i32> %568 to <4 x i64>
-  %570 = bitcast <8 x i32> %568 to <4 x i64>
-  %571 = and <4 x i64> %570, splat (i64 4294967295)
-  %572 = lshr <4 x i64> %569, splat (i64 32)
-  %573 = mul nuw <4 x i64> %571, %572
-  %574 = add <8 x i32> %561, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %575 = bitcast <8 x i32> %574 to <4 x i64>
-  %576 = bitcast <8 x i32> %574 to <4 x i64>
-  %577 = and <4 x i64> %576, splat (i64 4294967295)
-  %578 = lshr <4 x i64> %575, splat (i64 32)
-  %579 = mul nuw <4 x i64> %577, %578
-  %580 = add <4 x i64> %573, %567
-  %581 = add <4 x i64> %580, %579
-  %582 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %581)
-  %583 = xor i64 %582, %545
-  %584 = zext i64 %583 to i128
-  %585 = mul nuw i128 %584, 15485907386658061715
-  %586 = lshr i128 %585, 64
-  %587 = xor i128 %586, %585
-  %588 = trunc i128 %587 to i64
-  %589 = and i64 %497, 1
-  br label %650
-590:
-  %591 = add nsw i64 %497, -1
-  %592 = icmp slt i64 %497, 2
-  br i1 %592, label %593, label %618
+  %443 = tail call i64 @llvm.usub.sat.i64(i64 %440, i64 12)
+  %444 = icmp samesign ult i64 %440, 13
+  br i1 %444, label %487, label %445
+445:
+  %446 = phi i64 [ %484, %445 ], [ -7046029254386353131, %442 ]
+  %447 = phi i64 [ %485, %445 ], [ 0, %442 ]
+  %448 = shl nsw i64 %447, 3
+  %449 = add nsw i64 %448, %431
+  %450 = inttoptr i64 %449 to ptr
+  %451 = load <8 x i32>, ptr %450, align 8
+  %452 = add i64 %449, 32
+  %453 = inttoptr i64 %452 to ptr
+  %454 = load <8 x i32>, ptr %453, align 8
+  %455 = add i64 %449, 64
+  %456 = inttoptr i64 %455 to ptr
+  %457 = load <8 x i32>, ptr %456, align 8
+  %458 = add <8 x i32> %451, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %459 = bitcast <8 x i32> %458 to <4 x i64>
+  %460 = bitcast <8 x i32> %458 to <4 x i64>
+  %461 = and <4 x i64> %460, splat (i64 4294967295)
+  %462 = lshr <4 x i64> %459, splat (i64 32)
+  %463 = mul nuw <4 x i64> %461, %462
+  %464 = add <8 x i32> %454, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %465 = bitcast <8 x i32> %464 to <4 x i64>
+  %466 = bitcast <8 x i32> %464 to <4 x i64>
+  %467 = and <4 x i64> %466, splat (i64 4294967295)
+  %468 = lshr <4 x i64> %465, splat (i64 32)
+  %469 = mul nuw <4 x i64> %467, %468
+  %470 = add <8 x i32> %457, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %471 = bitcast <8 x i32> %470 to <4 x i64>
+  %472 = bitcast <8 x i32> %470 to <4 x i64>
+  %473 = and <4 x i64> %472, splat (i64 4294967295)
+  %474 = lshr <4 x i64> %471, splat (i64 32)
+  %475 = mul nuw <4 x i64> %473, %474
+  %476 = add <4 x i64> %469, %463
+  %477 = add <4 x i64> %476, %475
+  %478 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %477)
+  %479 = xor i64 %478, %446
+  %480 = zext i64 %479 to i128
+  %481 = mul nuw i128 %480, 15485907386658061715
+  %482 = lshr i128 %481, 64
+  %483 = xor i128 %482, %481
+  %484 = trunc i128 %483 to i64
+  %485 = add nuw nsw i64 %447, 12
+  %486 = icmp slt i64 %485, %443
+  br i1 %486, label %445, label %487
+487:
+  %488 = phi i64 [ -7046029254386353131, %442 ], [ %484, %445 ]
+  %489 = shl nsw i64 %443, 3
+  %490 = add nsw i64 %489, %431
+  %491 = sub nsw i64 %440, %443
+  %492 = inttoptr i64 %490 to ptr
+  %493 = load <8 x i32>, ptr %492, align 8
+  %494 = shl i64 %491, 2
+  %495 = and i64 %494, -8
+  %496 = add i64 %490, -16
+  %497 = add i64 %496, %495
+  %498 = inttoptr i64 %497 to ptr
+  %499 = load <8 x i32>, ptr %498, align 8
+  %500 = shl i64 %440, 3
+  %501 = add i64 %431, -32
+  %502 = add i64 %501, %500
+  %503 = inttoptr i64 %502 to ptr
+  %504 = load <8 x i32>, ptr %503, align 8
+  %505 = add <8 x i32> %493, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %506 = bitcast <8 x i32> %505 to <4 x i64>
+  %507 = bitcast <8 x i32> %505 to <4 x i64>
+  %508 = and <4 x i64> %507, splat (i64 4294967295)
+  %509 = lshr <4 x i64> %506, splat (i64 32)
+  %510 = mul nuw <4 x i64> %508, %509
+  %511 = add <8 x i32> %499, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %512 = bitcast <8 x i32> %511 to <4 x i64>
+  %513 = bitcast <8 x i32> %511 to <4 x i64>
+  %514 = and <4 x i64> %513, splat (i64 4294967295)
+  %515 = lshr <4 x i64> %512, splat (i64 32)
+  %516 = mul nuw <4 x i64> %514, %515
+  %517 = add <8 x i32> %504, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %518 = bitcast <8 x i32> %517 to <4 x i64>
+  %519 = bitcast <8 x i32> %517 to <4 x i64>
+  %520 = and <4 x i64> %519, splat (i64 4294967295)
+  %521 = lshr <4 x i64> %518, splat (i64 32)
+  %522 = mul nuw <4 x i64> %520, %521
+  %523 = add <4 x i64> %516, %510
+  %524 = add <4 x i64> %523, %522
+  %525 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %524)
+  %526 = xor i64 %525, %488
+  %527 = zext i64 %526 to i128
+  %528 = mul nuw i128 %527, 15485907386658061715
+  %529 = lshr i128 %528, 64
+  %530 = xor i128 %529, %528
+  %531 = trunc i128 %530 to i64
+  %532 = and i64 %440, 1
+  br label %593
+533:
+  %534 = add nsw i64 %440, -1
+  %535 = icmp slt i64 %440, 2
+  br i1 %535, label %536, label %561
+536:
+  %537 = phi i64 [ -7046029254386353131, %561 ], [ -7046029254386353131, %533 ], [ %591, %571 ]
+  %538 = and i64 %440, 1
+  %539 = icmp eq i64 %538, 0
+  br i1 %539, label %546, label %540
+540:
+  %541 = shl i64 %534, 3
+  %542 = add i64 %541, %431
+  %543 = inttoptr i64 %542 to ptr
+  %544 = load i64, ptr %543, align 8
+  %545 = xor i64 %544, %537
+  br label %546
+546:
+  %547 = phi i64 [ %545, %540 ], [ %537, %536 ]
+  %548 = lshr i64 %547, 32
+  %549 = xor i64 %548, %547
+  %550 = mul i64 %549, -2960836687051489901
+  %551 = lshr i64 %550, 32
+  %552 = xor i64 %551, %550
+  %553 = mul i64 %552, -2960836687051489901
+  %554 = lshr i64 %553, 32
+  %555 = xor i64 %554, %553
+  %556 = tail call i64 @llvm.usub.sat.i64(i64 %440, i64 12)
+  %557 = shl nsw i64 %556, 3
+  %558 = add nsw i64 %557, %431
+  %559 = sub nsw i64 %440, %556
+  %560 = inttoptr i64 %558 to ptr
+  br label %593
+561:
+  %562 = and i64 %534, -9223372036854775807
+  %563 = icmp eq i64 %562, 1
+  %564 = icmp ne i64 %440, 2
+  %565 = zext i1 %564 to i64
+  %566 = zext i1 %563 to i64
+  %567 = add nuw nsw i64 %566, %565
+  %568 = icmp eq i64 %567, 0
+  br i1 %568, label %536, label %569
+569:
+  %570 = add i64 %431, 8
+  br label %571
+571:
+  %572 = phi i64 [ -7046029254386353131, %569 ], [ %591, %571 ]
+  %573 = phi i64 [ 0, %569 ], [ %576, %571 ]
+  %574 = phi i64 [ %567, %569 ], [ %575, %571 ]
+  %575 = add nsw i64 %574, -1
+  %576 = add nuw nsw i64 %573, 2
+  %577 = shl i64 %573, 3
+  %578 = add i64 %577, %431
+  %579 = inttoptr i64 %578 to ptr
+  %580 = load i64, ptr %579, align 8
+  %581 = xor i64 %580, -2960836687051489901
+  %582 = add i64 %570, %577
+  %583 = inttoptr i64 %582 to ptr
+  %584 = load i64, ptr %583, align 8
+  %585 = xor i64 %584, %572
+  %586 = zext i64 %581 to i128
+  %587 = zext i64 %585 to i128
+  %588 = mul nuw i128 %587, %586
+  %589 = lshr i128 %588, 64
+  %590 = xor i128 %589, %588
+  %591 = trunc i128 %590 to i64
+  %592 = icmp samesign ugt i64 %574, 1
+  br i1 %592, label %571, label %536
 593:
-  %594 = phi i64 [ -7046029254386353131, %618 ], [ -7046029254386353131, %590 ], [ %648, %628 ]
-  %595 = and i64 %497, 1
-  %596 = icmp eq i64 %595, 0
-  br i1 %596, label %603, label %597
-597:
-  %598 = shl i64 %591, 3
-  %599 = add i64 %598, %488
-  %600 = inttoptr i64 %599 to ptr
-  %601 = load i64, ptr %600, align 8
-  %602 = xor i64 %601, %594
-  br label %603
-603:
-  %604 = phi i64 [ %602, %597 ], [ %594, %593 ]
-  %605 = lshr i64 %604, 32
-  %606 = xor i64 %605, %604
-  %607 = mul i64 %606, -2960836687051489901
-  %608 = lshr i64 %607, 32
-  %609 = xor i64 %608, %607
-  %610 = mul i64 %609, -2960836687051489901
-  %611 = lshr i64 %610, 32
-  %612 = xor i64 %611, %610
-  %613 = tail call i64 @llvm.usub.sat.i64(i64 %497, i64 12)
-  %614 = shl nsw i64 %613, 3
-  %615 = add nsw i64 %614, %488
-  %616 = sub nsw i64 %497, %613
-  %617 = inttoptr i64 %615 to ptr
-  br label %650
-618:
-  %619 = and i64 %591, -9223372036854775807
-  %620 = icmp eq i64 %619, 1
-  %621 = icmp ne i64 %497, 2
-  %622 = zext i1 %621 to i64
-  %623 = zext i1 %620 to i64
-  %624 = add nuw nsw i64 %623, %622
-  %625 = icmp eq i64 %624, 0
-  br i1 %625, label %593, label %626
-626:
-  %627 = add i64 %488, 8
-  br label %628
-628:
-  %629 = phi i64 [ -7046029254386353131, %626 ], [ %648, %628 ]
-  %630 = phi i64 [ 0, %626 ], [ %633, %628 ]
-  %631 = phi i64 [ %624, %626 ], [ %632, %628 ]
-  %632 = add nsw i64 %631, -1
-  %633 = add nuw nsw i64 %630, 2
-  %634 = shl i64 %630, 3
-  %635 = add i64 %634, %488
-  %636 = inttoptr i64 %635 to ptr
-  %637 = load i64, ptr %636, align 8
-  %638 = xor i64 %637, -2960836687051489901
-  %639 = add i64 %627, %634
-  %640 = inttoptr i64 %639 to ptr
-  %641 = load i64, ptr %640, align 8
-  %642 = xor i64 %641, %629
-  %643 = zext i64 %638 to i128
-  %644 = zext i64 %642 to i128
-  %645 = mul nuw i128 %644, %643
-  %646 = lshr i128 %645, 64
-  %647 = xor i128 %646, %645
-  %648 = trunc i128 %647 to i64
-  %649 = icmp samesign ugt i64 %631, 1
-  br i1 %649, label %628, label %593
-650:
-  %651 = phi ptr [ %617, %603 ], [ %549, %544 ]
-  %652 = phi i64 [ %616, %603 ], [ %548, %544 ]
-  %653 = phi i64 [ %615, %603 ], [ %547, %544 ]
-  %654 = phi i64 [ %614, %603 ], [ %546, %544 ]
-  %655 = phi i64 [ %613, %603 ], [ %500, %544 ]
-  %656 = phi i64 [ %595, %603 ], [ %589, %544 ]
-  %657 = phi i64 [ %612, %603 ], [ %588, %544 ]
-  %658 = or i64 %657, 4294967296
-  %659 = add i64 %466, 64
-  %660 = inttoptr i64 %659 to ptr
-  %661 = load i64, ptr %660, align 8
-  %662 = shl i64 64, %494
-  %663 = add nsw i64 %662, -1
-  %664 = sub nsw i64 64, %494
-  %665 = lshr i64 %658, %664
-  %666 = shl nsw i64 %665, 6
-  %667 = lshr i64 %658, 32
-  %668 = trunc nuw i64 %667 to i32
-  %669 = insertelement <8 x i32> poison, i32 %668, i64 0
-  %670 = shufflevector <8 x i32> %669, <8 x i32> poison, <8 x i32> zeroinitializer
-  %671 = shl nsw i64 %486, 3
-  %672 = icmp sgt i64 %497, 3
-  %673 = and i64 %497, 2
-  %674 = icmp eq i64 %673, 0
-  %675 = inttoptr i64 %488 to ptr
-  %676 = icmp eq i64 %656, 0
-  %677 = icmp sgt i64 %655, 0
-  %678 = add nsw i64 %652, -4
-  %679 = shl i64 %678, 2
-  %680 = and i64 %679, -8
-  %681 = shl i64 %678, 3
-  %682 = add i64 %680, %653
-  %683 = inttoptr i64 %682 to ptr
-  %684 = add i64 %681, %653
+  %594 = phi ptr [ %560, %546 ], [ %492, %487 ]
+  %595 = phi i64 [ %559, %546 ], [ %491, %487 ]
+  %596 = phi i64 [ %558, %546 ], [ %490, %487 ]
+  %597 = phi i64 [ %557, %546 ], [ %489, %487 ]
+  %598 = phi i64 [ %556, %546 ], [ %443, %487 ]
+  %599 = phi i64 [ %538, %546 ], [ %532, %487 ]
+  %600 = phi i64 [ %555, %546 ], [ %531, %487 ]
+  %601 = or i64 %600, 4294967296
+  %602 = add i64 %409, 64
+  %603 = inttoptr i64 %602 to ptr
+  %604 = load i64, ptr %603, align 8
+  %605 = shl i64 64, %437
+  %606 = add nsw i64 %605, -1
+  %607 = sub nsw i64 64, %437
+  %608 = lshr i64 %601, %607
+  %609 = shl nsw i64 %608, 6
+  %610 = lshr i64 %601, 32
+  %611 = trunc nuw i64 %610 to i32
+  %612 = insertelement <8 x i32> poison, i32 %611, i64 0
+  %613 = shufflevector <8 x i32> %612, <8 x i32> poison, <8 x i32> zeroinitializer
+  %614 = shl nsw i64 %429, 3
+  %615 = icmp sgt i64 %440, 3
+  %616 = and i64 %440, 2
+  %617 = icmp eq i64 %616, 0
+  %618 = inttoptr i64 %431 to ptr
+  %619 = icmp eq i64 %599, 0
+  %620 = icmp sgt i64 %598, 0
+  %621 = add nsw i64 %595, -4
+  %622 = shl i64 %621, 2
+  %623 = and i64 %622, -8
+  %624 = shl i64 %621, 3
+  %625 = add i64 %623, %596
+  %626 = inttoptr i64 %625 to ptr
+  %627 = add i64 %624, %596
+  %628 = inttoptr i64 %627 to ptr
+  br label %642
+629:
+  %630 = add i64 %409, 128
+  %631 = inttoptr i64 %630 to ptr
+  %632 = load i64, ptr %631, align 8
+  %633 = icmp slt i64 %422, %632
+  br i1 %633, label %634, label %949
+634:
+  %635 = add nsw i64 %422, 1
+  store i64 %635, ptr %421, align 8
+  %636 = load i64, ptr %603, align 8
+  %637 = load i64, ptr %428, align 8
+  %638 = shl i64 %422, 3
+  %639 = mul i64 %638, %637
+  %640 = add nsw i64 %639, %636
+  %641 = icmp sgt i64 %429, 3
+  br i1 %641, label %758, label %769
+642:
+  %643 = phi i64 [ %609, %593 ], [ %755, %753 ]
+  %644 = add nsw i64 %643, %434
+  %645 = inttoptr i64 %644 to ptr
+  %646 = load <16 x i32>, ptr %645, align 64
+  %647 = shufflevector <16 x i32> %646, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %648 = icmp eq <8 x i32> %647, %613
+  %649 = bitcast <8 x i1> %648 to i8
+  %650 = icmp eq i8 %649, 0
+  br i1 %650, label %749, label %651
+651:
+  %652 = zext i8 %649 to i64
+  br label %653
+653:
+  %654 = phi i64 [ %747, %745 ], [ %652, %651 ]
+  %655 = tail call i64 @llvm.cttz.i64(i64 %654, i1 false)
+  %656 = shl nuw nsw i64 %655, 3
+  %657 = add i64 %656, %644
+  %658 = inttoptr i64 %657 to ptr
+  %659 = load i64, ptr %658, align 8
+  %660 = and i64 %659, 4294967295
+  %661 = add nsw i64 %660, -1
+  %662 = mul nsw i64 %614, %661
+  %663 = add nsw i64 %662, %604
+  br i1 %615, label %664, label %721
+664:
+  br i1 %620, label %665, label %698
+665:
+  %666 = phi i64 [ %695, %665 ], [ 0, %664 ]
+  %667 = phi i64 [ %696, %665 ], [ 0, %664 ]
+  %668 = shl nsw i64 %667, 3
+  %669 = add nsw i64 %668, %663
+  %670 = add nsw i64 %668, %431
+  %671 = inttoptr i64 %669 to ptr
+  %672 = load <4 x i64>, ptr %671, align 8
+  %673 = add i64 %669, 32
+  %674 = inttoptr i64 %673 to ptr
+  %675 = load <4 x i64>, ptr %674, align 8
+  %676 = add i64 %669, 64
+  %677 = inttoptr i64 %676 to ptr
+  %678 = load <4 x i64>, ptr %677, align 8
+  %679 = inttoptr i64 %670 to ptr
+  %680 = load <4 x i64>, ptr %679, align 8
+  %681 = add i64 %670, 32
+  %682 = inttoptr i64 %681 to ptr
+  %683 = load <4 x i64>, ptr %682, align 8
+  %684 = add i64 %670, 64
   %685 = inttoptr i64 %684 to ptr
-  br label %699
-686:
-  %687 = add i64 %466, 128
-  %688 = inttoptr i64 %687 to ptr
-  %689 = load i64, ptr %688, align 8
-  %690 = icmp slt i64 %479, %689
-  br i1 %690, label %691, label %1003
-691:
-  %692 = add nsw i64 %479, 1
-  store i64 %692, ptr %478, align 8
-  %693 = load i64, ptr %660, align 8
-  %694 = load i64, ptr %485, align 8
-  %695 = shl i64 %479, 3
-  %696 = mul i64 %695, %694
-  %697 = add nsw i64 %696, %693
-  %698 = icmp sgt i64 %486, 3
-  br i1 %698, label %815, label %826
-699:
-  %700 = phi i64 [ %666, %650 ], [ %812, %810 ]
-  %701 = add nsw i64 %700, %491
-  %702 = inttoptr i64 %701 to ptr
-  %703 = load <16 x i32>, ptr %702, align 64
-  %704 = shufflevector <16 x i32> %703, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %705 = icmp eq <8 x i32> %704, %670
-  %706 = bitcast <8 x i1> %705 to i8
-  %707 = icmp eq i8 %706, 0
-  br i1 %707, label %806, label %708
-708:
-  %709 = zext i8 %706 to i64
-  br label %710
-710:
-  %711 = phi i64 [ %804, %802 ], [ %709, %708 ]
-  %712 = tail call i64 @llvm.cttz.i64(i64 %711, i1 false)
-  %713 = shl nuw nsw i64 %712, 3
-  %714 = add i64 %713, %701
-  %715 = inttoptr i64 %714 to ptr
-  %716 = load i64, ptr %715, align 8
-  %717 = and i64 %716, 4294967295
-  %718 = add nsw i64 %717, -1
-  %719 = mul nsw i64 %671, %718
-  %720 = add nsw i64 %719, %661
-  br i1 %672, label %721, label %778
+  %686 = load <4 x i64>, ptr %685, align 8
+  %687 = icmp ne <4 x i64> %672, %680
+  %688 = icmp ne <4 x i64> %675, %683
+  %689 = or <4 x i1> %687, %688
+  %690 = icmp ne <4 x i64> %678, %686
+  %691 = or <4 x i1> %689, %690
+  %692 = bitcast <4 x i1> %691 to i4
+  %693 = icmp ne i4 %692, 0
+  %694 = zext i1 %693 to i64
+  %695 = or i64 %666, %694
+  %696 = add nuw nsw i64 %667, 12
+  %697 = icmp slt i64 %696, %598
+  br i1 %697, label %665, label %698
+698:
+  %699 = phi i64 [ 0, %664 ], [ %695, %665 ]
+  %700 = add nsw i64 %663, %597
+  %701 = inttoptr i64 %700 to ptr
+  %702 = load <4 x i64>, ptr %701, align 8
+  %703 = add i64 %700, %623
+  %704 = inttoptr i64 %703 to ptr
+  %705 = load <4 x i64>, ptr %704, align 8
+  %706 = add i64 %700, %624
+  %707 = inttoptr i64 %706 to ptr
+  %708 = load <4 x i64>, ptr %707, align 8
+  %709 = load <4 x i64>, ptr %594, align 8
+  %710 = load <4 x i64>, ptr %626, align 8
+  %711 = load <4 x i64>, ptr %628, align 8
+  %712 = icmp ne <4 x i64> %702, %709
+  %713 = icmp ne <4 x i64> %705, %710
+  %714 = or <4 x i1> %712, %713
+  %715 = icmp ne <4 x i64> %708, %711
+  %716 = or <4 x i1> %714, %715
+  %717 = bitcast <4 x i1> %716 to i4
+  %718 = icmp ne i4 %717, 0
+  %719 = zext i1 %718 to i64
+  %720 = or i64 %699, %719
+  br label %742
 721:
-  br i1 %677, label %722, label %755
+  br i1 %617, label %729, label %722
 722:
-  %723 = phi i64 [ %752, %722 ], [ 0, %721 ]
-  %724 = phi i64 [ %753, %722 ], [ 0, %721 ]
-  %725 = shl nsw i64 %724, 3
-  %726 = add nsw i64 %725, %720
-  %727 = add nsw i64 %725, %488
-  %728 = inttoptr i64 %726 to ptr
-  %729 = load <4 x i64>, ptr %728, align 8
-  %730 = add i64 %726, 32
-  %731 = inttoptr i64 %730 to ptr
-  %732 = load <4 x i64>, ptr %731, align 8
-  %733 = add i64 %726, 64
+  %723 = inttoptr i64 %663 to ptr
+  %724 = load <2 x i64>, ptr %723, align 8
+  %725 = load <2 x i64>, ptr %618, align 8
+  %726 = icmp ne <2 x i64> %724, %725
+  %727 = bitcast <2 x i1> %726 to i2
+  %728 = zext i2 %727 to i64
+  br label %729
+729:
+  %730 = phi i64 [ %728, %722 ], [ 0, %721 ]
+  %731 = phi i64 [ 16, %722 ], [ 0, %721 ]
+  br i1 %619, label %742, label %732
+732:
+  %733 = add i64 %731, %663
   %734 = inttoptr i64 %733 to ptr
-  %735 = load <4 x i64>, ptr %734, align 8
-  %736 = inttoptr i64 %727 to ptr
-  %737 = load <4 x i64>, ptr %736, align 8
-  %738 = add i64 %727, 32
-  %739 = inttoptr i64 %738 to ptr
-  %740 = load <4 x i64>, ptr %739, align 8
-  %741 = add i64 %727, 64
-  %742 = inttoptr i64 %741 to ptr
-  %743 = load <4 x i64>, ptr %742, align 8
-  %744 = icmp ne <4 x i64> %729, %737
-  %745 = icmp ne <4 x i64> %732, %740
-  %746 = or <4 x i1> %744, %745
-  %747 = icmp ne <4 x i64> %735, %743
-  %748 = or <4 x i1> %746, %747
-  %749 = bitcast <4 x i1> %748 to i4
-  %750 = icmp ne i4 %749, 0
-  %751 = zext i1 %750 to i64
-  %752 = or i64 %723, %751
-  %753 = add nuw nsw i64 %724, 12
-  %754 = icmp slt i64 %753, %655
-  br i1 %754, label %722, label %755
-755:
-  %756 = phi i64 [ 0, %721 ], [ %752, %722 ]
-  %757 = add nsw i64 %720, %654
-  %758 = inttoptr i64 %757 to ptr
-  %759 = load <4 x i64>, ptr %758, align 8
-  %760 = add i64 %757, %680
-  %761 = inttoptr i64 %760 to ptr
-  %762 = load <4 x i64>, ptr %761, align 8
-  %763 = add i64 %757, %681
-  %764 = inttoptr i64 %763 to ptr
-  %765 = load <4 x i64>, ptr %764, align 8
-  %766 = load <4 x i64>, ptr %651, align 8
-  %767 = load <4 x i64>, ptr %683, align 8
-  %768 = load <4 x i64>, ptr %685, align 8
-  %769 = icmp ne <4 x i64> %759, %766
-  %770 = icmp ne <4 x i64> %762, %767
-  %771 = or <4 x i1> %769, %770
-  %772 = icmp ne <4 x i64> %765, %768
-  %773 = or <4 x i1> %771, %772
-  %774 = bitcast <4 x i1> %773 to i4
-  %775 = icmp ne i4 %774, 0
-  %776 = zext i1 %775 to i64
-  %777 = or i64 %756, %776
-  br label %799
-778:
-  br i1 %674, label %786, label %779
-779:
-  %780 = inttoptr i64 %720 to ptr
-  %781 = load <2 x i64>, ptr %780, align 8
-  %782 = load <2 x i64>, ptr %675, align 8
-  %783 = icmp ne <2 x i64> %781, %782
-  %784 = bitcast <2 x i1> %783 to i2
-  %785 = zext i2 %784 to i64
-  br label %786
-786:
-  %787 = phi i64 [ %785, %779 ], [ 0, %778 ]
-  %788 = phi i64 [ 16, %779 ], [ 0, %778 ]
-  br i1 %676, label %799, label %789
-789:
-  %790 = add i64 %788, %720
+  %735 = load i64, ptr %734, align 8
+  %736 = add i64 %731, %431
+  %737 = inttoptr i64 %736 to ptr
+  %738 = load i64, ptr %737, align 8
+  %739 = icmp ne i64 %735, %738
+  %740 = zext i1 %739 to i64
+  %741 = or i64 %730, %740
+  br label %742
+742:
+  %743 = phi i64 [ %720, %698 ], [ %741, %732 ], [ %730, %729 ]
+  %744 = icmp eq i64 %743, 0
+  br i1 %744, label %756, label %745
+745:
+  %746 = add nsw i64 %654, -1
+  %747 = and i64 %746, %654
+  %748 = icmp eq i64 %747, 0
+  br i1 %748, label %749, label %653
+749:
+  %750 = icmp eq <8 x i32> %647, zeroinitializer
+  %751 = bitcast <8 x i1> %750 to i8
+  %752 = icmp eq i8 %751, 0
+  br i1 %752, label %753, label %629
+753:
+  %754 = add nsw i64 %643, 64
+  %755 = and i64 %754, %606
+  br label %642
+756:
+  %757 = icmp eq i64 %660, 0
+  br i1 %757, label %629, label %949
+758:
+  %759 = phi i64 [ %766, %758 ], [ 0, %634 ]
+  %760 = shl nsw i64 %759, 3
+  %761 = add nsw i64 %760, %431
+  %762 = add nsw i64 %760, %640
+  %763 = inttoptr i64 %761 to ptr
+  %764 = load <4 x i64>, ptr %763, align 8
+  %765 = inttoptr i64 %762 to ptr
+  store <4 x i64> %764, ptr %765, align 8
+  %766 = add nuw nsw i64 %759, 4
+  %767 = add nuw nsw i64 %759, 8
+  %768 = icmp sgt i64 %767, %429
+  br i1 %768, label %769, label %758
+769:
+  %770 = phi i64 [ 0, %634 ], [ %766, %758 ]
+  %771 = and i64 %429, 2
+  %772 = icmp eq i64 %771, 0
+  br i1 %772, label %781, label %773
+773:
+  %774 = shl nsw i64 %770, 3
+  %775 = add nsw i64 %774, %431
+  %776 = add nsw i64 %774, %640
+  %777 = inttoptr i64 %775 to ptr
+  %778 = load <2 x i64>, ptr %777, align 8
+  %779 = inttoptr i64 %776 to ptr
+  store <2 x i64> %778, ptr %779, align 8
+  %780 = add nsw i64 %770, 2
+  br label %781
+781:
+  %782 = phi i64 [ %780, %773 ], [ %770, %769 ]
+  %783 = and i64 %429, 1
+  %784 = icmp eq i64 %783, 0
+  br i1 %784, label %792, label %785
+785:
+  %786 = shl i64 %782, 3
+  %787 = add i64 %786, %431
+  %788 = inttoptr i64 %787 to ptr
+  %789 = load i64, ptr %788, align 8
+  %790 = add i64 %786, %640
   %791 = inttoptr i64 %790 to ptr
-  %792 = load i64, ptr %791, align 8
-  %793 = add i64 %788, %488
+  store i64 %789, ptr %791, align 8
+  br label %792
+792:
+  %793 = add i64 %409, 88
   %794 = inttoptr i64 %793 to ptr
   %795 = load i64, ptr %794, align 8
-  %796 = icmp ne i64 %792, %795
-  %797 = zext i1 %796 to i64
-  %798 = or i64 %787, %797
-  br label %799
-799:
-  %800 = phi i64 [ %777, %755 ], [ %798, %789 ], [ %787, %786 ]
-  %801 = icmp eq i64 %800, 0
-  br i1 %801, label %813, label %802
-802:
-  %803 = add nsw i64 %711, -1
-  %804 = and i64 %803, %711
-  %805 = icmp eq i64 %804, 0
-  br i1 %805, label %806, label %710
-806:
-  %807 = icmp eq <8 x i32> %704, zeroinitializer
-  %808 = bitcast <8 x i1> %807 to i8
-  %809 = icmp eq i8 %808, 0
-  br i1 %809, label %810, label %686
-810:
-  %811 = add nsw i64 %700, 64
-  %812 = and i64 %811, %663
-  br label %699
-813:
-  %814 = icmp eq i64 %717, 0
-  br i1 %814, label %686, label %1003
-815:
-  %816 = phi i64 [ %823, %815 ], [ 0, %691 ]
-  %817 = shl nsw i64 %816, 3
-  %818 = add nsw i64 %817, %488
-  %819 = add nsw i64 %817, %697
-  %820 = inttoptr i64 %818 to ptr
-  %821 = load <4 x i64>, ptr %820, align 8
-  %822 = inttoptr i64 %819 to ptr
-  store <4 x i64> %821, ptr %822, align 8
-  %823 = add nuw nsw i64 %816, 4
-  %824 = add nuw nsw i64 %816, 8
-  %825 = icmp sgt i64 %824, %486
-  br i1 %825, label %826, label %815
-826:
-  %827 = phi i64 [ 0, %691 ], [ %823, %815 ]
-  %828 = and i64 %486, 2
-  %829 = icmp eq i64 %828, 0
-  br i1 %829, label %838, label %830
-830:
-  %831 = shl nsw i64 %827, 3
-  %832 = add nsw i64 %831, %488
-  %833 = add nsw i64 %831, %697
-  %834 = inttoptr i64 %832 to ptr
-  %835 = load <2 x i64>, ptr %834, align 8
-  %836 = inttoptr i64 %833 to ptr
-  store <2 x i64> %835, ptr %836, align 8
-  %837 = add nsw i64 %827, 2
-  br label %838
-838:
-  %839 = phi i64 [ %837, %830 ], [ %827, %826 ]
-  %840 = and i64 %486, 1
-  %841 = icmp eq i64 %840, 0
-  br i1 %841, label %849, label %842
-842:
-  %843 = shl i64 %839, 3
-  %844 = add i64 %843, %488
+  %796 = add i64 %409, 160
+  %797 = inttoptr i64 %796 to ptr
+  %798 = load i64, ptr %797, align 8
+  %799 = trunc i64 %798 to i32
+  %800 = shl i64 %422, 2
+  %801 = add i64 %795, %800
+  %802 = inttoptr i64 %801 to ptr
+  store i32 %799, ptr %802, align 4
+  %803 = and i64 %601, -4294967296
+  %804 = or i64 %803, %635
+  %805 = lshr i64 %804, %607
+  %806 = shl nsw i64 %805, 6
+  %807 = add nsw i64 %806, %434
+  %808 = inttoptr i64 %807 to ptr
+  %809 = load <16 x i32>, ptr %808, align 64
+  %810 = shufflevector <16 x i32> %809, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %811 = icmp eq <8 x i32> %810, zeroinitializer
+  %812 = bitcast <8 x i1> %811 to i8
+  %813 = icmp eq i8 %812, 0
+  br i1 %813, label %814, label %827
+814:
+  %815 = phi i64 [ %818, %814 ], [ %806, %792 ]
+  %816 = phi i64 [ %825, %814 ], [ 0, %792 ]
+  %817 = add nsw i64 %815, 64
+  %818 = and i64 %817, %606
+  %819 = add nsw i64 %818, %434
+  %820 = inttoptr i64 %819 to ptr
+  %821 = load <16 x i32>, ptr %820, align 64
+  %822 = shufflevector <16 x i32> %821, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %823 = icmp eq <8 x i32> %822, zeroinitializer
+  %824 = bitcast <8 x i1> %823 to i8
+  %825 = add nuw nsw i64 %816, 1
+  %826 = icmp eq i8 %824, 0
+  br i1 %826, label %814, label %827
+827:
+  %828 = phi i64 [ %807, %792 ], [ %819, %814 ]
+  %829 = phi i64 [ 0, %792 ], [ %825, %814 ]
+  %830 = phi i8 [ %812, %792 ], [ %824, %814 ]
+  %831 = tail call i8 @llvm.cttz.i8(i8 %830, i1 true)
+  %832 = shl nuw nsw i8 %831, 3
+  %833 = zext nneg i8 %832 to i64
+  %834 = add i64 %828, %833
+  %835 = inttoptr i64 %834 to ptr
+  store i64 %804, ptr %835, align 8
+  %836 = add i64 %409, 144
+  %837 = inttoptr i64 %836 to ptr
+  %838 = load i64, ptr %837, align 8
+  %839 = tail call i64 @llvm.smax.i64(i64 %838, i64 %829)
+  store i64 %839, ptr %837, align 8
+  br label %949
+840:
+  %841 = phi i64 [ %422, %406 ], [ %950, %949 ], [ %950, %1001 ], [ %950, %997 ]
+  %842 = icmp slt i64 %841, 0
+  br i1 %842, label %843, label %846
+843:
+  %844 = add i64 %7, 144
   %845 = inttoptr i64 %844 to ptr
-  %846 = load i64, ptr %845, align 8
-  %847 = add i64 %843, %697
-  %848 = inttoptr i64 %847 to ptr
-  store i64 %846, ptr %848, align 8
-  br label %849
-849:
-  %850 = add i64 %466, 88
+  store i64 4, ptr %845, align 8
+  store i64 4, ptr %12, align 8
+  br label %1086
+846:
+  %847 = icmp eq i64 %841, %422
+  br i1 %847, label %848, label %931
+848:
+  %849 = load i64, ptr %408, align 8
+  %850 = add i64 %849, 112
   %851 = inttoptr i64 %850 to ptr
   %852 = load i64, ptr %851, align 8
-  %853 = add i64 %466, 160
+  %853 = add i64 %849, 176
   %854 = inttoptr i64 %853 to ptr
   %855 = load i64, ptr %854, align 8
-  %856 = trunc i64 %855 to i32
-  %857 = shl i64 %479, 2
-  %858 = add i64 %852, %857
-  %859 = inttoptr i64 %858 to ptr
-  store i32 %856, ptr %859, align 4
-  %860 = and i64 %658, -4294967296
-  %861 = or i64 %860, %692
-  %862 = lshr i64 %861, %664
-  %863 = shl nsw i64 %862, 6
-  %864 = add nsw i64 %863, %491
-  %865 = inttoptr i64 %864 to ptr
-  %866 = load <16 x i32>, ptr %865, align 64
-  %867 = shufflevector <16 x i32> %866, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %868 = icmp eq <8 x i32> %867, zeroinitializer
-  %869 = bitcast <8 x i1> %868 to i8
-  %870 = icmp eq i8 %869, 0
-  br i1 %870, label %871, label %884
-871:
-  %872 = phi i64 [ %875, %871 ], [ %863, %849 ]
-  %873 = phi i64 [ %882, %871 ], [ 0, %849 ]
-  %874 = add nsw i64 %872, 64
-  %875 = and i64 %874, %663
-  %876 = add nsw i64 %875, %491
-  %877 = inttoptr i64 %876 to ptr
-  %878 = load <16 x i32>, ptr %877, align 64
-  %879 = shufflevector <16 x i32> %878, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %880 = icmp eq <8 x i32> %879, zeroinitializer
-  %881 = bitcast <8 x i1> %880 to i8
-  %882 = add nuw nsw i64 %873, 1
-  %883 = icmp eq i8 %881, 0
-  br i1 %883, label %871, label %884
+  %856 = add nsw i64 %855, 1
+  %857 = add i64 %7, 112
+  %858 = inttoptr i64 %857 to ptr
+  %859 = load i64, ptr %858, align 8
+  %860 = icmp sgt i64 %852, %859
+  %861 = zext i1 %860 to i64
+  %862 = add nsw i64 %856, %861
+  %863 = add i64 %7, 104
+  %864 = inttoptr i64 %863 to ptr
+  %865 = load i64, ptr %864, align 8
+  %866 = add i64 %0, 232
+  %867 = inttoptr i64 %866 to ptr
+  %868 = load i64, ptr %867, align 8
+  %869 = add nsw i64 %868, %865
+  %870 = add i64 %7, 120
+  %871 = inttoptr i64 %870 to ptr
+  %872 = load i64, ptr %871, align 8
+  %873 = tail call i64 @llvm.smax.i64(i64 %872, i64 %862)
+  %874 = add i64 %7, 96
+  %875 = inttoptr i64 %874 to ptr
+  %876 = load i64, ptr %875, align 8
+  %877 = sub nsw i64 %852, %876
+  %878 = add i64 %7, 32
+  br label %881
+879:
+  %880 = icmp eq i64 %883, 4
+  br i1 %880, label %1009, label %881
+881:
+  %882 = phi i64 [ 0, %848 ], [ %883, %879 ]
+  %883 = add nuw nsw i64 %882, 1
+  switch i64 %882, label %1008 [
+    i64 0, label %884
+    i64 3, label %895
+    i64 1, label %893
+    i64 2, label %894
+  ]
 884:
-  %885 = phi i64 [ %864, %849 ], [ %876, %871 ]
-  %886 = phi i64 [ 0, %849 ], [ %882, %871 ]
-  %887 = phi i8 [ %869, %849 ], [ %881, %871 ]
-  %888 = tail call i8 @llvm.cttz.i8(i8 %887, i1 true)
-  %889 = shl nuw nsw i8 %888, 3
-  %890 = zext nneg i8 %889 to i64
-  %891 = add i64 %885, %890
-  %892 = inttoptr i64 %891 to ptr
-  store i64 %861, ptr %892, align 8
-  %893 = add i64 %466, 144
-  %894 = inttoptr i64 %893 to ptr
-  %895 = load i64, ptr %894, align 8
-  %896 = tail call i64 @llvm.smax.i64(i64 %895, i64 %886)
-  store i64 %896, ptr %894, align 8
-  br label %1003
-897:
-  %898 = phi i64 [ %479, %463 ], [ %1004, %1003 ], [ %1004, %1055 ], [ %1004, %1051 ]
-  %899 = icmp slt i64 %898, 0
-  br i1 %899, label %900, label %903
-900:
-  %901 = add i64 %7, 144
-  %902 = inttoptr i64 %901 to ptr
-  store i64 4, ptr %902, align 8
-  store i64 4, ptr %12, align 8
-  br label %1134
-903:
-  %904 = icmp eq i64 %898, %479
-  br i1 %904, label %905, label %985
-905:
-  %906 = load i64, ptr %465, align 8
-  %907 = add i64 %906, 112
-  %908 = inttoptr i64 %907 to ptr
-  %909 = load i64, ptr %908, align 8
-  %910 = add i64 %906, 176
-  %911 = inttoptr i64 %910 to ptr
-  %912 = load i64, ptr %911, align 8
-  %913 = add nsw i64 %912, 1
-  %914 = add i64 %7, 112
+  %885 = phi i64 [ %873, %895 ], [ %852, %893 ], [ %877, %894 ], [ %869, %881 ]
+  %886 = shl nuw nsw i64 %882, 3
+  %887 = add i64 %886, %7
+  %888 = inttoptr i64 %887 to ptr
+  store i64 %885, ptr %888, align 8
+  %889 = add i64 %878, %886
+  %890 = inttoptr i64 %889 to ptr
+  %891 = load i64, ptr %890, align 8
+  %892 = icmp eq i64 %891, 0
+  br i1 %892, label %879, label %896
+893:
+  br label %884
+894:
+  br label %884
+895:
+  br label %884
+896:
+  %897 = shl i64 %885, 1
+  %898 = and i64 %897, 4294967294
+  %899 = or disjoint i64 %898, 1
+  %900 = load i64, ptr %3, align 8
+  %901 = icmp slt i64 %885, 1073741824
+  %902 = select i1 %901, i64 %899, i64 0
+  %903 = shl i64 %891, 3
+  %904 = add i64 %900, %903
+  %905 = inttoptr i64 %904 to ptr
+  store i64 %902, ptr %905, align 8
+  br label %879
+906:
+  %907 = icmp eq i64 %415, 0
+  br i1 %907, label %908, label %938
+908:
+  %909 = add i64 %412, 280
+  %910 = inttoptr i64 %909 to ptr
+  %911 = load i64, ptr %910, align 8
+  %912 = icmp eq i64 %911, 0
+  br i1 %912, label %1086, label %913
+913:
+  %914 = add i64 %0, 88
   %915 = inttoptr i64 %914 to ptr
   %916 = load i64, ptr %915, align 8
-  %917 = icmp sgt i64 %909, %916
-  %918 = zext i1 %917 to i64
-  %919 = add nsw i64 %913, %918
-  %920 = add i64 %7, 104
-  %921 = inttoptr i64 %920 to ptr
-  %922 = load i64, ptr %921, align 8
-  %923 = add i64 %0, 240
-  %924 = inttoptr i64 %923 to ptr
-  %925 = load i64, ptr %924, align 8
-  %926 = add nsw i64 %925, %922
-  %927 = add i64 %7, 120
-  %928 = inttoptr i64 %927 to ptr
-  %929 = load i64, ptr %928, align 8
-  %930 = tail call i64 @llvm.smax.i64(i64 %929, i64 %919)
-  %931 = add i64 %7, 96
-  %932 = inttoptr i64 %931 to ptr
-  %933 = load i64, ptr %932, align 8
-  %934 = sub nsw i64 %909, %933
-  %935 = add i64 %7, 32
-  br label %938
-936:
-  %937 = icmp eq i64 %940, 4
-  br i1 %937, label %1063, label %938
-938:
-  %939 = phi i64 [ 0, %905 ], [ %940, %936 ]
-  %940 = add nuw nsw i64 %939, 1
-  switch i64 %939, label %1062 [
-    i64 0, label %941
-    i64 3, label %952
-    i64 1, label %950
-    i64 2, label %951
-  ]
-941:
-  %942 = phi i64 [ %930, %952 ], [ %909, %950 ], [ %934, %951 ], [ %926, %938 ]
-  %943 = shl nuw nsw i64 %939, 3
-  %944 = add i64 %943, %7
-  %945 = inttoptr i64 %944 to ptr
-  store i64 %942, ptr %945, align 8
-  %946 = add i64 %935, %943
-  %947 = inttoptr i64 %946 to ptr
-  %948 = load i64, ptr %947, align 8
-  %949 = icmp eq i64 %948, 0
-  br i1 %949, label %936, label %953
-950:
-  br label %941
-951:
-  br label %941
-952:
-  br label %941
-953:
-  %954 = shl i64 %942, 1
-  %955 = and i64 %954, 4294967294
-  %956 = or disjoint i64 %955, 1
-  %957 = load i64, ptr %3, align 8
-  %958 = icmp slt i64 %942, 1073741824
-  %959 = select i1 %958, i64 %956, i64 0
-  %960 = shl i64 %948, 3
-  %961 = add i64 %957, %960
-  %962 = inttoptr i64 %961 to ptr
-  store i64 %959, ptr %962, align 8
-  br label %936
-963:
-  %964 = icmp eq i64 %472, 0
-  br i1 %964, label %965, label %992
-965:
-  %966 = add i64 %469, 280
-  %967 = inttoptr i64 %966 to ptr
-  %968 = load i64, ptr %967, align 8
-  %969 = icmp eq i64 %968, 0
-  br i1 %969, label %1134, label %970
-970:
-  %971 = add i64 %0, 88
-  %972 = inttoptr i64 %971 to ptr
-  %973 = load i64, ptr %972, align 8
-  %974 = inttoptr i64 %973 to ptr
-  %975 = tail call i64 %974(i64 %0, i64 %968)
-  %976 = and i64 %975, -257
-  %977 = icmp eq i64 %976, 2
-  br i1 %977, label %979, label %978
-978:
+  %917 = inttoptr i64 %916 to ptr
+  %918 = tail call i64 %917(i64 %0, i64 %911)
+  %919 = and i64 %918, -257
+  %920 = icmp eq i64 %919, 2
+  br i1 %920, label %925, label %921
+921:
+  %922 = load i64, ptr %12, align 8
+  %923 = icmp eq i64 %922, 8
+  br i1 %923, label %925, label %924
+924:
   store i64 2, ptr %12, align 8
-  br label %979
-979:
-  %980 = icmp eq i64 %975, 258
-  br i1 %980, label %1134, label %981
-981:
-  %982 = select i1 %476, i64 5, i64 6
-  %983 = add i64 %7, 144
-  %984 = inttoptr i64 %983 to ptr
-  store i64 %982, ptr %984, align 8
+  br label %925
+925:
+  %926 = icmp eq i64 %918, 258
+  br i1 %926, label %1086, label %927
+927:
+  %928 = select i1 %419, i64 5, i64 6
+  %929 = add i64 %7, 144
+  %930 = inttoptr i64 %929 to ptr
+  store i64 %928, ptr %930, align 8
   store i64 4, ptr %12, align 8
-  br label %1134
+  br label %1086
+931:
+  %932 = icmp eq i64 %415, 0
+  br i1 %932, label %1086, label %933
+933:
+  %934 = add i64 %0, 56
+  %935 = inttoptr i64 %934 to ptr
+  %936 = add i64 %0, 64
+  %937 = inttoptr i64 %936 to ptr
+  br label %938
+938:
+  %939 = phi ptr [ %937, %933 ], [ %1016, %906 ]
+  %940 = phi ptr [ %935, %933 ], [ %1014, %906 ]
+  store i64 %415, ptr %940, align 8
+  store i64 %418, ptr %939, align 8
+  %941 = load i64, ptr %411, align 8
+  %942 = add i64 %941, 288
+  %943 = inttoptr i64 %942 to ptr
+  %944 = load i64, ptr %943, align 8
+  %945 = icmp eq i64 %944, 0
+  br i1 %945, label %1086, label %1053
+946:
+  %947 = add i64 %7, 144
+  %948 = inttoptr i64 %947 to ptr
+  store i64 6, ptr %948, align 8
+  store i64 4, ptr %12, align 8
+  br label %1086
+949:
+  %950 = phi i64 [ %422, %827 ], [ -1, %629 ], [ %661, %756 ]
+  %951 = add i64 %7, 136
+  %952 = inttoptr i64 %951 to ptr
+  %953 = load i64, ptr %952, align 8
+  %954 = icmp eq i64 %953, 0
+  br i1 %954, label %840, label %955
+955:
+  %956 = add i64 %7, 128
+  %957 = inttoptr i64 %956 to ptr
+  %958 = load i64, ptr %957, align 8
+  %959 = add i64 %427, 8
+  %960 = mul i64 %953, %959
+  %961 = add nsw i64 %958, %960
+  %962 = load i64, ptr %408, align 8
+  %963 = add i64 %962, 160
+  %964 = inttoptr i64 %963 to ptr
+  %965 = load i64, ptr %964, align 8
+  %966 = trunc i64 %965 to i32
+  %967 = inttoptr i64 %961 to ptr
+  store i32 %966, ptr %967, align 4
+  %968 = trunc i64 %950 to i32
+  %969 = add i64 %961, 4
+  %970 = inttoptr i64 %969 to ptr
+  store i32 %968, ptr %970, align 4
+  %971 = add nsw i64 %961, 8
+  %972 = add nsw i64 %953, -1
+  %973 = icmp sgt i64 %953, 4
+  br i1 %973, label %974, label %985
+974:
+  %975 = phi i64 [ %982, %974 ], [ 0, %955 ]
+  %976 = shl nsw i64 %975, 3
+  %977 = add nsw i64 %976, %418
+  %978 = add nsw i64 %976, %971
+  %979 = inttoptr i64 %977 to ptr
+  %980 = load <4 x i64>, ptr %979, align 8
+  %981 = inttoptr i64 %978 to ptr
+  store <4 x i64> %980, ptr %981, align 8
+  %982 = add nuw nsw i64 %975, 4
+  %983 = add nuw nsw i64 %975, 8
+  %984 = icmp slt i64 %983, %953
+  br i1 %984, label %974, label %985
 985:
-  %986 = icmp eq i64 %472, 0
-  br i1 %986, label %1134, label %987
-987:
-  %988 = add i64 %0, 56
-  %989 = inttoptr i64 %988 to ptr
-  %990 = add i64 %0, 64
-  %991 = inttoptr i64 %990 to ptr
-  br label %992
-992:
-  %993 = phi ptr [ %991, %987 ], [ %1070, %963 ]
-  %994 = phi ptr [ %989, %987 ], [ %1068, %963 ]
-  store i64 %472, ptr %994, align 8
-  store i64 %475, ptr %993, align 8
-  %995 = load i64, ptr %468, align 8
-  %996 = add i64 %995, 288
-  %997 = inttoptr i64 %996 to ptr
-  %998 = load i64, ptr %997, align 8
-  %999 = icmp eq i64 %998, 0
-  br i1 %999, label %1134, label %1104
-1000:
-  %1001 = add i64 %7, 144
-  %1002 = inttoptr i64 %1001 to ptr
-  store i64 6, ptr %1002, align 8
-  store i64 4, ptr %12, align 8
-  br label %1134
-1003:
-  %1004 = phi i64 [ %479, %884 ], [ -1, %686 ], [ %718, %813 ]
-  %1005 = add i64 %7, 136
-  %1006 = inttoptr i64 %1005 to ptr
-  %1007 = load i64, ptr %1006, align 8
-  %1008 = icmp eq i64 %1007, 0
-  br i1 %1008, label %897, label %1009
+  %986 = phi i64 [ 0, %955 ], [ %982, %974 ]
+  %987 = and i64 %972, 2
+  %988 = icmp eq i64 %987, 0
+  br i1 %988, label %997, label %989
+989:
+  %990 = shl nsw i64 %986, 3
+  %991 = add nsw i64 %990, %418
+  %992 = add nsw i64 %990, %971
+  %993 = inttoptr i64 %991 to ptr
+  %994 = load <2 x i64>, ptr %993, align 8
+  %995 = inttoptr i64 %992 to ptr
+  store <2 x i64> %994, ptr %995, align 8
+  %996 = add nsw i64 %986, 2
+  br label %997
+997:
+  %998 = phi i64 [ %996, %989 ], [ %986, %985 ]
+  %999 = and i64 %972, 1
+  %1000 = icmp eq i64 %999, 0
+  br i1 %1000, label %840, label %1001
+1001:
+  %1002 = shl i64 %998, 3
+  %1003 = add i64 %1002, %418
+  %1004 = inttoptr i64 %1003 to ptr
+  %1005 = load i64, ptr %1004, align 8
+  %1006 = add i64 %1002, %971
+  %1007 = inttoptr i64 %1006 to ptr
+  store i64 %1005, ptr %1007, align 8
+  br label %840
+1008:
+  unreachable
 1009:
-  %1010 = add i64 %7, 128
+  %1010 = add i64 %0, 184
   %1011 = inttoptr i64 %1010 to ptr
   %1012 = load i64, ptr %1011, align 8
-  %1013 = add i64 %484, 8
-  %1014 = mul i64 %1007, %1013
-  %1015 = add nsw i64 %1012, %1014
-  %1016 = load i64, ptr %465, align 8
-  %1017 = add i64 %1016, 160
-  %1018 = inttoptr i64 %1017 to ptr
-  %1019 = load i64, ptr %1018, align 8
-  %1020 = trunc i64 %1019 to i32
-  %1021 = inttoptr i64 %1015 to ptr
-  store i32 %1020, ptr %1021, align 4
-  %1022 = trunc i64 %1004 to i32
-  %1023 = add i64 %1015, 4
+  %1013 = add i64 %0, 56
+  %1014 = inttoptr i64 %1013 to ptr
+  store i64 %418, ptr %1014, align 8
+  %1015 = add i64 %0, 64
+  %1016 = inttoptr i64 %1015 to ptr
+  store i64 %1012, ptr %1016, align 8
+  %1017 = load i64, ptr %411, align 8
+  %1018 = add i64 %1017, 272
+  %1019 = inttoptr i64 %1018 to ptr
+  %1020 = load i64, ptr %1019, align 8
+  %1021 = icmp eq i64 %1020, 0
+  br i1 %1021, label %906, label %1022
+1022:
+  %1023 = add i64 %0, 88
   %1024 = inttoptr i64 %1023 to ptr
-  store i32 %1022, ptr %1024, align 4
-  %1025 = add nsw i64 %1015, 8
-  %1026 = add nsw i64 %1007, -1
-  %1027 = icmp sgt i64 %1007, 4
-  br i1 %1027, label %1028, label %1039
-1028:
-  %1029 = phi i64 [ %1036, %1028 ], [ 0, %1009 ]
-  %1030 = shl nsw i64 %1029, 3
-  %1031 = add nsw i64 %1030, %475
-  %1032 = add nsw i64 %1030, %1025
-  %1033 = inttoptr i64 %1031 to ptr
-  %1034 = load <4 x i64>, ptr %1033, align 8
-  %1035 = inttoptr i64 %1032 to ptr
-  store <4 x i64> %1034, ptr %1035, align 8
-  %1036 = add nuw nsw i64 %1029, 4
-  %1037 = add nuw nsw i64 %1029, 8
-  %1038 = icmp slt i64 %1037, %1007
-  br i1 %1038, label %1028, label %1039
+  %1025 = load i64, ptr %1024, align 8
+  %1026 = inttoptr i64 %1025 to ptr
+  %1027 = tail call i64 %1026(i64 %0, i64 %1020)
+  %1028 = and i64 %1027, -257
+  %1029 = icmp eq i64 %1028, 2
+  br i1 %1029, label %1034, label %1030
+1030:
+  %1031 = load i64, ptr %12, align 8
+  %1032 = icmp eq i64 %1031, 8
+  br i1 %1032, label %1034, label %1033
+1033:
+  store i64 2, ptr %12, align 8
+  br label %1034
+1034:
+  %1035 = icmp eq i64 %1027, 258
+  br i1 %1035, label %906, label %1036
+1036:
+  %1037 = load i64, ptr %12, align 8
+  %1038 = icmp eq i64 %1037, 0
+  br i1 %1038, label %1039, label %927
 1039:
-  %1040 = phi i64 [ 0, %1009 ], [ %1036, %1028 ]
-  %1041 = and i64 %1026, 2
-  %1042 = icmp eq i64 %1041, 0
-  br i1 %1042, label %1051, label %1043
-1043:
-  %1044 = shl nsw i64 %1040, 3
-  %1045 = add nsw i64 %1044, %475
-  %1046 = add nsw i64 %1044, %1025
-  %1047 = inttoptr i64 %1045 to ptr
-  %1048 = load <2 x i64>, ptr %1047, align 8
-  %1049 = inttoptr i64 %1046 to ptr
-  store <2 x i64> %1048, ptr %1049, align 8
-  %1050 = add nsw i64 %1040, 2
-  br label %1051
-1051:
-  %1052 = phi i64 [ %1050, %1043 ], [ %1040, %1039 ]
-  %1053 = and i64 %1026, 1
-  %1054 = icmp eq i64 %1053, 0
-  br i1 %1054, label %897, label %1055
-1055:
-  %1056 = shl i64 %1052, 3
-  %1057 = add i64 %1056, %475
-  %1058 = inttoptr i64 %1057 to ptr
-  %1059 = load i64, ptr %1058, align 8
-  %1060 = add i64 %1056, %1025
-  %1061 = inttoptr i64 %1060 to ptr
-  store i64 %1059, ptr %1061, align 8
-  br label %897
-1062:
-  unreachable
-1063:
-  %1064 = add i64 %0, 184
-  %1065 = inttoptr i64 %1064 to ptr
-  %1066 = load i64, ptr %1065, align 8
-  %1067 = add i64 %0, 56
-  %1068 = inttoptr i64 %1067 to ptr
-  store i64 %475, ptr %1068, align 8
-  %1069 = add i64 %0, 64
-  %1070 = inttoptr i64 %1069 to ptr
-  store i64 %1066, ptr %1070, align 8
-  %1071 = load i64, ptr %468, align 8
-  %1072 = add i64 %1071, 272
-  %1073 = inttoptr i64 %1072 to ptr
-  %1074 = load i64, ptr %1073, align 8
-  %1075 = icmp eq i64 %1074, 0
-  br i1 %1075, label %963, label %1076
-1076:
-  %1077 = add i64 %0, 88
+  %1040 = add i64 %7, 80
+  %1041 = inttoptr i64 %1040 to ptr
+  %1042 = load i64, ptr %1041, align 8
+  %1043 = icmp eq i64 %1042, 0
+  br i1 %1043, label %927, label %1044
+1044:
+  %1045 = load i64, ptr %408, align 8
+  %1046 = add i64 %1045, 160
+  %1047 = inttoptr i64 %1046 to ptr
+  %1048 = load i64, ptr %1047, align 8
+  %1049 = load i64, ptr %867, align 8
+  %1050 = add nsw i64 %1049, -1
+  %1051 = inttoptr i64 %1042 to ptr
+  %1052 = tail call i64 %1051(i64 %1048, i64 %1050, i64 34)
+  br label %906
+1053:
+  %1054 = add i64 %0, 88
+  %1055 = inttoptr i64 %1054 to ptr
+  %1056 = load i64, ptr %1055, align 8
+  %1057 = inttoptr i64 %1056 to ptr
+  %1058 = tail call i64 %1057(i64 %0, i64 %944)
+  %1059 = and i64 %1058, -257
+  %1060 = icmp eq i64 %1059, 2
+  br i1 %1060, label %1065, label %1061
+1061:
+  %1062 = load i64, ptr %12, align 8
+  %1063 = icmp eq i64 %1062, 8
+  br i1 %1063, label %1065, label %1064
+1064:
+  store i64 2, ptr %12, align 8
+  br label %1065
+1065:
+  %1066 = icmp eq i64 %1058, 258
+  br i1 %1066, label %1086, label %1067
+1067:
+  %1068 = load i64, ptr %12, align 8
+  %1069 = icmp eq i64 %1068, 0
+  br i1 %1069, label %1070, label %946
+1070:
+  %1071 = add i64 %7, 80
+  %1072 = inttoptr i64 %1071 to ptr
+  %1073 = load i64, ptr %1072, align 8
+  %1074 = icmp eq i64 %1073, 0
+  br i1 %1074, label %946, label %1075
+1075:
+  %1076 = load i64, ptr %408, align 8
+  %1077 = add i64 %1076, 160
   %1078 = inttoptr i64 %1077 to ptr
   %1079 = load i64, ptr %1078, align 8
-  %1080 = inttoptr i64 %1079 to ptr
-  %1081 = tail call i64 %1080(i64 %0, i64 %1074)
-  %1082 = and i64 %1081, -257
-  %1083 = icmp eq i64 %1082, 2
-  br i1 %1083, label %1085, label %1084
-1084:
-  store i64 2, ptr %12, align 8
-  br label %1085
-1085:
-  %1086 = icmp eq i64 %1081, 258
-  br i1 %1086, label %963, label %1087
-1087:
-  %1088 = load i64, ptr %12, align 8
-  %1089 = icmp eq i64 %1088, 0
-  br i1 %1089, label %1090, label %981
-1090:
-  %1091 = add i64 %7, 80
-  %1092 = inttoptr i64 %1091 to ptr
-  %1093 = load i64, ptr %1092, align 8
-  %1094 = icmp eq i64 %1093, 0
-  br i1 %1094, label %981, label %1095
-1095:
-  %1096 = load i64, ptr %465, align 8
-  %1097 = add i64 %1096, 160
-  %1098 = inttoptr i64 %1097 to ptr
-  %1099 = load i64, ptr %1098, align 8
-  %1100 = load i64, ptr %924, align 8
-  %1101 = add nsw i64 %1100, -1
-  %1102 = inttoptr i64 %1093 to ptr
-  %1103 = tail call i64 %1102(i64 %1099, i64 %1101, i64 34)
-  br label %963
-1104:
-  %1105 = add i64 %0, 88
-  %1106 = inttoptr i64 %1105 to ptr
-  %1107 = load i64, ptr %1106, align 8
-  %1108 = inttoptr i64 %1107 to ptr
-  %1109 = tail call i64 %1108(i64 %0, i64 %998)
-  %1110 = and i64 %1109, -257
-  %1111 = icmp eq i64 %1110, 2
-  br i1 %1111, label %1113, label %1112
-1112:
-  store i64 2, ptr %12, align 8
-  br label %1113
-1113:
-  %1114 = icmp eq i64 %1109, 258
-  br i1 %1114, label %1134, label %1115
-1115:
-  %1116 = load i64, ptr %12, align 8
-  %1117 = icmp eq i64 %1116, 0
-  br i1 %1117, label %1118, label %1000
-1118:
-  %1119 = add i64 %7, 80
-  %1120 = inttoptr i64 %1119 to ptr
-  %1121 = load i64, ptr %1120, align 8
-  %1122 = icmp eq i64 %1121, 0
-  br i1 %1122, label %1000, label %1123
-1123:
-  %1124 = load i64, ptr %465, align 8
-  %1125 = add i64 %1124, 160
-  %1126 = inttoptr i64 %1125 to ptr
-  %1127 = load i64, ptr %1126, align 8
-  %1128 = add i64 %0, 240
-  %1129 = inttoptr i64 %1128 to ptr
-  %1130 = load i64, ptr %1129, align 8
-  %1131 = add nsw i64 %1130, -1
-  %1132 = inttoptr i64 %1121 to ptr
-  %1133 = tail call i64 %1132(i64 %1127, i64 %1131, i64 36)
-  br label %1134
-1134:
+  %1080 = add i64 %0, 232
+  %1081 = inttoptr i64 %1080 to ptr
+  %1082 = load i64, ptr %1081, align 8
+  %1083 = add nsw i64 %1082, -1
+  %1084 = inttoptr i64 %1073 to ptr
+  %1085 = tail call i64 %1084(i64 %1079, i64 %1083, i64 36)
+  br label %1086
+1086:
   ret i64 0
 }
 declare ptr @llvm.frameaddress.p0(i32 immarg)
@@ -1669,20 +1617,20 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = getelementptr i8, ptr %0, i64 360
   %6 = load i64, ptr %5, align 8
   %7 = icmp sgt i64 %6, 0
-  br i1 %7, label %8, label %551
+  br i1 %7, label %8, label %833
 8:
   %9 = add i64 %3, 144
   %10 = inttoptr i64 %9 to ptr
   %11 = load i64, ptr %10, align 8
   %12 = icmp eq i64 %11, 0
-  br i1 %12, label %13, label %551
+  br i1 %12, label %13, label %833
 13:
   %14 = getelementptr i8, ptr %0, i64 112
   %15 = getelementptr i8, ptr %0, i64 224
   %16 = getelementptr i8, ptr %0, i64 120
   %17 = add i64 %3, 112
   %18 = inttoptr i64 %17 to ptr
-  %19 = add i64 %2, 240
+  %19 = add i64 %2, 232
   %20 = inttoptr i64 %19 to ptr
   %21 = add i64 %3, 64
   %22 = inttoptr i64 %21 to ptr
@@ -1699,669 +1647,1021 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %33 = getelementptr i8, ptr %0, i64 216
   %34 = add i64 %2, 32
   %35 = inttoptr i64 %34 to ptr
-  %36 = add i64 %2, 200
+  %36 = add i64 %2, 192
   %37 = inttoptr i64 %36 to ptr
-  %38 = add i64 %2, 208
+  %38 = add i64 %2, 200
   %39 = inttoptr i64 %38 to ptr
-  %40 = add i64 %2, 216
+  %40 = add i64 %2, 208
   %41 = inttoptr i64 %40 to ptr
-  %42 = add i64 %2, 40
+  %42 = add i64 %2, 400
   %43 = inttoptr i64 %42 to ptr
-  %44 = add i64 %2, 112
+  %44 = add i64 %2, 392
   %45 = inttoptr i64 %44 to ptr
-  %46 = add i64 %2, 48
+  %46 = add i64 %2, 280
   %47 = inttoptr i64 %46 to ptr
-  %48 = add i64 %2, 128
+  %48 = add i64 %2, 40
   %49 = inttoptr i64 %48 to ptr
-  %50 = add i64 %2, 176
+  %50 = add i64 %2, 112
   %51 = inttoptr i64 %50 to ptr
-  %52 = add i64 %2, 56
+  %52 = add i64 %2, 48
   %53 = inttoptr i64 %52 to ptr
-  %54 = add i64 %2, 64
+  %54 = add i64 %2, 128
   %55 = inttoptr i64 %54 to ptr
-  %56 = add i64 %2, 184
+  %56 = add i64 %2, 176
   %57 = inttoptr i64 %56 to ptr
-  %58 = add i64 %2, 72
+  %58 = add i64 %2, 56
   %59 = inttoptr i64 %58 to ptr
-  %60 = add i64 %2, 80
+  %60 = add i64 %2, 64
   %61 = inttoptr i64 %60 to ptr
-  %62 = add i64 %2, 232
+  %62 = add i64 %2, 184
   %63 = inttoptr i64 %62 to ptr
-  %64 = add i64 %2, 248
+  %64 = add i64 %2, 72
   %65 = inttoptr i64 %64 to ptr
-  %66 = add i64 %2, 256
+  %66 = add i64 %2, 80
   %67 = inttoptr i64 %66 to ptr
-  %68 = add i64 %2, 264
+  %68 = add i64 %2, 224
   %69 = inttoptr i64 %68 to ptr
-  %70 = add i64 %2, 272
+  %70 = add i64 %2, 240
   %71 = inttoptr i64 %70 to ptr
-  %72 = add i64 %2, 88
+  %72 = add i64 %2, 248
   %73 = inttoptr i64 %72 to ptr
-  %74 = getelementptr i8, ptr %0, i64 384
-  %75 = add i64 %3, 24
-  %76 = inttoptr i64 %75 to ptr
-  %77 = getelementptr i8, ptr %0, i64 352
-  %78 = getelementptr i8, ptr %0, i64 328
-  %79 = getelementptr i8, ptr %0, i64 376
-  %80 = getelementptr i8, ptr %0, i64 320
-  %81 = add i64 %3, 136
-  %82 = inttoptr i64 %81 to ptr
-  %83 = add i64 %3, 128
-  %84 = inttoptr i64 %83 to ptr
-  %85 = getelementptr i8, ptr %0, i64 48
-  %86 = add i64 %3, 88
-  %87 = inttoptr i64 %86 to ptr
-  %88 = getelementptr i8, ptr %0, i64 88
-  %89 = add i64 %3, 72
-  %90 = inttoptr i64 %89 to ptr
-  %91 = getelementptr i8, ptr %0, i64 176
-  %92 = getelementptr i8, ptr %0, i64 168
-  %93 = getelementptr i8, ptr %0, i64 184
-  br label %94
-94:
-  %95 = load i64, ptr %14, align 8
-  %96 = load i64, ptr %15, align 8
-  %97 = add nsw i64 %96, %95
-  %98 = load i64, ptr %16, align 8
-  %99 = icmp sgt i64 %97, %98
-  br i1 %99, label %551, label %100
-100:
-  store i64 %95, ptr %18, align 8
+  %74 = add i64 %2, 256
+  %75 = inttoptr i64 %74 to ptr
+  %76 = add i64 %2, 264
+  %77 = inttoptr i64 %76 to ptr
+  %78 = add i64 %2, 88
+  %79 = inttoptr i64 %78 to ptr
+  %80 = add i64 %2, 288
+  %81 = inttoptr i64 %80 to ptr
+  %82 = add i64 %2, 384
+  %83 = inttoptr i64 %82 to ptr
+  %84 = getelementptr i8, ptr %0, i64 384
+  %85 = add i64 %3, 24
+  %86 = inttoptr i64 %85 to ptr
+  %87 = getelementptr i8, ptr %0, i64 352
+  %88 = getelementptr i8, ptr %0, i64 328
+  %89 = getelementptr i8, ptr %0, i64 376
+  %90 = getelementptr i8, ptr %0, i64 320
+  %91 = add i64 %3, 136
+  %92 = inttoptr i64 %91 to ptr
+  %93 = add i64 %3, 128
+  %94 = inttoptr i64 %93 to ptr
+  %95 = getelementptr i8, ptr %0, i64 48
+  %96 = add i64 %3, 88
+  %97 = inttoptr i64 %96 to ptr
+  %98 = getelementptr i8, ptr %0, i64 88
+  %99 = add i64 %3, 72
+  %100 = inttoptr i64 %99 to ptr
+  %101 = getelementptr i8, ptr %0, i64 176
+  %102 = getelementptr i8, ptr %0, i64 168
+  %103 = getelementptr i8, ptr %0, i64 184
+  br label %104
+104:
+  %105 = load i64, ptr %14, align 8
+  %106 = load i64, ptr %15, align 8
+  %107 = add nsw i64 %106, %105
+  %108 = load i64, ptr %16, align 8
+  %109 = icmp sgt i64 %107, %108
+  br i1 %109, label %833, label %110
+110:
+  store i64 %105, ptr %18, align 8
   store i64 0, ptr %20, align 8
-  %101 = load i64, ptr %22, align 8
-  %102 = add i64 %101, 112
-  %103 = inttoptr i64 %102 to ptr
-  %104 = load i64, ptr %103, align 8
-  %105 = add i64 %101, 176
-  %106 = inttoptr i64 %105 to ptr
-  %107 = load i64, ptr %106, align 8
-  %108 = add nsw i64 %107, 1
-  %109 = load i64, ptr %18, align 8
-  %110 = icmp sgt i64 %104, %109
-  %111 = zext i1 %110 to i64
-  %112 = add nsw i64 %108, %111
-  %113 = load i64, ptr %24, align 8
-  %114 = load i64, ptr %26, align 8
-  %115 = tail call i64 @llvm.smax.i64(i64 %114, i64 %112)
-  %116 = load i64, ptr %28, align 8
-  %117 = sub nsw i64 %104, %116
-  br label %120
-118:
-  %119 = icmp eq i64 %122, 4
-  br i1 %119, label %385, label %120
-120:
-  %121 = phi i64 [ 0, %100 ], [ %122, %118 ]
-  %122 = add nuw nsw i64 %121, 1
-  switch i64 %121, label %384 [
-    i64 0, label %123
-    i64 3, label %134
-    i64 1, label %132
-    i64 2, label %133
+  %111 = load i64, ptr %22, align 8
+  %112 = add i64 %111, 112
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i64, ptr %113, align 8
+  %115 = add i64 %111, 176
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  %118 = add nsw i64 %117, 1
+  %119 = load i64, ptr %18, align 8
+  %120 = icmp sgt i64 %114, %119
+  %121 = zext i1 %120 to i64
+  %122 = add nsw i64 %118, %121
+  %123 = load i64, ptr %24, align 8
+  %124 = load i64, ptr %26, align 8
+  %125 = tail call i64 @llvm.smax.i64(i64 %124, i64 %122)
+  %126 = load i64, ptr %28, align 8
+  %127 = sub nsw i64 %114, %126
+  br label %130
+128:
+  %129 = icmp eq i64 %132, 4
+  br i1 %129, label %395, label %130
+130:
+  %131 = phi i64 [ 0, %110 ], [ %132, %128 ]
+  %132 = add nuw nsw i64 %131, 1
+  switch i64 %131, label %394 [
+    i64 0, label %133
+    i64 3, label %144
+    i64 1, label %142
+    i64 2, label %143
   ]
-123:
-  %124 = phi i64 [ %115, %134 ], [ %104, %132 ], [ %117, %133 ], [ %113, %120 ]
-  %125 = shl nuw nsw i64 %121, 3
-  %126 = add i64 %125, %3
-  %127 = inttoptr i64 %126 to ptr
-  store i64 %124, ptr %127, align 8
-  %128 = add i64 %125, %29
-  %129 = inttoptr i64 %128 to ptr
-  %130 = load i64, ptr %129, align 8
-  %131 = icmp eq i64 %130, 0
-  br i1 %131, label %118, label %135
-132:
-  br label %123
 133:
-  br label %123
-134:
-  br label %123
-135:
-  %136 = shl i64 %124, 1
-  %137 = and i64 %136, 4294967294
-  %138 = or disjoint i64 %137, 1
-  %139 = load i64, ptr %31, align 8
-  %140 = icmp slt i64 %124, 1073741824
-  %141 = select i1 %140, i64 %138, i64 0
-  %142 = shl i64 %130, 3
-  %143 = add i64 %139, %142
-  %144 = inttoptr i64 %143 to ptr
-  store i64 %141, ptr %144, align 8
-  br label %118
+  %134 = phi i64 [ %125, %144 ], [ %114, %142 ], [ %127, %143 ], [ %123, %130 ]
+  %135 = shl nuw nsw i64 %131, 3
+  %136 = add i64 %135, %3
+  %137 = inttoptr i64 %136 to ptr
+  store i64 %134, ptr %137, align 8
+  %138 = add i64 %135, %29
+  %139 = inttoptr i64 %138 to ptr
+  %140 = load i64, ptr %139, align 8
+  %141 = icmp eq i64 %140, 0
+  br i1 %141, label %128, label %145
+142:
+  br label %133
+143:
+  br label %133
+144:
+  br label %133
 145:
-  store i64 7, ptr %10, align 8
-  br label %146
-146:
-  %147 = load i64, ptr %74, align 8
-  %148 = inttoptr i64 %147 to ptr
-  %149 = load i64, ptr %148, align 8
-  %150 = icmp eq i64 %149, 0
-  br i1 %150, label %151, label %551
-151:
-  %152 = load i64, ptr %63, align 8
-  %153 = load i64, ptr %15, align 8
-  %154 = icmp sgt i64 %152, %153
-  br i1 %154, label %551, label %155
+  %146 = shl i64 %134, 1
+  %147 = and i64 %146, 4294967294
+  %148 = or disjoint i64 %147, 1
+  %149 = load i64, ptr %31, align 8
+  %150 = icmp slt i64 %134, 1073741824
+  %151 = select i1 %150, i64 %148, i64 0
+  %152 = shl i64 %140, 3
+  %153 = add i64 %149, %152
+  %154 = inttoptr i64 %153 to ptr
+  store i64 %151, ptr %154, align 8
+  br label %128
 155:
-  %156 = load i64, ptr %20, align 8
-  %157 = load i64, ptr %71, align 8
-  %158 = load i64, ptr %22, align 8
-  %159 = add i64 %158, 112
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load i64, ptr %160, align 8
-  %162 = add i64 %158, 176
-  %163 = inttoptr i64 %162 to ptr
-  %164 = load i64, ptr %163, align 8
-  %165 = add nsw i64 %164, 1
-  %166 = load i64, ptr %18, align 8
-  %167 = icmp sgt i64 %161, %166
-  %168 = zext i1 %167 to i64
-  %169 = add nsw i64 %165, %168
-  %170 = load i64, ptr %24, align 8
-  %171 = add nsw i64 %170, %156
-  %172 = load i64, ptr %26, align 8
-  %173 = tail call i64 @llvm.smax.i64(i64 %172, i64 %169)
-  %174 = load i64, ptr %28, align 8
-  %175 = sub nsw i64 %161, %174
-  br label %178
-176:
-  %177 = icmp eq i64 %180, 4
-  br i1 %177, label %290, label %178
-178:
-  %179 = phi i64 [ 0, %155 ], [ %180, %176 ]
-  %180 = add nuw nsw i64 %179, 1
-  switch i64 %179, label %546 [
-    i64 0, label %181
-    i64 3, label %192
-    i64 1, label %190
-    i64 2, label %191
+  store i64 7, ptr %10, align 8
+  br label %156
+156:
+  %157 = load i64, ptr %84, align 8
+  %158 = inttoptr i64 %157 to ptr
+  %159 = load i64, ptr %158, align 8
+  %160 = icmp eq i64 %159, 0
+  br i1 %160, label %161, label %833
+161:
+  %162 = load i64, ptr %69, align 8
+  %163 = load i64, ptr %15, align 8
+  %164 = icmp sgt i64 %162, %163
+  br i1 %164, label %833, label %165
+165:
+  %166 = load i64, ptr %20, align 8
+  %167 = load i64, ptr %77, align 8
+  %168 = load i64, ptr %22, align 8
+  %169 = add i64 %168, 112
+  %170 = inttoptr i64 %169 to ptr
+  %171 = load i64, ptr %170, align 8
+  %172 = add i64 %168, 176
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load i64, ptr %173, align 8
+  %175 = add nsw i64 %174, 1
+  %176 = load i64, ptr %18, align 8
+  %177 = icmp sgt i64 %171, %176
+  %178 = zext i1 %177 to i64
+  %179 = add nsw i64 %175, %178
+  %180 = load i64, ptr %24, align 8
+  %181 = add nsw i64 %180, %166
+  %182 = load i64, ptr %26, align 8
+  %183 = tail call i64 @llvm.smax.i64(i64 %182, i64 %179)
+  %184 = load i64, ptr %28, align 8
+  %185 = sub nsw i64 %171, %184
+  br label %188
+186:
+  %187 = icmp eq i64 %190, 4
+  br i1 %187, label %300, label %188
+188:
+  %189 = phi i64 [ 0, %165 ], [ %190, %186 ]
+  %190 = add nuw nsw i64 %189, 1
+  switch i64 %189, label %828 [
+    i64 0, label %191
+    i64 3, label %202
+    i64 1, label %200
+    i64 2, label %201
   ]
-181:
-  %182 = phi i64 [ %173, %192 ], [ %161, %190 ], [ %175, %191 ], [ %171, %178 ]
-  %183 = shl nuw nsw i64 %179, 3
-  %184 = add i64 %183, %3
-  %185 = inttoptr i64 %184 to ptr
-  store i64 %182, ptr %185, align 8
-  %186 = add i64 %183, %29
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load i64, ptr %187, align 8
-  %189 = icmp eq i64 %188, 0
-  br i1 %189, label %176, label %193
-190:
-  br label %181
 191:
-  br label %181
-192:
-  br label %181
-193:
-  %194 = shl i64 %182, 1
-  %195 = and i64 %194, 4294967294
-  %196 = or disjoint i64 %195, 1
-  %197 = load i64, ptr %31, align 8
-  %198 = icmp slt i64 %182, 1073741824
-  %199 = select i1 %198, i64 %196, i64 0
-  %200 = shl i64 %188, 3
-  %201 = add i64 %197, %200
-  %202 = inttoptr i64 %201 to ptr
-  store i64 %199, ptr %202, align 8
-  br label %176
+  %192 = phi i64 [ %183, %202 ], [ %171, %200 ], [ %185, %201 ], [ %181, %188 ]
+  %193 = shl nuw nsw i64 %189, 3
+  %194 = add i64 %193, %3
+  %195 = inttoptr i64 %194 to ptr
+  store i64 %192, ptr %195, align 8
+  %196 = add i64 %193, %29
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load i64, ptr %197, align 8
+  %199 = icmp eq i64 %198, 0
+  br i1 %199, label %186, label %203
+200:
+  br label %191
+201:
+  br label %191
+202:
+  br label %191
 203:
-  %204 = load i64, ptr %77, align 8
-  %205 = add nsw i64 %204, %156
-  store i64 %205, ptr %77, align 8
-  %206 = load i64, ptr %78, align 8
-  %207 = load i64, ptr %65, align 8
-  %208 = inttoptr i64 %206 to ptr
-  %209 = load i64, ptr %208, align 8
-  %210 = add nsw i64 %209, %207
-  store i64 %210, ptr %208, align 8
-  %211 = load i64, ptr %79, align 8
-  %212 = icmp slt i64 %211, 1
-  br i1 %212, label %213, label %306
+  %204 = shl i64 %192, 1
+  %205 = and i64 %204, 4294967294
+  %206 = or disjoint i64 %205, 1
+  %207 = load i64, ptr %31, align 8
+  %208 = icmp slt i64 %192, 1073741824
+  %209 = select i1 %208, i64 %206, i64 0
+  %210 = shl i64 %198, 3
+  %211 = add i64 %207, %210
+  %212 = inttoptr i64 %211 to ptr
+  store i64 %209, ptr %212, align 8
+  br label %186
 213:
-  %214 = load i64, ptr %37, align 8
-  %215 = load i64, ptr %82, align 8
-  %216 = icmp eq i64 %215, 0
-  br i1 %216, label %266, label %217
-217:
-  %218 = load i64, ptr %32, align 8
-  %219 = load i64, ptr %84, align 8
-  %220 = load i64, ptr %22, align 8
-  %221 = add i64 %220, 160
-  %222 = inttoptr i64 %221 to ptr
-  %223 = load i64, ptr %222, align 8
-  %224 = trunc i64 %223 to i32
-  %225 = inttoptr i64 %219 to ptr
-  store i32 %224, ptr %225, align 4
-  %226 = trunc i64 %218 to i32
-  %227 = add i64 %219, 4
-  %228 = inttoptr i64 %227 to ptr
-  store i32 %226, ptr %228, align 4
-  %229 = add nsw i64 %219, 8
-  %230 = add nsw i64 %215, -1
-  %231 = icmp sgt i64 %215, 4
-  br i1 %231, label %232, label %243
-232:
-  %233 = phi i64 [ %240, %232 ], [ 0, %217 ]
-  %234 = shl nsw i64 %233, 3
-  %235 = add nsw i64 %234, %214
-  %236 = add nsw i64 %234, %229
-  %237 = inttoptr i64 %235 to ptr
-  %238 = load <4 x i64>, ptr %237, align 8
-  %239 = inttoptr i64 %236 to ptr
-  store <4 x i64> %238, ptr %239, align 8
-  %240 = add nuw nsw i64 %233, 4
-  %241 = add nuw nsw i64 %233, 8
-  %242 = icmp slt i64 %241, %215
-  br i1 %242, label %232, label %243
-243:
-  %244 = phi i64 [ 0, %217 ], [ %240, %232 ]
-  %245 = and i64 %230, 2
-  %246 = icmp eq i64 %245, 0
-  br i1 %246, label %255, label %247
-247:
-  %248 = shl nsw i64 %244, 3
-  %249 = add nsw i64 %248, %214
-  %250 = add nsw i64 %248, %229
-  %251 = inttoptr i64 %249 to ptr
-  %252 = load <2 x i64>, ptr %251, align 8
-  %253 = inttoptr i64 %250 to ptr
-  store <2 x i64> %252, ptr %253, align 8
-  %254 = add nsw i64 %244, 2
-  br label %255
-255:
-  %256 = phi i64 [ %254, %247 ], [ %244, %243 ]
-  %257 = and i64 %230, 1
-  %258 = icmp eq i64 %257, 0
-  br i1 %258, label %266, label %259
-259:
-  %260 = shl i64 %256, 3
-  %261 = add i64 %260, %214
-  %262 = inttoptr i64 %261 to ptr
-  %263 = load i64, ptr %262, align 8
-  %264 = add i64 %260, %229
-  %265 = inttoptr i64 %264 to ptr
-  store i64 %263, ptr %265, align 8
-  br label %266
-266:
-  %267 = load i64, ptr %82, align 8
-  %268 = shl nsw i64 %267, 3
-  %269 = load i64, ptr %63, align 8
-  %270 = add nsw i64 %269, 1
-  %271 = mul nsw i64 %268, %270
-  %272 = load i64, ptr %84, align 8
-  %273 = add nsw i64 %271, %272
-  store i64 %273, ptr %84, align 8
-  %274 = icmp eq i64 %156, 0
-  br i1 %274, label %275, label %279
-275:
-  %276 = load i64, ptr %85, align 8
-  %277 = icmp eq i64 %276, 0
-  %278 = select i1 %277, i64 0, i64 8
-  br label %279
-279:
-  %280 = phi i64 [ %278, %275 ], [ 0, %266 ]
-  %281 = icmp eq i64 %303, 0
-  br i1 %281, label %282, label %377
-282:
-  %283 = load i64, ptr %87, align 8
-  %284 = shl nsw i64 %283, 1
-  %285 = icmp eq i64 %283, 0
-  %286 = select i1 %285, i64 %280, i64 %284
-  br label %287
-287:
-  %288 = phi i64 [ %303, %290 ], [ %286, %282 ]
-  %289 = icmp eq i64 %288, 0
-  br i1 %289, label %547, label %377
-290:
-  %291 = load i64, ptr %76, align 8
-  store i64 %291, ptr %26, align 8
-  %292 = inttoptr i64 %157 to ptr
-  %293 = load i64, ptr %292, align 8
-  %294 = load i64, ptr %32, align 8
-  %295 = icmp slt i64 %294, 0
-  %296 = select i1 %295, i64 0, i64 %293
-  %297 = load i64, ptr %24, align 8
-  %298 = add i64 %297, %156
-  %299 = add i64 %298, %296
-  store i64 %299, ptr %24, align 8
-  %300 = load i64, ptr %5, align 8
-  %301 = xor i64 %156, -1
-  %302 = add i64 %300, %301
-  store i64 %302, ptr %5, align 8
-  %303 = load i64, ptr %10, align 8
+  %214 = load i64, ptr %87, align 8
+  %215 = add nsw i64 %214, %166
+  store i64 %215, ptr %87, align 8
+  %216 = load i64, ptr %88, align 8
+  %217 = load i64, ptr %71, align 8
+  %218 = inttoptr i64 %216 to ptr
+  %219 = load i64, ptr %218, align 8
+  %220 = add nsw i64 %219, %217
+  store i64 %220, ptr %218, align 8
+  %221 = load i64, ptr %89, align 8
+  %222 = icmp slt i64 %221, 1
+  br i1 %222, label %223, label %316
+223:
+  %224 = load i64, ptr %37, align 8
+  %225 = load i64, ptr %92, align 8
+  %226 = icmp eq i64 %225, 0
+  br i1 %226, label %276, label %227
+227:
+  %228 = load i64, ptr %32, align 8
+  %229 = load i64, ptr %94, align 8
+  %230 = load i64, ptr %22, align 8
+  %231 = add i64 %230, 160
+  %232 = inttoptr i64 %231 to ptr
+  %233 = load i64, ptr %232, align 8
+  %234 = trunc i64 %233 to i32
+  %235 = inttoptr i64 %229 to ptr
+  store i32 %234, ptr %235, align 4
+  %236 = trunc i64 %228 to i32
+  %237 = add i64 %229, 4
+  %238 = inttoptr i64 %237 to ptr
+  store i32 %236, ptr %238, align 4
+  %239 = add nsw i64 %229, 8
+  %240 = add nsw i64 %225, -1
+  %241 = icmp sgt i64 %225, 4
+  br i1 %241, label %242, label %253
+242:
+  %243 = phi i64 [ %250, %242 ], [ 0, %227 ]
+  %244 = shl nsw i64 %243, 3
+  %245 = add nsw i64 %244, %224
+  %246 = add nsw i64 %244, %239
+  %247 = inttoptr i64 %245 to ptr
+  %248 = load <4 x i64>, ptr %247, align 8
+  %249 = inttoptr i64 %246 to ptr
+  store <4 x i64> %248, ptr %249, align 8
+  %250 = add nuw nsw i64 %243, 4
+  %251 = add nuw nsw i64 %243, 8
+  %252 = icmp slt i64 %251, %225
+  br i1 %252, label %242, label %253
+253:
+  %254 = phi i64 [ 0, %227 ], [ %250, %242 ]
+  %255 = and i64 %240, 2
+  %256 = icmp eq i64 %255, 0
+  br i1 %256, label %265, label %257
+257:
+  %258 = shl nsw i64 %254, 3
+  %259 = add nsw i64 %258, %224
+  %260 = add nsw i64 %258, %239
+  %261 = inttoptr i64 %259 to ptr
+  %262 = load <2 x i64>, ptr %261, align 8
+  %263 = inttoptr i64 %260 to ptr
+  store <2 x i64> %262, ptr %263, align 8
+  %264 = add nsw i64 %254, 2
+  br label %265
+265:
+  %266 = phi i64 [ %264, %257 ], [ %254, %253 ]
+  %267 = and i64 %240, 1
+  %268 = icmp eq i64 %267, 0
+  br i1 %268, label %276, label %269
+269:
+  %270 = shl i64 %266, 3
+  %271 = add i64 %270, %224
+  %272 = inttoptr i64 %271 to ptr
+  %273 = load i64, ptr %272, align 8
+  %274 = add i64 %270, %239
+  %275 = inttoptr i64 %274 to ptr
+  store i64 %273, ptr %275, align 8
+  br label %276
+276:
+  %277 = load i64, ptr %92, align 8
+  %278 = shl nsw i64 %277, 3
+  %279 = load i64, ptr %69, align 8
+  %280 = add nsw i64 %279, 1
+  %281 = mul nsw i64 %278, %280
+  %282 = load i64, ptr %94, align 8
+  %283 = add nsw i64 %281, %282
+  store i64 %283, ptr %94, align 8
+  %284 = icmp eq i64 %166, 0
+  br i1 %284, label %285, label %289
+285:
+  %286 = load i64, ptr %95, align 8
+  %287 = icmp eq i64 %286, 0
+  %288 = select i1 %287, i64 0, i64 8
+  br label %289
+289:
+  %290 = phi i64 [ %288, %285 ], [ 0, %276 ]
+  %291 = icmp eq i64 %313, 0
+  br i1 %291, label %292, label %387
+292:
+  %293 = load i64, ptr %97, align 8
+  %294 = shl nsw i64 %293, 1
+  %295 = icmp eq i64 %293, 0
+  %296 = select i1 %295, i64 %290, i64 %294
+  br label %297
+297:
+  %298 = phi i64 [ %313, %300 ], [ %296, %292 ]
+  %299 = icmp eq i64 %298, 0
+  br i1 %299, label %829, label %387
+300:
+  %301 = load i64, ptr %86, align 8
+  store i64 %301, ptr %26, align 8
+  %302 = inttoptr i64 %167 to ptr
+  %303 = load i64, ptr %302, align 8
   %304 = load i64, ptr %32, align 8
-  %305 = icmp sgt i64 %304, -1
-  br i1 %305, label %203, label %287
-306:
-  %307 = phi i64 [ %308, %306 ], [ 0, %203 ]
-  %308 = add nuw nsw i64 %307, 1
-  %309 = shl i64 %307, 3
-  %310 = load i64, ptr %80, align 8
-  %311 = add i64 %309, %157
-  %312 = inttoptr i64 %311 to ptr
-  %313 = load i64, ptr %312, align 8
-  %314 = add i64 %310, %309
-  %315 = inttoptr i64 %314 to ptr
-  %316 = load i64, ptr %315, align 8
-  %317 = add nsw i64 %316, %313
-  store i64 %317, ptr %315, align 8
-  %318 = icmp eq i64 %211, %308
-  br i1 %318, label %213, label %306
-319:
-  %320 = load i64, ptr %32, align 8
-  %321 = load i64, ptr %88, align 8
-  %322 = load i64, ptr %90, align 8
-  %323 = icmp eq i64 %322, 0
-  br i1 %323, label %324, label %331
-324:
-  %325 = add nsw i64 %320, 1
-  %326 = load i64, ptr %92, align 8
-  %327 = icmp eq i64 %325, %326
-  %328 = load i64, ptr %91, align 8
-  br i1 %327, label %329, label %372
+  %305 = icmp slt i64 %304, 0
+  %306 = select i1 %305, i64 0, i64 %303
+  %307 = load i64, ptr %24, align 8
+  %308 = add i64 %307, %166
+  %309 = add i64 %308, %306
+  store i64 %309, ptr %24, align 8
+  %310 = load i64, ptr %5, align 8
+  %311 = xor i64 %166, -1
+  %312 = add i64 %310, %311
+  store i64 %312, ptr %5, align 8
+  %313 = load i64, ptr %10, align 8
+  %314 = load i64, ptr %32, align 8
+  %315 = icmp sgt i64 %314, -1
+  br i1 %315, label %213, label %297
+316:
+  %317 = phi i64 [ %318, %316 ], [ 0, %213 ]
+  %318 = add nuw nsw i64 %317, 1
+  %319 = shl i64 %317, 3
+  %320 = load i64, ptr %90, align 8
+  %321 = add i64 %319, %167
+  %322 = inttoptr i64 %321 to ptr
+  %323 = load i64, ptr %322, align 8
+  %324 = add i64 %320, %319
+  %325 = inttoptr i64 %324 to ptr
+  %326 = load i64, ptr %325, align 8
+  %327 = add nsw i64 %326, %323
+  store i64 %327, ptr %325, align 8
+  %328 = icmp eq i64 %221, %318
+  br i1 %328, label %223, label %316
 329:
-  store i64 %548, ptr %92, align 8
-  %330 = add nsw i64 %328, 1
-  store i64 %330, ptr %91, align 8
-  br label %372
-331:
-  %332 = load i64, ptr %18, align 8
-  %333 = icmp sgt i64 %548, %332
-  br i1 %333, label %334, label %338
+  %330 = load i64, ptr %32, align 8
+  %331 = load i64, ptr %98, align 8
+  %332 = load i64, ptr %100, align 8
+  %333 = icmp eq i64 %332, 0
+  br i1 %333, label %334, label %341
 334:
-  %335 = add nsw i64 %548, -1
-  %336 = load i64, ptr %91, align 8
-  %337 = add nsw i64 %336, 1
-  store i64 %337, ptr %91, align 8
-  br label %372
-338:
-  %339 = shl i64 %320, 2
-  %340 = add i64 %339, -4
-  %341 = add i64 %340, %321
-  %342 = inttoptr i64 %341 to ptr
-  %343 = load i32, ptr %342, align 4
-  %344 = add i64 %321, %339
-  %345 = inttoptr i64 %344 to ptr
-  %346 = load i32, ptr %345, align 4
-  %347 = icmp eq i32 %343, %346
-  %348 = load i64, ptr %91, align 8
-  br i1 %347, label %368, label %349
-349:
-  %350 = add i64 %321, -4
-  br label %351
-351:
-  %352 = phi i64 [ %359, %351 ], [ %348, %349 ]
-  %353 = phi i64 [ %358, %351 ], [ %320, %349 ]
-  %354 = shl i64 %353, 2
-  %355 = add i64 %354, %321
-  %356 = inttoptr i64 %355 to ptr
-  %357 = load i32, ptr %356, align 4
-  %358 = zext i32 %357 to i64
-  %359 = add nsw i64 %352, -1
-  store i64 %359, ptr %91, align 8
-  %360 = shl nuw nsw i64 %358, 2
-  %361 = add i64 %350, %360
-  %362 = inttoptr i64 %361 to ptr
-  %363 = load i32, ptr %362, align 4
-  %364 = add i64 %360, %321
-  %365 = inttoptr i64 %364 to ptr
-  %366 = load i32, ptr %365, align 4
-  %367 = icmp eq i32 %363, %366
-  br i1 %367, label %368, label %351
-368:
-  %369 = phi i64 [ %348, %338 ], [ %359, %351 ]
-  %370 = phi i64 [ %320, %338 ], [ %358, %351 ]
-  %371 = add nsw i64 %370, -1
-  br label %372
-372:
-  %373 = phi i64 [ %337, %334 ], [ %369, %368 ], [ %330, %329 ], [ %328, %324 ]
-  %374 = phi i64 [ %335, %334 ], [ %371, %368 ], [ %325, %329 ], [ %325, %324 ]
-  store i64 %374, ptr %32, align 8
-  %375 = load i64, ptr %93, align 8
-  %376 = icmp sgt i64 %373, %375
-  br i1 %376, label %377, label %379
-377:
-  %378 = phi i64 [ 3, %372 ], [ 1, %547 ], [ %288, %287 ], [ %303, %279 ]
-  store i64 %378, ptr %10, align 8
-  br label %551
-379:
-  %380 = load i64, ptr %28, align 8
-  %381 = add nsw i64 %380, 1
-  store i64 %381, ptr %28, align 8
+  %335 = add nsw i64 %330, 1
+  %336 = load i64, ptr %102, align 8
+  %337 = icmp eq i64 %335, %336
+  %338 = load i64, ptr %101, align 8
+  br i1 %337, label %339, label %382
+339:
+  store i64 %830, ptr %102, align 8
+  %340 = add nsw i64 %338, 1
+  store i64 %340, ptr %101, align 8
+  br label %382
+341:
+  %342 = load i64, ptr %18, align 8
+  %343 = icmp sgt i64 %830, %342
+  br i1 %343, label %344, label %348
+344:
+  %345 = add nsw i64 %830, -1
+  %346 = load i64, ptr %101, align 8
+  %347 = add nsw i64 %346, 1
+  store i64 %347, ptr %101, align 8
+  br label %382
+348:
+  %349 = shl i64 %330, 2
+  %350 = add i64 %349, -4
+  %351 = add i64 %350, %331
+  %352 = inttoptr i64 %351 to ptr
+  %353 = load i32, ptr %352, align 4
+  %354 = add i64 %331, %349
+  %355 = inttoptr i64 %354 to ptr
+  %356 = load i32, ptr %355, align 4
+  %357 = icmp eq i32 %353, %356
+  %358 = load i64, ptr %101, align 8
+  br i1 %357, label %378, label %359
+359:
+  %360 = add i64 %331, -4
+  br label %361
+361:
+  %362 = phi i64 [ %369, %361 ], [ %358, %359 ]
+  %363 = phi i64 [ %368, %361 ], [ %330, %359 ]
+  %364 = shl i64 %363, 2
+  %365 = add i64 %364, %331
+  %366 = inttoptr i64 %365 to ptr
+  %367 = load i32, ptr %366, align 4
+  %368 = zext i32 %367 to i64
+  %369 = add nsw i64 %362, -1
+  store i64 %369, ptr %101, align 8
+  %370 = shl nuw nsw i64 %368, 2
+  %371 = add i64 %360, %370
+  %372 = inttoptr i64 %371 to ptr
+  %373 = load i32, ptr %372, align 4
+  %374 = add i64 %370, %331
+  %375 = inttoptr i64 %374 to ptr
+  %376 = load i32, ptr %375, align 4
+  %377 = icmp eq i32 %373, %376
+  br i1 %377, label %378, label %361
+378:
+  %379 = phi i64 [ %358, %348 ], [ %369, %361 ]
+  %380 = phi i64 [ %330, %348 ], [ %368, %361 ]
+  %381 = add nsw i64 %380, -1
+  br label %382
+382:
+  %383 = phi i64 [ %347, %344 ], [ %379, %378 ], [ %340, %339 ], [ %338, %334 ]
+  %384 = phi i64 [ %345, %344 ], [ %381, %378 ], [ %335, %339 ], [ %335, %334 ]
+  store i64 %384, ptr %32, align 8
+  %385 = load i64, ptr %103, align 8
+  %386 = icmp sgt i64 %383, %385
+  br i1 %386, label %387, label %389
+387:
+  %388 = phi i64 [ 3, %382 ], [ 1, %829 ], [ %298, %297 ], [ %313, %289 ]
+  store i64 %388, ptr %10, align 8
+  br label %833
+389:
+  %390 = load i64, ptr %28, align 8
+  %391 = add nsw i64 %390, 1
+  store i64 %391, ptr %28, align 8
   store i64 0, ptr %10, align 8
-  %382 = load i64, ptr %5, align 8
-  %383 = icmp sgt i64 %382, 0
-  br i1 %383, label %94, label %551
-384:
+  %392 = load i64, ptr %5, align 8
+  %393 = icmp sgt i64 %392, 0
+  br i1 %393, label %104, label %833
+394:
   unreachable
-385:
-  %386 = load i64, ptr %22, align 8
-  %387 = add i64 %386, 64
-  %388 = inttoptr i64 %387 to ptr
-  %389 = load i64, ptr %388, align 8
-  %390 = inttoptr i64 %386 to ptr
-  %391 = load i64, ptr %390, align 8
-  %392 = shl nsw i64 %391, 3
-  %393 = load i64, ptr %32, align 8
-  %394 = mul nsw i64 %392, %393
-  %395 = add nsw i64 %394, %389
-  %396 = icmp slt i64 %393, 0
-  %397 = load i64, ptr %33, align 8
-  %398 = load i64, ptr %15, align 8
-  %399 = load i64, ptr %35, align 8
-  %400 = icmp eq i64 %395, 0
-  %401 = select i1 %396, i1 true, i1 %400
-  br i1 %401, label %408, label %402
-402:
-  %403 = add i64 %399, 336
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load i64, ptr %404, align 8
-  %406 = shl nsw i64 %405, 3
-  %407 = add nsw i64 %406, %395
-  br label %408
-408:
-  %409 = phi i64 [ %407, %402 ], [ 0, %385 ]
-  store i64 %409, ptr %37, align 8
-  store i64 %397, ptr %39, align 8
-  store i64 %398, ptr %41, align 8
-  store i64 0, ptr %43, align 8
-  %410 = load i64, ptr %45, align 8
-  store i64 %410, ptr %47, align 8
-  %411 = tail call ptr @llvm.frameaddress.p0(i32 0)
-  %412 = ptrtoint ptr %411 to i64
-  %413 = load i64, ptr %35, align 8
-  %414 = add i64 %413, 168
+395:
+  %396 = load i64, ptr %22, align 8
+  %397 = add i64 %396, 64
+  %398 = inttoptr i64 %397 to ptr
+  %399 = load i64, ptr %398, align 8
+  %400 = inttoptr i64 %396 to ptr
+  %401 = load i64, ptr %400, align 8
+  %402 = shl nsw i64 %401, 3
+  %403 = load i64, ptr %32, align 8
+  %404 = mul nsw i64 %402, %403
+  %405 = add nsw i64 %404, %399
+  %406 = icmp slt i64 %403, 0
+  %407 = load i64, ptr %33, align 8
+  %408 = load i64, ptr %15, align 8
+  %409 = load i64, ptr %35, align 8
+  %410 = icmp eq i64 %405, 0
+  %411 = select i1 %406, i1 true, i1 %410
+  br i1 %411, label %412, label %413
+412:
+  store i64 0, ptr %37, align 8
+  store i64 %407, ptr %39, align 8
+  br label %471
+413:
+  %414 = add i64 %409, 336
   %415 = inttoptr i64 %414 to ptr
   %416 = load i64, ptr %415, align 8
-  %417 = sub nsw i64 %412, %416
-  store i64 %417, ptr %49, align 8
-  %418 = load i64, ptr %35, align 8
+  %417 = shl nsw i64 %416, 3
+  %418 = add nsw i64 %417, %405
+  store i64 %418, ptr %37, align 8
+  store i64 %407, ptr %39, align 8
+  store i64 %408, ptr %41, align 8
   %419 = load i64, ptr %37, align 8
-  %420 = load i64, ptr %51, align 8
-  %421 = icmp eq i64 %419, 0
-  br i1 %421, label %422, label %428
-422:
-  %423 = load i64, ptr %57, align 8
-  store i64 %420, ptr %53, align 8
-  store i64 %423, ptr %55, align 8
-  %424 = add i64 %418, 344
-  %425 = inttoptr i64 %424 to ptr
-  %426 = load i64, ptr %425, align 8
-  %427 = icmp eq i64 %426, 0
-  br i1 %427, label %452, label %433
-428:
-  store i64 %419, ptr %53, align 8
-  store i64 %420, ptr %55, align 8
-  %429 = add i64 %418, 344
-  %430 = inttoptr i64 %429 to ptr
-  %431 = load i64, ptr %430, align 8
-  %432 = icmp eq i64 %431, 0
-  br i1 %432, label %452, label %438
-433:
-  %434 = add i64 %418, 320
-  %435 = inttoptr i64 %434 to ptr
-  %436 = load i64, ptr %435, align 8
-  %437 = shl i64 %436, 2
-  br label %447
-438:
-  %439 = add i64 %418, 320
-  %440 = inttoptr i64 %439 to ptr
-  %441 = load i64, ptr %440, align 8
-  %442 = shl i64 %441, 2
-  %443 = add i64 %442, %419
-  %444 = inttoptr i64 %443 to ptr
-  %445 = load i32, ptr %444, align 4
-  %446 = add i32 %445, 2
-  br label %447
-447:
-  %448 = phi i64 [ %437, %433 ], [ %442, %438 ]
-  %449 = phi i32 [ 3, %433 ], [ %446, %438 ]
-  %450 = add i64 %448, %420
-  %451 = inttoptr i64 %450 to ptr
-  store i32 %449, ptr %451, align 4
-  br label %452
+  %420 = load i64, ptr %43, align 8
+  %421 = add nsw i64 %420, 1
+  store i64 %421, ptr %43, align 8
+  %422 = icmp slt i64 %420, 256
+  %423 = urem i64 %420, 61
+  %424 = icmp eq i64 %423, 0
+  %425 = or i1 %422, %424
+  br i1 %425, label %426, label %789
+426:
+  %427 = load i64, ptr %35, align 8
+  %428 = add i64 %427, 328
+  %429 = inttoptr i64 %428 to ptr
+  %430 = load i64, ptr %429, align 8
+  %431 = load i64, ptr %45, align 8
+  %432 = shl i64 %420, 3
+  %433 = and i64 %432, 2040
+  %434 = mul i64 %430, %433
+  %435 = add nsw i64 %434, %431
+  %436 = icmp sgt i64 %430, 3
+  br i1 %436, label %437, label %448
+437:
+  %438 = phi i64 [ %445, %437 ], [ 0, %426 ]
+  %439 = shl nsw i64 %438, 3
+  %440 = add nsw i64 %439, %419
+  %441 = add nsw i64 %439, %435
+  %442 = inttoptr i64 %440 to ptr
+  %443 = load <4 x i64>, ptr %442, align 8
+  %444 = inttoptr i64 %441 to ptr
+  store <4 x i64> %443, ptr %444, align 8
+  %445 = add nuw nsw i64 %438, 4
+  %446 = add nuw nsw i64 %438, 8
+  %447 = icmp sgt i64 %446, %430
+  br i1 %447, label %448, label %437
+448:
+  %449 = phi i64 [ 0, %426 ], [ %445, %437 ]
+  %450 = and i64 %430, 2
+  %451 = icmp eq i64 %450, 0
+  br i1 %451, label %460, label %452
 452:
-  store i64 1, ptr %59, align 8
-  store i64 0, ptr %61, align 8
-  store i64 0, ptr %63, align 8
-  store i64 0, ptr %20, align 8
-  store i64 0, ptr %65, align 8
-  store i64 0, ptr %67, align 8
-  store i64 0, ptr %69, align 8
-  %453 = add i64 %418, 400
-  %454 = inttoptr i64 %453 to ptr
-  %455 = load i64, ptr %454, align 8
-  %456 = icmp slt i64 %455, 1
-  br i1 %456, label %524, label %457
-457:
-  %458 = phi i64 [ %459, %457 ], [ 0, %452 ]
-  %459 = add nuw nsw i64 %458, 1
-  %460 = shl i64 %458, 3
-  %461 = load i64, ptr %71, align 8
-  %462 = add i64 %461, %460
-  %463 = inttoptr i64 %462 to ptr
-  store i64 0, ptr %463, align 8
-  %464 = icmp eq i64 %459, %455
-  br i1 %464, label %524, label %457
-465:
-  %466 = add i64 %399, 64
+  %453 = shl nsw i64 %449, 3
+  %454 = add nsw i64 %453, %419
+  %455 = add nsw i64 %453, %435
+  %456 = inttoptr i64 %454 to ptr
+  %457 = load <2 x i64>, ptr %456, align 8
+  %458 = inttoptr i64 %455 to ptr
+  store <2 x i64> %457, ptr %458, align 8
+  %459 = add nsw i64 %449, 2
+  br label %460
+460:
+  %461 = phi i64 [ %459, %452 ], [ %449, %448 ]
+  %462 = and i64 %430, 1
+  %463 = icmp eq i64 %462, 0
+  br i1 %463, label %789, label %464
+464:
+  %465 = shl i64 %461, 3
+  %466 = add i64 %465, %419
   %467 = inttoptr i64 %466 to ptr
   %468 = load i64, ptr %467, align 8
-  %469 = icmp eq i64 %468, 0
-  br i1 %469, label %470, label %145
-470:
-  store i64 0, ptr %43, align 8
-  %471 = load i64, ptr %45, align 8
-  store i64 %471, ptr %47, align 8
-  %472 = load i64, ptr %35, align 8
-  %473 = add i64 %472, 168
-  %474 = inttoptr i64 %473 to ptr
-  %475 = load i64, ptr %474, align 8
-  %476 = sub nsw i64 %412, %475
-  store i64 %476, ptr %49, align 8
+  %469 = add i64 %465, %435
+  %470 = inttoptr i64 %469 to ptr
+  store i64 %468, ptr %470, align 8
+  br label %789
+471:
+  %472 = phi ptr [ %81, %789 ], [ %41, %412 ]
+  %473 = phi i64 [ %795, %789 ], [ %408, %412 ]
+  store i64 %473, ptr %472, align 8
+  store i64 0, ptr %49, align 8
+  %474 = load i64, ptr %51, align 8
+  store i64 %474, ptr %53, align 8
+  %475 = tail call ptr @llvm.frameaddress.p0(i32 0)
+  %476 = ptrtoint ptr %475 to i64
   %477 = load i64, ptr %35, align 8
-  %478 = load i64, ptr %37, align 8
-  %479 = load i64, ptr %51, align 8
-  %480 = icmp eq i64 %478, 0
-  br i1 %480, label %481, label %487
-481:
-  %482 = load i64, ptr %57, align 8
-  store i64 %479, ptr %53, align 8
-  store i64 %482, ptr %55, align 8
-  %483 = add i64 %477, 344
-  %484 = inttoptr i64 %483 to ptr
-  %485 = load i64, ptr %484, align 8
-  %486 = icmp eq i64 %485, 0
-  br i1 %486, label %511, label %492
-487:
-  store i64 %478, ptr %53, align 8
-  store i64 %479, ptr %55, align 8
-  %488 = add i64 %477, 344
+  %478 = add i64 %477, 168
+  %479 = inttoptr i64 %478 to ptr
+  %480 = load i64, ptr %479, align 8
+  %481 = sub nsw i64 %476, %480
+  store i64 %481, ptr %55, align 8
+  %482 = load i64, ptr %35, align 8
+  %483 = load i64, ptr %37, align 8
+  %484 = load i64, ptr %57, align 8
+  %485 = icmp eq i64 %483, 0
+  br i1 %485, label %486, label %492
+486:
+  %487 = load i64, ptr %63, align 8
+  store i64 %484, ptr %59, align 8
+  store i64 %487, ptr %61, align 8
+  %488 = add i64 %482, 344
   %489 = inttoptr i64 %488 to ptr
   %490 = load i64, ptr %489, align 8
   %491 = icmp eq i64 %490, 0
-  br i1 %491, label %511, label %497
+  br i1 %491, label %516, label %497
 492:
-  %493 = add i64 %477, 320
+  store i64 %483, ptr %59, align 8
+  store i64 %484, ptr %61, align 8
+  %493 = add i64 %482, 344
   %494 = inttoptr i64 %493 to ptr
   %495 = load i64, ptr %494, align 8
-  %496 = shl i64 %495, 2
-  br label %506
+  %496 = icmp eq i64 %495, 0
+  br i1 %496, label %516, label %502
 497:
-  %498 = add i64 %477, 320
+  %498 = add i64 %482, 320
   %499 = inttoptr i64 %498 to ptr
   %500 = load i64, ptr %499, align 8
   %501 = shl i64 %500, 2
-  %502 = add i64 %501, %478
-  %503 = inttoptr i64 %502 to ptr
-  %504 = load i32, ptr %503, align 4
-  %505 = add i32 %504, 2
-  br label %506
-506:
-  %507 = phi i64 [ %496, %492 ], [ %501, %497 ]
-  %508 = phi i32 [ 3, %492 ], [ %505, %497 ]
-  %509 = add i64 %507, %479
-  %510 = inttoptr i64 %509 to ptr
-  store i32 %508, ptr %510, align 4
+  br label %511
+502:
+  %503 = add i64 %482, 320
+  %504 = inttoptr i64 %503 to ptr
+  %505 = load i64, ptr %504, align 8
+  %506 = shl i64 %505, 2
+  %507 = add i64 %506, %483
+  %508 = inttoptr i64 %507 to ptr
+  %509 = load i32, ptr %508, align 4
+  %510 = add i32 %509, 2
   br label %511
 511:
-  store i64 1, ptr %59, align 8
-  store i64 0, ptr %61, align 8
-  store i64 0, ptr %63, align 8
-  store i64 0, ptr %20, align 8
-  store i64 0, ptr %65, align 8
+  %512 = phi i64 [ %501, %497 ], [ %506, %502 ]
+  %513 = phi i32 [ 3, %497 ], [ %510, %502 ]
+  %514 = add i64 %512, %484
+  %515 = inttoptr i64 %514 to ptr
+  store i32 %513, ptr %515, align 4
+  br label %516
+516:
+  store i64 1, ptr %65, align 8
   store i64 0, ptr %67, align 8
   store i64 0, ptr %69, align 8
-  %512 = add i64 %477, 400
-  %513 = inttoptr i64 %512 to ptr
-  %514 = load i64, ptr %513, align 8
-  %515 = icmp slt i64 %514, 1
-  br i1 %515, label %537, label %516
-516:
-  %517 = phi i64 [ %518, %516 ], [ 0, %511 ]
-  %518 = add nuw nsw i64 %517, 1
-  %519 = shl i64 %517, 3
-  %520 = load i64, ptr %71, align 8
-  %521 = add i64 %520, %519
-  %522 = inttoptr i64 %521 to ptr
-  store i64 0, ptr %522, align 8
-  %523 = icmp eq i64 %518, %514
-  br i1 %523, label %537, label %516
-524:
-  %525 = select i1 %401, i64 256, i64 264
-  %526 = add i64 %525, %399
+  store i64 0, ptr %20, align 8
+  store i64 0, ptr %71, align 8
+  store i64 0, ptr %73, align 8
+  store i64 0, ptr %75, align 8
+  %517 = add i64 %482, 400
+  %518 = inttoptr i64 %517 to ptr
+  %519 = load i64, ptr %518, align 8
+  %520 = icmp slt i64 %519, 1
+  br i1 %520, label %796, label %521
+521:
+  %522 = phi i64 [ %523, %521 ], [ 0, %516 ]
+  %523 = add nuw nsw i64 %522, 1
+  %524 = shl i64 %522, 3
+  %525 = load i64, ptr %77, align 8
+  %526 = add i64 %525, %524
   %527 = inttoptr i64 %526 to ptr
-  %528 = load i64, ptr %527, align 8
-  %529 = load i64, ptr %73, align 8
-  %530 = inttoptr i64 %529 to ptr
-  %531 = tail call i64 %530(i64 %2, i64 %528)
-  %532 = load i64, ptr %43, align 8
-  %533 = icmp ne i64 %532, 0
-  %534 = and i64 %532, 4
-  %535 = icmp eq i64 %534, 0
-  %536 = and i1 %533, %535
-  br i1 %536, label %465, label %146
-537:
-  store i64 2, ptr %43, align 8
-  %538 = add i64 %399, 248
-  %539 = inttoptr i64 %538 to ptr
-  %540 = load i64, ptr %539, align 8
-  %541 = inttoptr i64 %540 to ptr
-  %542 = tail call i64 %541(i64 %2)
-  %543 = load i64, ptr %43, align 8
-  %544 = and i64 %543, 3
+  store i64 0, ptr %527, align 8
+  %528 = icmp eq i64 %523, %519
+  br i1 %528, label %796, label %521
+529:
+  store i64 0, ptr %49, align 8
+  %530 = load i64, ptr %51, align 8
+  store i64 %530, ptr %53, align 8
+  %531 = load i64, ptr %35, align 8
+  %532 = add i64 %531, 168
+  %533 = inttoptr i64 %532 to ptr
+  %534 = load i64, ptr %533, align 8
+  %535 = sub nsw i64 %476, %534
+  store i64 %535, ptr %55, align 8
+  %536 = load i64, ptr %35, align 8
+  %537 = load i64, ptr %37, align 8
+  %538 = load i64, ptr %57, align 8
+  %539 = icmp eq i64 %537, 0
+  br i1 %539, label %540, label %546
+540:
+  %541 = load i64, ptr %63, align 8
+  store i64 %538, ptr %59, align 8
+  store i64 %541, ptr %61, align 8
+  %542 = add i64 %536, 344
+  %543 = inttoptr i64 %542 to ptr
+  %544 = load i64, ptr %543, align 8
   %545 = icmp eq i64 %544, 0
-  br i1 %545, label %146, label %145
+  br i1 %545, label %570, label %551
 546:
-  unreachable
-547:
-  %548 = load i64, ptr %14, align 8
-  %549 = load i64, ptr %28, align 8
-  %550 = icmp eq i64 %548, %549
-  br i1 %550, label %377, label %319
+  store i64 %537, ptr %59, align 8
+  store i64 %538, ptr %61, align 8
+  %547 = add i64 %536, 344
+  %548 = inttoptr i64 %547 to ptr
+  %549 = load i64, ptr %548, align 8
+  %550 = icmp eq i64 %549, 0
+  br i1 %550, label %570, label %556
 551:
-  %552 = phi i64 [ 1, %4 ], [ 1, %377 ], [ 1, %8 ], [ 1, %379 ], [ 1, %146 ], [ 3, %94 ], [ 4, %151 ]
-  ret i64 %552
+  %552 = add i64 %536, 320
+  %553 = inttoptr i64 %552 to ptr
+  %554 = load i64, ptr %553, align 8
+  %555 = shl i64 %554, 2
+  br label %565
+556:
+  %557 = add i64 %536, 320
+  %558 = inttoptr i64 %557 to ptr
+  %559 = load i64, ptr %558, align 8
+  %560 = shl i64 %559, 2
+  %561 = add i64 %560, %537
+  %562 = inttoptr i64 %561 to ptr
+  %563 = load i32, ptr %562, align 4
+  %564 = add i32 %563, 2
+  br label %565
+565:
+  %566 = phi i64 [ %555, %551 ], [ %560, %556 ]
+  %567 = phi i32 [ 3, %551 ], [ %564, %556 ]
+  %568 = add i64 %566, %538
+  %569 = inttoptr i64 %568 to ptr
+  store i32 %567, ptr %569, align 4
+  br label %570
+570:
+  store i64 1, ptr %65, align 8
+  store i64 0, ptr %67, align 8
+  store i64 0, ptr %69, align 8
+  store i64 0, ptr %20, align 8
+  store i64 0, ptr %71, align 8
+  store i64 0, ptr %73, align 8
+  store i64 0, ptr %75, align 8
+  %571 = add i64 %536, 400
+  %572 = inttoptr i64 %571 to ptr
+  %573 = load i64, ptr %572, align 8
+  %574 = icmp slt i64 %573, 1
+  br i1 %574, label %807, label %575
+575:
+  %576 = phi i64 [ %577, %575 ], [ 0, %570 ]
+  %577 = add nuw nsw i64 %576, 1
+  %578 = shl i64 %576, 3
+  %579 = load i64, ptr %77, align 8
+  %580 = add i64 %579, %578
+  %581 = inttoptr i64 %580 to ptr
+  store i64 0, ptr %581, align 8
+  %582 = icmp eq i64 %577, %573
+  br i1 %582, label %807, label %575
+583:
+  %584 = load i64, ptr %47, align 8
+  %585 = icmp eq i64 %584, 0
+  br i1 %585, label %724, label %586
+586:
+  store i64 0, ptr %47, align 8
+  %587 = add i64 %409, 336
+  %588 = inttoptr i64 %587 to ptr
+  %589 = load i64, ptr %588, align 8
+  %590 = icmp eq i64 %589, 0
+  br i1 %590, label %724, label %591
+591:
+  %592 = load i64, ptr %49, align 8
+  %593 = icmp eq i64 %592, 0
+  br i1 %593, label %594, label %724
+594:
+  %595 = load i64, ptr %69, align 8
+  %596 = tail call i64 @llvm.smin.i64(i64 %408, i64 %595)
+  %597 = load i64, ptr %35, align 8
+  %598 = add i64 %597, 336
+  %599 = inttoptr i64 %598 to ptr
+  %600 = load i64, ptr %599, align 8
+  %601 = add i64 %597, 328
+  %602 = inttoptr i64 %601 to ptr
+  %603 = load i64, ptr %602, align 8
+  %604 = add i64 %603, %600
+  %605 = shl i64 %604, 3
+  %606 = load i64, ptr %53, align 8
+  %607 = add nuw i64 %596, 31
+  %608 = lshr i64 %607, 5
+  %609 = icmp slt i64 %596, 1
+  %610 = icmp eq i64 %608, 0
+  %611 = select i1 %609, i1 true, i1 %610
+  br i1 %611, label %724, label %612
+612:
+  %613 = shl nsw i64 %600, 3
+  %614 = add i64 %613, %407
+  %615 = add i64 %597, 368
+  %616 = inttoptr i64 %615 to ptr
+  %617 = add i64 %597, 312
+  %618 = inttoptr i64 %617 to ptr
+  %619 = add i64 %597, 360
+  %620 = inttoptr i64 %619 to ptr
+  %621 = add i64 %597, 352
+  %622 = inttoptr i64 %621 to ptr
+  %623 = add i64 %597, 320
+  %624 = inttoptr i64 %623 to ptr
+  br label %689
+625:
+  %626 = load i64, ptr %618, align 8
+  %627 = load i64, ptr %620, align 8
+  %628 = or i64 %627, %626
+  %629 = load i64, ptr %622, align 8
+  %630 = inttoptr i64 %629 to ptr
+  %631 = tail call i64 %630(i64 %2, i64 %697, i64 %605, i64 %695, i64 %628)
+  %632 = load i64, ptr %624, align 8
+  %633 = shl i64 %632, 2
+  %634 = add i64 %633, 8
+  br label %635
+635:
+  %636 = phi i64 [ %634, %625 ], [ %605, %689 ]
+  %637 = phi i64 [ %631, %625 ], [ %697, %689 ]
+  %638 = icmp slt i64 %694, 1
+  br i1 %638, label %687, label %700
+639:
+  %640 = add i64 %710, 432
+  %641 = inttoptr i64 %640 to ptr
+  %642 = load i64, ptr %641, align 8
+  %643 = icmp slt i64 %642, 1
+  br i1 %643, label %722, label %662
+644:
+  %645 = load i64, ptr %63, align 8
+  store i64 %706, ptr %59, align 8
+  store i64 %645, ptr %61, align 8
+  %646 = load i64, ptr %53, align 8
+  %647 = add i64 %710, 312
+  %648 = inttoptr i64 %647 to ptr
+  %649 = load i64, ptr %648, align 8
+  %650 = load i64, ptr %79, align 8
+  %651 = inttoptr i64 %650 to ptr
+  %652 = tail call i64 %651(i64 %2, i64 %649)
+  %653 = load i64, ptr %49, align 8
+  %654 = icmp eq i64 %653, 0
+  br i1 %654, label %655, label %661
+655:
+  %656 = load i64, ptr %53, align 8
+  %657 = sub nsw i64 %656, %646
+  %658 = freeze i64 %657
+  %659 = ashr i64 %658, 2
+  %660 = icmp slt i64 %659, 1
+  br i1 %660, label %661, label %677
+661:
+  store i64 %646, ptr %53, align 8
+  br label %722
+662:
+  %663 = phi i64 [ %664, %662 ], [ 0, %639 ]
+  %664 = add nuw nsw i64 %663, 1
+  %665 = shl i64 %663, 3
+  %666 = add i64 %665, %720
+  %667 = inttoptr i64 %666 to ptr
+  %668 = load i64, ptr %667, align 8
+  %669 = shl i64 %668, 2
+  %670 = add i64 %669, %706
+  %671 = inttoptr i64 %670 to ptr
+  %672 = load i32, ptr %671, align 4
+  %673 = shl i64 %663, 2
+  %674 = add i64 %673, %709
+  %675 = inttoptr i64 %674 to ptr
+  store i32 %672, ptr %675, align 4
+  %676 = icmp eq i64 %642, %664
+  br i1 %676, label %722, label %662
+677:
+  %678 = phi i64 [ %679, %677 ], [ 0, %655 ]
+  %679 = add nuw nsw i64 %678, 1
+  %680 = shl i64 %678, 2
+  %681 = add i64 %680, %646
+  %682 = inttoptr i64 %681 to ptr
+  %683 = load i32, ptr %682, align 4
+  %684 = add i64 %680, %709
+  %685 = inttoptr i64 %684 to ptr
+  store i32 %683, ptr %685, align 4
+  %686 = icmp eq i64 %679, %659
+  br i1 %686, label %661, label %677
+687:
+  store i64 %606, ptr %53, align 8
+  %688 = icmp sgt i64 %690, 1
+  br i1 %688, label %689, label %724
+689:
+  %690 = phi i64 [ %608, %612 ], [ %692, %687 ]
+  %691 = phi i64 [ 0, %612 ], [ %693, %687 ]
+  %692 = add nsw i64 %690, -1
+  %693 = add nuw i64 %691, 32
+  %694 = sub nsw i64 %596, %691
+  %695 = tail call i64 @llvm.smin.i64(i64 %694, i64 32)
+  %696 = mul nsw i64 %691, %605
+  %697 = add i64 %614, %696
+  %698 = load i64, ptr %616, align 8
+  %699 = icmp eq i64 %698, 0
+  br i1 %699, label %635, label %625
+700:
+  %701 = phi i64 [ %703, %722 ], [ %695, %635 ]
+  %702 = phi i64 [ %704, %722 ], [ 0, %635 ]
+  %703 = add nsw i64 %701, -1
+  %704 = add nuw nsw i64 %702, 1
+  %705 = mul nsw i64 %702, %636
+  %706 = add nsw i64 %705, %637
+  %707 = add nuw nsw i64 %702, %691
+  %708 = mul nsw i64 %707, %605
+  %709 = add nsw i64 %708, %407
+  %710 = load i64, ptr %35, align 8
+  %711 = add i64 %710, 336
+  %712 = inttoptr i64 %711 to ptr
+  %713 = load i64, ptr %712, align 8
+  %714 = shl i64 %713, 3
+  %715 = add i64 %709, -8
+  %716 = add i64 %715, %714
+  %717 = inttoptr i64 %716 to ptr
+  store i64 0, ptr %717, align 8
+  %718 = add i64 %710, 424
+  %719 = inttoptr i64 %718 to ptr
+  %720 = load i64, ptr %719, align 8
+  %721 = icmp eq i64 %720, 0
+  br i1 %721, label %644, label %639
+722:
+  %723 = icmp samesign ugt i64 %701, 1
+  br i1 %723, label %700, label %687
+724:
+  %725 = load i64, ptr %49, align 8
+  %726 = icmp ne i64 %725, 0
+  %727 = and i64 %725, 4
+  %728 = icmp eq i64 %727, 0
+  %729 = and i1 %726, %728
+  br i1 %729, label %730, label %156
+730:
+  %731 = add i64 %409, 64
+  %732 = inttoptr i64 %731 to ptr
+  %733 = load i64, ptr %732, align 8
+  %734 = icmp eq i64 %733, 0
+  br i1 %734, label %735, label %155
+735:
+  store i64 0, ptr %49, align 8
+  %736 = load i64, ptr %51, align 8
+  store i64 %736, ptr %53, align 8
+  %737 = load i64, ptr %35, align 8
+  %738 = add i64 %737, 168
+  %739 = inttoptr i64 %738 to ptr
+  %740 = load i64, ptr %739, align 8
+  %741 = sub nsw i64 %476, %740
+  store i64 %741, ptr %55, align 8
+  %742 = load i64, ptr %35, align 8
+  %743 = load i64, ptr %37, align 8
+  %744 = load i64, ptr %57, align 8
+  %745 = icmp eq i64 %743, 0
+  br i1 %745, label %746, label %752
+746:
+  %747 = load i64, ptr %63, align 8
+  store i64 %744, ptr %59, align 8
+  store i64 %747, ptr %61, align 8
+  %748 = add i64 %742, 344
+  %749 = inttoptr i64 %748 to ptr
+  %750 = load i64, ptr %749, align 8
+  %751 = icmp eq i64 %750, 0
+  br i1 %751, label %776, label %757
+752:
+  store i64 %743, ptr %59, align 8
+  store i64 %744, ptr %61, align 8
+  %753 = add i64 %742, 344
+  %754 = inttoptr i64 %753 to ptr
+  %755 = load i64, ptr %754, align 8
+  %756 = icmp eq i64 %755, 0
+  br i1 %756, label %776, label %762
+757:
+  %758 = add i64 %742, 320
+  %759 = inttoptr i64 %758 to ptr
+  %760 = load i64, ptr %759, align 8
+  %761 = shl i64 %760, 2
+  br label %771
+762:
+  %763 = add i64 %742, 320
+  %764 = inttoptr i64 %763 to ptr
+  %765 = load i64, ptr %764, align 8
+  %766 = shl i64 %765, 2
+  %767 = add i64 %766, %743
+  %768 = inttoptr i64 %767 to ptr
+  %769 = load i32, ptr %768, align 4
+  %770 = add i32 %769, 2
+  br label %771
+771:
+  %772 = phi i64 [ %761, %757 ], [ %766, %762 ]
+  %773 = phi i32 [ 3, %757 ], [ %770, %762 ]
+  %774 = add i64 %772, %744
+  %775 = inttoptr i64 %774 to ptr
+  store i32 %773, ptr %775, align 4
+  br label %776
+776:
+  store i64 1, ptr %65, align 8
+  store i64 0, ptr %67, align 8
+  store i64 0, ptr %69, align 8
+  store i64 0, ptr %20, align 8
+  store i64 0, ptr %71, align 8
+  store i64 0, ptr %73, align 8
+  store i64 0, ptr %75, align 8
+  %777 = add i64 %742, 400
+  %778 = inttoptr i64 %777 to ptr
+  %779 = load i64, ptr %778, align 8
+  %780 = icmp slt i64 %779, 1
+  br i1 %780, label %819, label %781
+781:
+  %782 = phi i64 [ %783, %781 ], [ 0, %776 ]
+  %783 = add nuw nsw i64 %782, 1
+  %784 = shl i64 %782, 3
+  %785 = load i64, ptr %77, align 8
+  %786 = add i64 %785, %784
+  %787 = inttoptr i64 %786 to ptr
+  store i64 0, ptr %787, align 8
+  %788 = icmp eq i64 %783, %779
+  br i1 %788, label %819, label %781
+789:
+  %790 = add i64 %409, 448
+  %791 = inttoptr i64 %790 to ptr
+  %792 = load i64, ptr %791, align 8
+  store i64 %792, ptr %47, align 8
+  %793 = add i64 %409, 440
+  %794 = inttoptr i64 %793 to ptr
+  %795 = load i64, ptr %794, align 8
+  br label %471
+796:
+  %797 = select i1 %411, i64 256, i64 264
+  %798 = add i64 %797, %409
+  %799 = inttoptr i64 %798 to ptr
+  %800 = load i64, ptr %799, align 8
+  %801 = load i64, ptr %79, align 8
+  %802 = inttoptr i64 %801 to ptr
+  %803 = tail call i64 %802(i64 %2, i64 %800)
+  store i64 0, ptr %81, align 8
+  %804 = load i64, ptr %49, align 8
+  %805 = and i64 %804, 8
+  %806 = icmp eq i64 %805, 0
+  br i1 %806, label %583, label %529
+807:
+  %808 = load i64, ptr %83, align 8
+  %809 = load i64, ptr %35, align 8
+  %810 = add i64 %809, 224
+  %811 = inttoptr i64 %810 to ptr
+  %812 = load i64, ptr %811, align 8
+  store i64 %812, ptr %83, align 8
+  %813 = add i64 %409, 264
+  %814 = inttoptr i64 %813 to ptr
+  %815 = load i64, ptr %814, align 8
+  %816 = load i64, ptr %79, align 8
+  %817 = inttoptr i64 %816 to ptr
+  %818 = tail call i64 %817(i64 %2, i64 %815)
+  store i64 %808, ptr %83, align 8
+  br label %583
+819:
+  store i64 2, ptr %49, align 8
+  %820 = add i64 %409, 248
+  %821 = inttoptr i64 %820 to ptr
+  %822 = load i64, ptr %821, align 8
+  %823 = inttoptr i64 %822 to ptr
+  %824 = tail call i64 %823(i64 %2)
+  %825 = load i64, ptr %49, align 8
+  %826 = and i64 %825, 3
+  %827 = icmp eq i64 %826, 0
+  br i1 %827, label %156, label %155
+828:
+  unreachable
+829:
+  %830 = load i64, ptr %14, align 8
+  %831 = load i64, ptr %28, align 8
+  %832 = icmp eq i64 %830, %831
+  br i1 %832, label %387, label %329
+833:
+  %834 = phi i64 [ 1, %4 ], [ 1, %387 ], [ 1, %8 ], [ 1, %389 ], [ 1, %156 ], [ 3, %104 ], [ 4, %161 ]
+  ret i64 %834
 }
 define noundef i64 @measure_depths(ptr readonly %0, i64 %1, ptr %2, i64 %3) nounwind {
   %5 = icmp slt i64 %1, 1
@@ -2390,5 +2690,6 @@ define noundef i64 @measure_depths(ptr readonly %0, i64 %1, ptr %2, i64 %3) noun
 }
 declare i64 @llvm.smax.i64(i64, i64)
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
+declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.usub.sat.i64(i64, i64)
 declare i64 @llvm.vector.reduce.add.v4i64(<4 x i64>)

@@ -1,4 +1,4 @@
-; made from ceb8294fc73a1d0ce62afa5e22f8a32858711a312d491a02049e5ef124e2fa04
+; made from d005a0e6f3c5e8a231d2f92fece45dbaecad8bb50346487122cd75e6a2f33cba
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64
@@ -851,11 +851,11 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %15 = inttoptr i64 %14 to ptr
   %16 = add i64 %1, 32
   %17 = inttoptr i64 %16 to ptr
-  %18 = add i64 %1, 352
+  %18 = add i64 %1, 360
   %19 = inttoptr i64 %18 to ptr
-  %20 = add i64 %1, 360
+  %20 = add i64 %1, 368
   %21 = inttoptr i64 %20 to ptr
-  %22 = add i64 %1, 368
+  %22 = add i64 %1, 376
   %23 = inttoptr i64 %22 to ptr
   %24 = add i64 %2, 24
   %25 = inttoptr i64 %24 to ptr
@@ -1791,7 +1791,7 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   %32 = shl nsw i64 %31, 1
   %33 = load i64, ptr %15, align 8
   %34 = icmp slt i64 %4, 1
-  br i1 %34, label %145, label %35
+  br i1 %34, label %170, label %35
 35:
   %36 = ptrtoint ptr %3 to i64
   %37 = shl nsw i64 %5, 3
@@ -1800,135 +1800,161 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   %40 = icmp ne i64 %6, 0
   %41 = icmp ne i64 %30, 0
   %42 = select i1 %40, i1 %41, i1 false
-  %43 = add i64 %0, 192
+  %43 = add i64 %0, 184
   %44 = inttoptr i64 %43 to ptr
-  %45 = add i64 %0, 184
+  %45 = add i64 %0, 56
   %46 = inttoptr i64 %45 to ptr
-  %47 = add i64 %0, 56
+  %47 = add i64 %0, 64
   %48 = inttoptr i64 %47 to ptr
-  %49 = add i64 %0, 64
+  %49 = add i64 %0, 88
   %50 = inttoptr i64 %49 to ptr
-  %51 = add i64 %0, 88
-  %52 = inttoptr i64 %51 to ptr
-  br label %135
+  br label %160
+51:
+  %52 = add nsw i64 %165, %38
+  br i1 %39, label %169, label %53
 53:
-  %54 = add nsw i64 %140, %38
-  br i1 %39, label %144, label %55
-55:
-  %56 = phi i64 [ %59, %55 ], [ 0, %53 ]
-  %57 = phi i64 [ %58, %55 ], [ %31, %53 ]
-  %58 = add nsw i64 %57, -1
-  %59 = add i64 %56, 8
-  %60 = add nsw i64 %56, %54
-  %61 = add nsw i64 %56, %33
-  %62 = inttoptr i64 %61 to ptr
-  %63 = load i64, ptr %62, align 1
-  %64 = inttoptr i64 %60 to ptr
-  store i64 %63, ptr %64, align 1
-  %65 = icmp samesign ugt i64 %57, 1
-  br i1 %65, label %55, label %144
-66:
-  %67 = load i64, ptr %19, align 8
-  %68 = add i64 %67, 320
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load i64, ptr %69, align 8
-  %71 = add i64 %67, 312
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i64, ptr %72, align 8
-  %74 = add i64 %67, 368
-  %75 = inttoptr i64 %74 to ptr
-  %76 = load i64, ptr %75, align 8
-  %77 = icmp eq i64 %76, 0
-  br i1 %77, label %95, label %78
-78:
-  %79 = load i64, ptr %44, align 8
-  %80 = shl i64 %70, 2
-  %81 = add i64 %80, %54
+  %54 = phi i64 [ %57, %53 ], [ 0, %51 ]
+  %55 = phi i64 [ %56, %53 ], [ %31, %51 ]
+  %56 = add nsw i64 %55, -1
+  %57 = add i64 %54, 8
+  %58 = add nsw i64 %52, %54
+  %59 = add nsw i64 %54, %33
+  %60 = inttoptr i64 %59 to ptr
+  %61 = load i64, ptr %60, align 1
+  %62 = inttoptr i64 %58 to ptr
+  store i64 %61, ptr %62, align 1
+  %63 = icmp samesign ugt i64 %55, 1
+  br i1 %63, label %53, label %169
+64:
+  %65 = load i64, ptr %19, align 8
+  %66 = add i64 %65, 336
+  %67 = inttoptr i64 %66 to ptr
+  %68 = load i64, ptr %67, align 8
+  %69 = shl i64 %68, 3
+  %70 = load i64, ptr %15, align 8
+  %71 = add i64 %69, %165
+  %72 = add i64 %65, 368
+  %73 = inttoptr i64 %72 to ptr
+  %74 = load i64, ptr %73, align 8
+  %75 = icmp eq i64 %74, 0
+  br i1 %75, label %146, label %76
+76:
+  %77 = add i64 %65, 352
+  %78 = inttoptr i64 %77 to ptr
+  %79 = add i64 %65, 360
+  %80 = inttoptr i64 %79 to ptr
+  %81 = add i64 %65, 312
   %82 = inttoptr i64 %81 to ptr
-  %83 = load i32, ptr %82, align 4
-  %84 = add i64 %79, %80
-  %85 = inttoptr i64 %84 to ptr
-  store i32 %83, ptr %85, align 4
-  %86 = add i64 %67, 352
-  %87 = inttoptr i64 %86 to ptr
-  %88 = load i64, ptr %87, align 8
-  %89 = add i64 %67, 360
-  %90 = inttoptr i64 %89 to ptr
-  %91 = load i64, ptr %90, align 8
-  %92 = or i64 %91, %73
-  %93 = inttoptr i64 %88 to ptr
-  %94 = tail call i64 %93(i64 %0, i64 %54, i64 %79, i64 %92)
-  br label %95
-95:
-  %96 = phi i64 [ %79, %78 ], [ %54, %66 ]
-  %97 = icmp eq i64 %73, 0
-  br i1 %97, label %108, label %98
-98:
-  %99 = load i64, ptr %46, align 8
-  store i64 %96, ptr %48, align 8
-  store i64 %99, ptr %50, align 8
-  %100 = load i64, ptr %15, align 8
-  %101 = load i64, ptr %52, align 8
-  %102 = inttoptr i64 %101 to ptr
-  %103 = tail call i64 %102(i64 %0, i64 %73)
-  %104 = load i64, ptr %10, align 8
-  %105 = icmp eq i64 %104, 0
-  br i1 %105, label %119, label %106
-106:
-  %107 = phi i64 [ %122, %119 ], [ 0, %98 ]
-  store i64 %100, ptr %15, align 8
-  br label %108
-108:
-  %109 = phi i64 [ %100, %106 ], [ %96, %95 ]
-  %110 = phi i64 [ %107, %106 ], [ %70, %95 ]
-  %111 = add i64 %67, 336
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load i64, ptr %112, align 8
-  %114 = shl i64 %113, 3
-  %115 = add i64 %140, -8
-  %116 = add i64 %115, %114
-  %117 = inttoptr i64 %116 to ptr
-  store i64 0, ptr %117, align 8
-  %118 = icmp slt i64 %110, 1
-  br i1 %118, label %133, label %123
-119:
-  %120 = load i64, ptr %15, align 8
-  %121 = sub nsw i64 %120, %100
-  %122 = ashr i64 %121, 2
-  br label %106
-123:
-  %124 = phi i64 [ %125, %123 ], [ 0, %108 ]
-  %125 = add nuw nsw i64 %124, 1
-  %126 = shl i64 %124, 2
-  %127 = add i64 %126, %109
-  %128 = inttoptr i64 %127 to ptr
-  %129 = load i32, ptr %128, align 4
-  %130 = add i64 %126, %140
-  %131 = inttoptr i64 %130 to ptr
-  store i32 %129, ptr %131, align 4
-  %132 = icmp eq i64 %110, %125
-  br i1 %132, label %133, label %123
-133:
-  %134 = icmp eq i64 %138, %4
-  br i1 %134, label %145, label %135
-135:
-  %136 = phi i64 [ %2, %35 ], [ %141, %133 ]
-  %137 = phi i64 [ 0, %35 ], [ %138, %133 ]
+  %83 = add i64 %65, 328
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = add i64 %85, %68
+  %87 = shl i64 %86, 3
+  %88 = load i64, ptr %82, align 8
+  %89 = load i64, ptr %80, align 8
+  %90 = or i64 %89, %88
+  %91 = load i64, ptr %78, align 8
+  %92 = inttoptr i64 %91 to ptr
+  %93 = tail call i64 %92(i64 %0, i64 %71, i64 %87, i64 1, i64 %90)
+  %94 = load i64, ptr %19, align 8
+  %95 = add i64 %94, 336
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  %98 = shl i64 %97, 3
+  br label %146
+99:
+  %100 = add i64 %148, 432
+  %101 = inttoptr i64 %100 to ptr
+  %102 = load i64, ptr %101, align 8
+  %103 = icmp slt i64 %102, 1
+  br i1 %103, label %157, label %121
+104:
+  %105 = load i64, ptr %44, align 8
+  store i64 %149, ptr %46, align 8
+  store i64 %105, ptr %48, align 8
+  %106 = load i64, ptr %15, align 8
+  %107 = add i64 %148, 312
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i64, ptr %108, align 8
+  %110 = load i64, ptr %50, align 8
+  %111 = inttoptr i64 %110 to ptr
+  %112 = tail call i64 %111(i64 %0, i64 %109)
+  %113 = load i64, ptr %10, align 8
+  %114 = icmp eq i64 %113, 0
+  br i1 %114, label %115, label %157
+115:
+  %116 = load i64, ptr %15, align 8
+  %117 = sub nsw i64 %116, %106
+  %118 = freeze i64 %117
+  %119 = ashr i64 %118, 2
+  %120 = icmp slt i64 %119, 1
+  br i1 %120, label %157, label %136
+121:
+  %122 = phi i64 [ %123, %121 ], [ 0, %99 ]
+  %123 = add nuw nsw i64 %122, 1
+  %124 = shl i64 %122, 3
+  %125 = add i64 %124, %155
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load i64, ptr %126, align 8
+  %128 = shl i64 %127, 2
+  %129 = add i64 %128, %149
+  %130 = inttoptr i64 %129 to ptr
+  %131 = load i32, ptr %130, align 4
+  %132 = shl i64 %122, 2
+  %133 = add i64 %132, %165
+  %134 = inttoptr i64 %133 to ptr
+  store i32 %131, ptr %134, align 4
+  %135 = icmp eq i64 %102, %123
+  br i1 %135, label %157, label %121
+136:
+  %137 = phi i64 [ %138, %136 ], [ 0, %115 ]
   %138 = add nuw nsw i64 %137, 1
-  %139 = mul nsw i64 %37, %137
-  %140 = add nsw i64 %139, %36
+  %139 = shl i64 %137, 2
+  %140 = add i64 %139, %106
+  %141 = inttoptr i64 %140 to ptr
+  %142 = load i32, ptr %141, align 4
+  %143 = add i64 %139, %165
+  %144 = inttoptr i64 %143 to ptr
+  store i32 %142, ptr %144, align 4
+  %145 = icmp eq i64 %138, %119
+  br i1 %145, label %157, label %136
+146:
+  %147 = phi i64 [ %98, %76 ], [ %69, %64 ]
+  %148 = phi i64 [ %94, %76 ], [ %65, %64 ]
+  %149 = phi i64 [ %93, %76 ], [ %71, %64 ]
+  %150 = add i64 %165, -8
+  %151 = add i64 %150, %147
+  %152 = inttoptr i64 %151 to ptr
+  store i64 0, ptr %152, align 8
+  %153 = add i64 %148, 424
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load i64, ptr %154, align 8
+  %156 = icmp eq i64 %155, 0
+  br i1 %156, label %104, label %99
+157:
+  store i64 %70, ptr %15, align 8
+  br label %158
+158:
+  %159 = icmp eq i64 %163, %4
+  br i1 %159, label %170, label %160
+160:
+  %161 = phi i64 [ %2, %35 ], [ %166, %158 ]
+  %162 = phi i64 [ 0, %35 ], [ %163, %158 ]
+  %163 = add nuw nsw i64 %162, 1
+  %164 = mul nsw i64 %37, %162
+  %165 = add nsw i64 %164, %36
   store i64 0, ptr %8, align 8
-  call fastcc void @1(ptr %8, i64 %0, i64 %1, i64 %136, i64 %32)
-  %141 = load i64, ptr %8, align 8
+  call fastcc void @1(ptr %8, i64 %0, i64 %1, i64 %161, i64 %32)
+  %166 = load i64, ptr %8, align 8
   store i64 %33, ptr %15, align 8
-  %142 = load i64, ptr %10, align 8
-  %143 = icmp eq i64 %142, 0
-  br i1 %143, label %53, label %145
-144:
-  br i1 %42, label %66, label %133
-145:
-  %146 = load i64, ptr %10, align 8
-  ret i64 %146
+  %167 = load i64, ptr %10, align 8
+  %168 = icmp eq i64 %167, 0
+  br i1 %168, label %51, label %170
+169:
+  br i1 %42, label %64, label %158
+170:
+  %171 = load i64, ptr %10, align 8
+  ret i64 %171
 }
 define i64 @find_violation(i64 %0, ptr %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %0, 40
@@ -1972,7 +1998,7 @@ define i64 @find_violation(i64 %0, ptr %1, i64 %2, i64 %3) nounwind {
 39:
   %40 = phi i64 [ 0, %4 ], [ %43, %51 ]
   %41 = icmp eq i64 %40, %28
-  br i1 %41, label %63, label %42
+  br i1 %41, label %66, label %42
 42:
   %43 = add nuw i64 %40, 1
   %44 = mul i64 %40, %3
@@ -1988,23 +2014,27 @@ define i64 @find_violation(i64 %0, ptr %1, i64 %2, i64 %3) nounwind {
 51:
   %52 = load i64, ptr %6, align 8
   %53 = icmp eq i64 %52, 0
-  br i1 %53, label %39, label %63
+  br i1 %53, label %39, label %66
 54:
   %55 = load i64, ptr %38, align 8
   %56 = inttoptr i64 %55 to ptr
   %57 = tail call i64 %56(i64 %0, i64 %49)
   %58 = and i64 %57, -257
   %59 = icmp eq i64 %58, 2
-  br i1 %59, label %61, label %60
+  br i1 %59, label %64, label %60
 60:
-  store i64 2, ptr %6, align 8
-  br label %61
-61:
-  %62 = icmp eq i64 %57, 258
-  br i1 %62, label %51, label %63
+  %61 = load i64, ptr %6, align 8
+  %62 = icmp eq i64 %61, 8
+  br i1 %62, label %64, label %63
 63:
-  %64 = phi i64 [ %40, %51 ], [ %40, %61 ], [ -1, %39 ]
-  ret i64 %64
+  store i64 2, ptr %6, align 8
+  br label %64
+64:
+  %65 = icmp eq i64 %57, 258
+  br i1 %65, label %51, label %66
+66:
+  %67 = phi i64 [ %40, %51 ], [ %40, %64 ], [ -1, %39 ]
+  ret i64 %67
 }
 declare i64 @llvm.smin.i64(i64, i64)
 declare i8 @llvm.cttz.i8(i8, i1 immarg)

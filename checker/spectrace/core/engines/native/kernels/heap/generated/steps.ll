@@ -1,4 +1,4 @@
-; made from 437df728fd6cac0d70c4ed11b4120cfb07662ca30448b8e9ffd3170db53f42fb
+; made from f19024a592a460e95ba6312cad6750b06aa49574d04d1065e1d1155715e59e32
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -27,7 +27,7 @@ define i64 @run(i64 %0, i64 %1) nounwind {
   %21 = load i64, ptr %20, align 8
   %22 = add nsw i64 %21, 1
   store i64 %22, ptr %20, align 8
-  %23 = add i64 %10, 224
+  %23 = add i64 %0, 384
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
   %26 = shl i64 %1, 3
@@ -73,6 +73,71 @@ define i64 @run(i64 %0, i64 %1) nounwind {
 58:
   %59 = phi i64 [ %57, %52 ], [ 0, %15 ], [ 0, %2 ], [ %48, %46 ]
   ret i64 %59
+}
+define i64 @retry(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = add i64 %0, 40
+  %5 = inttoptr i64 %4 to ptr
+  %6 = load i64, ptr %5, align 8
+  %7 = icmp ne i64 %6, 0
+  %8 = and i64 %6, 4
+  %9 = icmp eq i64 %8, 0
+  %10 = and i1 %7, %9
+  br i1 %10, label %35, label %11
+11:
+  %12 = shl nsw i64 %1, 7
+  %13 = add i64 %0, 2097752
+  %14 = add i64 %13, %12
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = add nsw i64 %16, 1
+  store i64 %17, ptr %15, align 8
+  store i64 0, ptr %5, align 8
+  %18 = add i64 %0, 48
+  %19 = inttoptr i64 %18 to ptr
+  store i64 %2, ptr %19, align 8
+  %20 = add i64 %0, 384
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = add i64 %0, 32
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i64, ptr %24, align 8
+  %26 = add i64 %25, 224
+  %27 = inttoptr i64 %26 to ptr
+  %28 = load i64, ptr %27, align 8
+  store i64 %28, ptr %21, align 8
+  %29 = shl i64 %1, 3
+  %30 = add i64 %28, %29
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = inttoptr i64 %32 to ptr
+  %34 = tail call i64 %33(i64 %0)
+  store i64 %22, ptr %21, align 8
+  br label %35
+35:
+  %36 = phi i64 [ %34, %11 ], [ 0, %3 ]
+  ret i64 %36
+}
+define noundef i64 @retry_steps(i64 %0, i64 %1) nounwind {
+  %3 = add i64 %0, 40
+  %4 = inttoptr i64 %3 to ptr
+  %5 = load i64, ptr %4, align 8
+  %6 = icmp ne i64 %5, 0
+  %7 = and i64 %5, 4
+  %8 = icmp eq i64 %7, 0
+  %9 = and i1 %6, %8
+  br i1 %9, label %17, label %10
+10:
+  %11 = shl nsw i64 %1, 7
+  %12 = add i64 %0, 2097752
+  %13 = add i64 %12, %11
+  %14 = inttoptr i64 %13 to ptr
+  %15 = load i64, ptr %14, align 8
+  %16 = add nsw i64 %15, 1
+  store i64 %16, ptr %14, align 8
+  store i64 8, ptr %4, align 8
+  br label %17
+17:
+  ret i64 0
 }
 define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = icmp eq i64 %2, 0
@@ -171,7 +236,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   br i1 %86, label %515, label %526
 92:
   %93 = phi i64 [ %529, %526 ], [ %525, %515 ]
-  %94 = add i64 %0, 336
+  %94 = add i64 %0, 344
   %95 = inttoptr i64 %94 to ptr
   %96 = load i64, ptr %95, align 8
   %97 = icmp eq i64 %96, 0
@@ -265,7 +330,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %174 = load i64, ptr %173, align 8
   %175 = add nsw i64 %174, 1
   store i64 %175, ptr %173, align 8
-  %176 = add i64 %165, 224
+  %176 = add i64 %0, 384
   %177 = inttoptr i64 %176 to ptr
   %178 = load i64, ptr %177, align 8
   %179 = shl i64 %1, 3
@@ -409,7 +474,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %293 = add i64 %0, 152
   %294 = inttoptr i64 %293 to ptr
   %295 = load i64, ptr %294, align 8
-  %296 = add i64 %0, 344
+  %296 = add i64 %0, 352
   %297 = inttoptr i64 %296 to ptr
   %298 = load i64, ptr %297, align 8
   %299 = icmp slt i64 %295, %298
@@ -609,7 +674,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %453 = add i64 %0, 152
   %454 = inttoptr i64 %453 to ptr
   %455 = load i64, ptr %454, align 8
-  %456 = add i64 %0, 344
+  %456 = add i64 %0, 352
   %457 = inttoptr i64 %456 to ptr
   %458 = load i64, ptr %457, align 8
   %459 = icmp slt i64 %455, %458
@@ -709,7 +774,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %539 = and i64 %538, 4294967295
   %540 = mul nsw i64 %539, %96
   %541 = ashr i64 %540, 32
-  %542 = add i64 %0, 328
+  %542 = add i64 %0, 336
   %543 = inttoptr i64 %542 to ptr
   %544 = load i64, ptr %543, align 8
   %545 = mul nsw i64 %541, 40
@@ -762,12 +827,12 @@ define noundef i64 @emit(i64 %0) nounwind {
   %3 = inttoptr i64 %2 to ptr
   %4 = load i64, ptr %3, align 8
   %5 = icmp eq i64 %4, 0
-  br i1 %5, label %6, label %439
+  br i1 %5, label %6, label %380
 6:
   %7 = add i64 %0, 32
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
-  %10 = add i64 %0, 200
+  %10 = add i64 %0, 192
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8
   %13 = add i64 %0, 176
@@ -779,10 +844,10 @@ define noundef i64 @emit(i64 %0) nounwind {
   %19 = add i64 %0, 72
   %20 = inttoptr i64 %19 to ptr
   %21 = load i64, ptr %20, align 8
-  %22 = add i64 %0, 272
+  %22 = add i64 %0, 264
   %23 = inttoptr i64 %22 to ptr
   %24 = load i64, ptr %23, align 8
-  %25 = add i64 %0, 240
+  %25 = add i64 %0, 232
   %26 = inttoptr i64 %25 to ptr
   %27 = load i64, ptr %26, align 8
   %28 = add nsw i64 %27, %21
@@ -796,507 +861,699 @@ define noundef i64 @emit(i64 %0) nounwind {
   %35 = load i64, ptr %34, align 8
   %36 = add nsw i64 %35, %21
   store i64 %36, ptr %34, align 8
-  %37 = icmp eq i64 %12, 0
-  br i1 %37, label %172, label %38
-38:
-  %39 = add i64 %9, 408
-  %40 = inttoptr i64 %39 to ptr
-  %41 = load i64, ptr %40, align 8
-  %42 = icmp eq i64 %41, 0
-  br i1 %42, label %172, label %43
-43:
-  %44 = add i64 %9, 328
-  %45 = inttoptr i64 %44 to ptr
-  %46 = load i64, ptr %45, align 8
-  %47 = icmp sgt i64 %46, 3
-  br i1 %47, label %48, label %119
-48:
-  %49 = tail call i64 @llvm.usub.sat.i64(i64 %46, i64 12)
-  %50 = icmp samesign ult i64 %46, 13
-  br i1 %50, label %84, label %51
-51:
-  %52 = phi i64 [ %81, %51 ], [ 0, %48 ]
-  %53 = phi i64 [ %82, %51 ], [ 0, %48 ]
-  %54 = shl nsw i64 %53, 3
-  %55 = add nsw i64 %54, %12
-  %56 = add nsw i64 %54, %15
-  %57 = inttoptr i64 %55 to ptr
-  %58 = load <4 x i64>, ptr %57, align 8
-  %59 = add i64 %55, 32
-  %60 = inttoptr i64 %59 to ptr
-  %61 = load <4 x i64>, ptr %60, align 8
-  %62 = add i64 %55, 64
-  %63 = inttoptr i64 %62 to ptr
-  %64 = load <4 x i64>, ptr %63, align 8
-  %65 = inttoptr i64 %56 to ptr
-  %66 = load <4 x i64>, ptr %65, align 8
-  %67 = add i64 %56, 32
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load <4 x i64>, ptr %68, align 8
-  %70 = add i64 %56, 64
+  %37 = icmp ne i64 %12, 0
+  %38 = select i1 %37, i64 %12, i64 %15
+  %39 = load i64, ptr %8, align 8
+  %40 = add i64 %39, 336
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i64, ptr %41, align 8
+  %43 = add i64 %39, 328
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i64, ptr %44, align 8
+  %46 = add i64 %0, 224
+  %47 = inttoptr i64 %46 to ptr
+  %48 = load i64, ptr %47, align 8
+  %49 = add i64 %0, 200
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i64, ptr %50, align 8
+  %52 = add nsw i64 %45, %42
+  %53 = mul nsw i64 %48, %52
+  %54 = add nsw i64 %53, %42
+  %55 = shl nsw i64 %54, 3
+  %56 = add nsw i64 %55, %51
+  %57 = add i64 %0, 208
+  %58 = inttoptr i64 %57 to ptr
+  %59 = load i64, ptr %58, align 8
+  %60 = icmp slt i64 %48, %59
+  %61 = select i1 %60, i64 %56, i64 %15
+  %62 = tail call i64 @llvm.smax.i64(i64 %45, i64 0)
+  %63 = shl nuw i64 %62, 1
+  %64 = icmp sgt i64 %63, 0
+  br i1 %64, label %65, label %363
+65:
+  %66 = phi i64 [ %78, %65 ], [ 0, %6 ]
+  %67 = phi i64 [ %68, %65 ], [ 0, %6 ]
+  %68 = add nuw nsw i64 %67, 1
+  %69 = shl i64 %67, 2
+  %70 = add i64 %69, %15
   %71 = inttoptr i64 %70 to ptr
-  %72 = load <4 x i64>, ptr %71, align 8
-  %73 = icmp ne <4 x i64> %58, %66
-  %74 = icmp ne <4 x i64> %61, %69
-  %75 = or <4 x i1> %73, %74
-  %76 = icmp ne <4 x i64> %64, %72
-  %77 = or <4 x i1> %75, %76
-  %78 = bitcast <4 x i1> %77 to i4
-  %79 = icmp ne i4 %78, 0
-  %80 = zext i1 %79 to i64
-  %81 = or i64 %52, %80
-  %82 = add nuw nsw i64 %53, 12
-  %83 = icmp slt i64 %82, %49
-  br i1 %83, label %51, label %84
-84:
-  %85 = phi i64 [ 0, %48 ], [ %81, %51 ]
-  %86 = shl nsw i64 %49, 3
-  %87 = add nsw i64 %86, %12
-  %88 = add nsw i64 %86, %15
-  %89 = sub nsw i64 %46, %49
-  %90 = add nsw i64 %89, -4
-  %91 = inttoptr i64 %87 to ptr
-  %92 = load <4 x i64>, ptr %91, align 8
-  %93 = shl i64 %90, 2
-  %94 = and i64 %93, -8
-  %95 = add i64 %94, %87
+  %72 = load i32, ptr %71, align 4
+  %73 = add i64 %69, %38
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i32, ptr %74, align 4
+  %76 = xor i32 %75, %72
+  %77 = zext i32 %76 to i64
+  %78 = or i64 %66, %77
+  %79 = add i64 %69, %61
+  %80 = inttoptr i64 %79 to ptr
+  store i32 %72, ptr %80, align 4
+  %81 = icmp eq i64 %68, %63
+  br i1 %81, label %361, label %65
+82:
+  %83 = add i64 %9, 408
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = icmp eq i64 %85, 0
+  br i1 %86, label %117, label %87
+87:
+  %88 = add i64 %0, 256
+  %89 = inttoptr i64 %88 to ptr
+  %90 = load i64, ptr %89, align 8
+  %91 = add i64 %0, 272
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load i64, ptr %92, align 8
+  %94 = or i64 %93, %90
+  %95 = add i64 %0, 248
   %96 = inttoptr i64 %95 to ptr
-  %97 = load <4 x i64>, ptr %96, align 8
-  %98 = shl i64 %90, 3
-  %99 = add i64 %98, %87
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load <4 x i64>, ptr %100, align 8
-  %102 = inttoptr i64 %88 to ptr
-  %103 = load <4 x i64>, ptr %102, align 8
-  %104 = add i64 %94, %88
-  %105 = inttoptr i64 %104 to ptr
-  %106 = load <4 x i64>, ptr %105, align 8
-  %107 = add i64 %98, %88
-  %108 = inttoptr i64 %107 to ptr
-  %109 = load <4 x i64>, ptr %108, align 8
-  %110 = icmp ne <4 x i64> %92, %103
-  %111 = icmp ne <4 x i64> %97, %106
-  %112 = or <4 x i1> %110, %111
-  %113 = icmp ne <4 x i64> %101, %109
-  %114 = or <4 x i1> %112, %113
-  %115 = bitcast <4 x i1> %114 to i4
-  %116 = icmp ne i4 %115, 0
-  %117 = zext i1 %116 to i64
-  %118 = or i64 %85, %117
-  br label %411
-119:
-  %120 = and i64 %46, 2
-  %121 = icmp eq i64 %120, 0
-  br i1 %121, label %130, label %122
-122:
-  %123 = inttoptr i64 %12 to ptr
-  %124 = load <2 x i64>, ptr %123, align 8
-  %125 = inttoptr i64 %15 to ptr
-  %126 = load <2 x i64>, ptr %125, align 8
-  %127 = icmp ne <2 x i64> %124, %126
-  %128 = bitcast <2 x i1> %127 to i2
-  %129 = zext i2 %128 to i64
-  br label %130
-130:
-  %131 = phi i64 [ %129, %122 ], [ 0, %119 ]
-  %132 = phi i64 [ 16, %122 ], [ 0, %119 ]
-  %133 = and i64 %46, 1
-  %134 = icmp eq i64 %133, 0
-  br i1 %134, label %411, label %135
-135:
-  %136 = add i64 %132, %12
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load i64, ptr %137, align 8
-  %139 = add i64 %132, %15
-  %140 = inttoptr i64 %139 to ptr
-  %141 = load i64, ptr %140, align 8
-  %142 = icmp ne i64 %138, %141
-  %143 = zext i1 %142 to i64
-  %144 = or i64 %131, %143
-  br label %411
-145:
-  %146 = add i64 %0, 264
-  %147 = inttoptr i64 %146 to ptr
-  %148 = load i64, ptr %147, align 8
-  %149 = add i64 %0, 280
-  %150 = inttoptr i64 %149 to ptr
-  %151 = load i64, ptr %150, align 8
-  %152 = or i64 %151, %148
-  %153 = add i64 %0, 256
-  %154 = inttoptr i64 %153 to ptr
-  %155 = load i64, ptr %154, align 8
-  %156 = or i64 %152, %155
-  %157 = icmp eq i64 %156, 0
-  br i1 %157, label %158, label %439
-158:
-  store i64 1, ptr %147, align 8
-  %159 = add i64 %9, 288
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load i64, ptr %160, align 8
-  %162 = icmp eq i64 %161, 0
-  br i1 %162, label %439, label %163
-163:
-  %164 = add i64 %0, 88
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load i64, ptr %165, align 8
-  %167 = inttoptr i64 %166 to ptr
-  %168 = tail call i64 %167(i64 %0, i64 %161)
-  %169 = and i64 %168, -257
-  %170 = icmp eq i64 %169, 2
-  br i1 %170, label %439, label %171
-171:
+  %97 = load i64, ptr %96, align 8
+  %98 = or i64 %94, %97
+  %99 = icmp eq i64 %98, 0
+  br i1 %99, label %100, label %380
+100:
+  store i64 1, ptr %89, align 8
+  %101 = add i64 %9, 288
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load i64, ptr %102, align 8
+  %104 = icmp eq i64 %103, 0
+  br i1 %104, label %380, label %105
+105:
+  %106 = add i64 %0, 88
+  %107 = inttoptr i64 %106 to ptr
+  %108 = load i64, ptr %107, align 8
+  %109 = inttoptr i64 %108 to ptr
+  %110 = tail call i64 %109(i64 %0, i64 %103)
+  %111 = and i64 %110, -257
+  %112 = icmp eq i64 %111, 2
+  br i1 %112, label %380, label %113
+113:
+  %114 = load i64, ptr %3, align 8
+  %115 = icmp eq i64 %114, 8
+  br i1 %115, label %380, label %116
+116:
   store i64 2, ptr %3, align 8
-  br label %439
-172:
-  %173 = add i64 %0, 56
-  %174 = inttoptr i64 %173 to ptr
-  store i64 %15, ptr %174, align 8
-  %175 = add i64 %0, 64
+  br label %380
+117:
+  %118 = add i64 %0, 56
+  %119 = inttoptr i64 %118 to ptr
+  store i64 %15, ptr %119, align 8
+  %120 = add i64 %0, 64
+  %121 = inttoptr i64 %120 to ptr
+  store i64 %18, ptr %121, align 8
+  %122 = add i64 %9, 296
+  %123 = inttoptr i64 %122 to ptr
+  %124 = load i64, ptr %123, align 8
+  %125 = icmp eq i64 %124, 0
+  br i1 %125, label %140, label %126
+126:
+  %127 = add i64 %0, 88
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load i64, ptr %128, align 8
+  %130 = inttoptr i64 %129 to ptr
+  %131 = tail call i64 %130(i64 %0, i64 %124)
+  %132 = and i64 %131, -257
+  %133 = icmp eq i64 %132, 2
+  br i1 %133, label %138, label %134
+134:
+  %135 = load i64, ptr %3, align 8
+  %136 = icmp eq i64 %135, 8
+  br i1 %136, label %138, label %137
+137:
+  store i64 2, ptr %3, align 8
+  br label %138
+138:
+  %139 = icmp ne i64 %131, 258
+  br label %140
+140:
+  %141 = phi i1 [ %139, %138 ], [ false, %117 ]
+  %142 = xor i1 %37, true
+  %143 = or i1 %141, %142
+  br i1 %143, label %149, label %144
+144:
+  store i64 %12, ptr %119, align 8
+  store i64 %15, ptr %121, align 8
+  %145 = add i64 %9, 304
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i64, ptr %146, align 8
+  %148 = icmp eq i64 %147, 0
+  br i1 %148, label %151, label %366
+149:
+  %150 = or i1 %37, %141
+  br i1 %150, label %282, label %151
+151:
+  %152 = load i64, ptr %8, align 8
+  %153 = load i64, ptr %47, align 8
+  %154 = add nsw i64 %153, 1
+  store i64 %154, ptr %47, align 8
+  %155 = load i64, ptr %58, align 8
+  %156 = icmp slt i64 %153, %155
+  br i1 %156, label %157, label %287
+157:
+  %158 = add i64 %152, 336
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load i64, ptr %159, align 8
+  %161 = add i64 %152, 328
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load i64, ptr %162, align 8
+  %164 = load i64, ptr %50, align 8
+  %165 = shl i64 %153, 3
+  %166 = add nsw i64 %163, %160
+  %167 = mul nsw i64 %166, %165
+  %168 = add nsw i64 %167, %164
+  %169 = add i64 %0, 216
+  %170 = inttoptr i64 %169 to ptr
+  %171 = load i64, ptr %170, align 8
+  %172 = icmp eq i64 %171, 0
+  br i1 %172, label %177, label %173
+173:
+  %174 = load i64, ptr %30, align 8
+  %175 = add i64 %171, %165
   %176 = inttoptr i64 %175 to ptr
-  store i64 %18, ptr %176, align 8
-  %177 = add i64 %9, 296
-  %178 = inttoptr i64 %177 to ptr
-  %179 = load i64, ptr %178, align 8
-  %180 = icmp eq i64 %179, 0
-  br i1 %180, label %425, label %414
-181:
-  store i64 %12, ptr %174, align 8
-  store i64 %15, ptr %176, align 8
-  %182 = add i64 %9, 304
-  %183 = inttoptr i64 %182 to ptr
-  %184 = load i64, ptr %183, align 8
-  %185 = icmp eq i64 %184, 0
-  br i1 %185, label %189, label %428
-186:
-  %187 = xor i1 %426, true
-  %188 = and i1 %37, %187
-  br i1 %188, label %189, label %334
-189:
-  %190 = load i64, ptr %8, align 8
-  %191 = add i64 %0, 232
-  %192 = inttoptr i64 %191 to ptr
-  %193 = load i64, ptr %192, align 8
-  %194 = add nsw i64 %193, 1
-  store i64 %194, ptr %192, align 8
-  %195 = add i64 %0, 216
-  %196 = inttoptr i64 %195 to ptr
-  %197 = load i64, ptr %196, align 8
-  %198 = icmp slt i64 %193, %197
-  br i1 %198, label %199, label %339
-199:
-  %200 = add i64 %190, 336
-  %201 = inttoptr i64 %200 to ptr
-  %202 = load i64, ptr %201, align 8
-  %203 = add i64 %190, 328
+  store i64 %174, ptr %176, align 8
+  br label %177
+177:
+  %178 = icmp eq i64 %160, 0
+  br i1 %178, label %287, label %179
+179:
+  %180 = add i64 %0, 280
+  %181 = inttoptr i64 %180 to ptr
+  %182 = load i64, ptr %181, align 8
+  %183 = icmp eq i64 %182, 0
+  br i1 %183, label %184, label %287
+184:
+  %185 = load i64, ptr %8, align 8
+  %186 = add i64 %185, 336
+  %187 = inttoptr i64 %186 to ptr
+  %188 = load i64, ptr %187, align 8
+  %189 = shl nsw i64 %188, 3
+  %190 = add i64 %0, 48
+  %191 = inttoptr i64 %190 to ptr
+  %192 = load i64, ptr %191, align 8
+  %193 = add i64 %189, %168
+  %194 = add i64 %185, 368
+  %195 = inttoptr i64 %194 to ptr
+  %196 = add i64 %0, 88
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load i64, ptr %195, align 8
+  %199 = icmp eq i64 %198, 0
+  br i1 %199, label %269, label %200
+200:
+  %201 = add i64 %185, 352
+  %202 = inttoptr i64 %201 to ptr
+  %203 = add i64 %185, 360
   %204 = inttoptr i64 %203 to ptr
-  %205 = load i64, ptr %204, align 8
-  %206 = add i64 %0, 208
-  %207 = inttoptr i64 %206 to ptr
-  %208 = load i64, ptr %207, align 8
-  %209 = shl i64 %193, 3
-  %210 = add nsw i64 %205, %202
-  %211 = mul nsw i64 %210, %209
-  %212 = add nsw i64 %211, %208
-  %213 = shl nsw i64 %202, 3
-  %214 = add nsw i64 %212, %213
-  %215 = icmp sgt i64 %205, 3
-  br i1 %215, label %216, label %227
-216:
-  %217 = phi i64 [ %224, %216 ], [ 0, %199 ]
-  %218 = shl nsw i64 %217, 3
-  %219 = add nsw i64 %218, %15
-  %220 = add nsw i64 %218, %214
-  %221 = inttoptr i64 %219 to ptr
-  %222 = load <4 x i64>, ptr %221, align 8
-  %223 = inttoptr i64 %220 to ptr
-  store <4 x i64> %222, ptr %223, align 8
-  %224 = add nuw nsw i64 %217, 4
-  %225 = add nuw nsw i64 %217, 8
-  %226 = icmp sgt i64 %225, %205
-  br i1 %226, label %227, label %216
-227:
-  %228 = phi i64 [ 0, %199 ], [ %224, %216 ]
-  %229 = and i64 %205, 2
-  %230 = icmp eq i64 %229, 0
-  br i1 %230, label %239, label %231
-231:
-  %232 = shl nsw i64 %228, 3
-  %233 = add nsw i64 %232, %15
-  %234 = add nsw i64 %232, %214
-  %235 = inttoptr i64 %233 to ptr
-  %236 = load <2 x i64>, ptr %235, align 8
-  %237 = inttoptr i64 %234 to ptr
-  store <2 x i64> %236, ptr %237, align 8
-  %238 = add nsw i64 %228, 2
-  br label %239
-239:
-  %240 = phi i64 [ %238, %231 ], [ %228, %227 ]
-  %241 = and i64 %205, 1
-  %242 = icmp eq i64 %241, 0
-  br i1 %242, label %250, label %243
+  %205 = add i64 %185, 312
+  %206 = inttoptr i64 %205 to ptr
+  %207 = add i64 %185, 328
+  %208 = inttoptr i64 %207 to ptr
+  %209 = load i64, ptr %208, align 8
+  %210 = add i64 %209, %188
+  %211 = shl i64 %210, 3
+  %212 = load i64, ptr %206, align 8
+  %213 = load i64, ptr %204, align 8
+  %214 = or i64 %213, %212
+  %215 = load i64, ptr %202, align 8
+  %216 = inttoptr i64 %215 to ptr
+  %217 = tail call i64 %216(i64 %0, i64 %193, i64 %211, i64 1, i64 %214)
+  %218 = load i64, ptr %8, align 8
+  %219 = add i64 %218, 336
+  %220 = inttoptr i64 %219 to ptr
+  br label %269
+221:
+  %222 = add i64 %271, 432
+  %223 = inttoptr i64 %222 to ptr
+  %224 = load i64, ptr %223, align 8
+  %225 = icmp slt i64 %224, 1
+  br i1 %225, label %268, label %243
+226:
+  %227 = load i64, ptr %17, align 8
+  store i64 %272, ptr %119, align 8
+  store i64 %227, ptr %121, align 8
+  %228 = load i64, ptr %191, align 8
+  %229 = add i64 %271, 312
+  %230 = inttoptr i64 %229 to ptr
+  %231 = load i64, ptr %230, align 8
+  %232 = load i64, ptr %197, align 8
+  %233 = inttoptr i64 %232 to ptr
+  %234 = tail call i64 %233(i64 %0, i64 %231)
+  %235 = load i64, ptr %3, align 8
+  %236 = icmp eq i64 %235, 0
+  br i1 %236, label %237, label %268
+237:
+  %238 = load i64, ptr %191, align 8
+  %239 = sub nsw i64 %238, %228
+  %240 = freeze i64 %239
+  %241 = ashr i64 %240, 2
+  %242 = icmp slt i64 %241, 1
+  br i1 %242, label %268, label %258
 243:
-  %244 = shl i64 %240, 3
-  %245 = add i64 %244, %15
-  %246 = inttoptr i64 %245 to ptr
-  %247 = load i64, ptr %246, align 8
-  %248 = add i64 %244, %214
-  %249 = inttoptr i64 %248 to ptr
-  store i64 %247, ptr %249, align 8
-  br label %250
-250:
-  %251 = add i64 %0, 224
+  %244 = phi i64 [ %245, %243 ], [ 0, %221 ]
+  %245 = add nuw nsw i64 %244, 1
+  %246 = shl i64 %244, 3
+  %247 = add i64 %246, %280
+  %248 = inttoptr i64 %247 to ptr
+  %249 = load i64, ptr %248, align 8
+  %250 = shl i64 %249, 2
+  %251 = add i64 %250, %272
   %252 = inttoptr i64 %251 to ptr
-  %253 = load i64, ptr %252, align 8
-  %254 = icmp eq i64 %253, 0
-  br i1 %254, label %259, label %255
-255:
-  %256 = load i64, ptr %30, align 8
-  %257 = add i64 %253, %209
-  %258 = inttoptr i64 %257 to ptr
-  store i64 %256, ptr %258, align 8
-  br label %259
-259:
-  %260 = icmp eq i64 %202, 0
-  br i1 %260, label %339, label %261
-261:
-  %262 = load i64, ptr %8, align 8
-  %263 = add i64 %262, 320
-  %264 = inttoptr i64 %263 to ptr
-  %265 = load i64, ptr %264, align 8
-  %266 = add i64 %262, 312
-  %267 = inttoptr i64 %266 to ptr
-  %268 = load i64, ptr %267, align 8
-  %269 = add i64 %262, 368
-  %270 = inttoptr i64 %269 to ptr
-  %271 = load i64, ptr %270, align 8
-  %272 = icmp eq i64 %271, 0
-  br i1 %272, label %292, label %273
-273:
-  %274 = add i64 %0, 192
-  %275 = inttoptr i64 %274 to ptr
-  %276 = load i64, ptr %275, align 8
-  %277 = shl i64 %265, 2
-  %278 = add i64 %277, %15
+  %253 = load i32, ptr %252, align 4
+  %254 = shl i64 %244, 2
+  %255 = add i64 %254, %168
+  %256 = inttoptr i64 %255 to ptr
+  store i32 %253, ptr %256, align 4
+  %257 = icmp eq i64 %224, %245
+  br i1 %257, label %268, label %243
+258:
+  %259 = phi i64 [ %260, %258 ], [ 0, %237 ]
+  %260 = add nuw nsw i64 %259, 1
+  %261 = shl i64 %259, 2
+  %262 = add i64 %261, %228
+  %263 = inttoptr i64 %262 to ptr
+  %264 = load i32, ptr %263, align 4
+  %265 = add i64 %261, %168
+  %266 = inttoptr i64 %265 to ptr
+  store i32 %264, ptr %266, align 4
+  %267 = icmp eq i64 %260, %241
+  br i1 %267, label %268, label %258
+268:
+  store i64 %192, ptr %191, align 8
+  br label %287
+269:
+  %270 = phi ptr [ %220, %200 ], [ %187, %184 ]
+  %271 = phi i64 [ %218, %200 ], [ %185, %184 ]
+  %272 = phi i64 [ %217, %200 ], [ %193, %184 ]
+  %273 = load i64, ptr %270, align 8
+  %274 = shl i64 %273, 3
+  %275 = add i64 %168, -8
+  %276 = add i64 %275, %274
+  %277 = inttoptr i64 %276 to ptr
+  store i64 0, ptr %277, align 8
+  %278 = add i64 %271, 424
   %279 = inttoptr i64 %278 to ptr
-  %280 = load i32, ptr %279, align 4
-  %281 = add i64 %276, %277
-  %282 = inttoptr i64 %281 to ptr
-  store i32 %280, ptr %282, align 4
-  %283 = add i64 %262, 352
+  %280 = load i64, ptr %279, align 8
+  %281 = icmp eq i64 %280, 0
+  br i1 %281, label %226, label %221
+282:
+  %283 = add i64 %0, 240
   %284 = inttoptr i64 %283 to ptr
   %285 = load i64, ptr %284, align 8
-  %286 = add i64 %262, 360
-  %287 = inttoptr i64 %286 to ptr
-  %288 = load i64, ptr %287, align 8
-  %289 = or i64 %288, %268
-  %290 = inttoptr i64 %285 to ptr
-  %291 = tail call i64 %290(i64 %0, i64 %15, i64 %276, i64 %289)
-  br label %292
-292:
-  %293 = phi i64 [ %276, %273 ], [ %15, %261 ]
-  %294 = icmp eq i64 %268, 0
-  br i1 %294, label %313, label %295
-295:
-  %296 = load i64, ptr %17, align 8
-  store i64 %293, ptr %174, align 8
-  store i64 %296, ptr %176, align 8
-  %297 = add i64 %0, 48
-  %298 = inttoptr i64 %297 to ptr
-  %299 = load i64, ptr %298, align 8
-  %300 = add i64 %0, 88
+  %286 = add nsw i64 %285, %21
+  store i64 %286, ptr %284, align 8
+  br label %287
+287:
+  %288 = phi i1 [ false, %282 ], [ true, %151 ], [ true, %177 ], [ true, %179 ], [ true, %268 ]
+  %289 = add i64 %0, 272
+  %290 = inttoptr i64 %289 to ptr
+  %291 = load i64, ptr %290, align 8
+  %292 = icmp eq i64 %291, 0
+  br i1 %292, label %293, label %346
+293:
+  %294 = add i64 %0, 248
+  %295 = inttoptr i64 %294 to ptr
+  %296 = load i64, ptr %295, align 8
+  %297 = icmp eq i64 %296, 0
+  br i1 %297, label %298, label %346
+298:
+  store i64 %15, ptr %119, align 8
+  store i64 %18, ptr %121, align 8
+  br i1 %288, label %318, label %299
+299:
+  %300 = add i64 %9, 272
   %301 = inttoptr i64 %300 to ptr
   %302 = load i64, ptr %301, align 8
-  %303 = inttoptr i64 %302 to ptr
-  %304 = tail call i64 %303(i64 %0, i64 %268)
-  %305 = load i64, ptr %3, align 8
-  %306 = icmp eq i64 %305, 0
-  br i1 %306, label %307, label %311
-307:
-  %308 = load i64, ptr %298, align 8
-  %309 = sub nsw i64 %308, %299
-  %310 = ashr i64 %309, 2
-  br label %311
-311:
-  %312 = phi i64 [ %310, %307 ], [ 0, %295 ]
-  store i64 %299, ptr %298, align 8
-  br label %313
-313:
-  %314 = phi i64 [ %312, %311 ], [ %265, %292 ]
-  %315 = phi i64 [ %299, %311 ], [ %293, %292 ]
-  %316 = add i64 %262, 336
-  %317 = inttoptr i64 %316 to ptr
-  %318 = load i64, ptr %317, align 8
-  %319 = shl i64 %318, 3
-  %320 = add i64 %212, -8
-  %321 = add i64 %320, %319
-  %322 = inttoptr i64 %321 to ptr
-  store i64 0, ptr %322, align 8
-  %323 = icmp slt i64 %314, 1
-  br i1 %323, label %339, label %324
-324:
-  %325 = phi i64 [ %326, %324 ], [ 0, %313 ]
-  %326 = add nuw nsw i64 %325, 1
-  %327 = shl i64 %325, 2
-  %328 = add i64 %327, %315
-  %329 = inttoptr i64 %328 to ptr
-  %330 = load i32, ptr %329, align 4
-  %331 = add i64 %327, %212
+  %303 = icmp eq i64 %302, 0
+  br i1 %303, label %318, label %304
+304:
+  %305 = add i64 %0, 88
+  %306 = inttoptr i64 %305 to ptr
+  %307 = load i64, ptr %306, align 8
+  %308 = inttoptr i64 %307 to ptr
+  %309 = tail call i64 %308(i64 %0, i64 %302)
+  %310 = and i64 %309, -257
+  %311 = icmp eq i64 %310, 2
+  br i1 %311, label %316, label %312
+312:
+  %313 = load i64, ptr %3, align 8
+  %314 = icmp eq i64 %313, 8
+  br i1 %314, label %316, label %315
+315:
+  store i64 2, ptr %3, align 8
+  br label %316
+316:
+  %317 = icmp eq i64 %309, 258
+  br label %318
+318:
+  %319 = phi i1 [ true, %298 ], [ %317, %316 ], [ true, %299 ]
+  br i1 %37, label %320, label %321
+320:
+  store i64 %12, ptr %119, align 8
+  store i64 %15, ptr %121, align 8
+  br label %321
+321:
+  br i1 %319, label %322, label %342
+322:
+  %323 = select i1 %37, i64 288, i64 280
+  %324 = add i64 %323, %9
+  %325 = inttoptr i64 %324 to ptr
+  %326 = load i64, ptr %325, align 8
+  %327 = icmp eq i64 %326, 0
+  br i1 %327, label %346, label %328
+328:
+  %329 = add i64 %0, 88
+  %330 = inttoptr i64 %329 to ptr
+  %331 = load i64, ptr %330, align 8
   %332 = inttoptr i64 %331 to ptr
-  store i32 %330, ptr %332, align 4
-  %333 = icmp eq i64 %314, %326
-  br i1 %333, label %339, label %324
-334:
-  %335 = add i64 %0, 248
-  %336 = inttoptr i64 %335 to ptr
-  %337 = load i64, ptr %336, align 8
-  %338 = add nsw i64 %337, %21
-  store i64 %338, ptr %336, align 8
-  br label %339
+  %333 = tail call i64 %332(i64 %0, i64 %326)
+  %334 = and i64 %333, -257
+  %335 = icmp eq i64 %334, 2
+  br i1 %335, label %340, label %336
+336:
+  %337 = load i64, ptr %3, align 8
+  %338 = icmp eq i64 %337, 8
+  br i1 %338, label %340, label %339
 339:
-  %340 = phi i1 [ false, %334 ], [ true, %189 ], [ true, %259 ], [ true, %313 ], [ true, %324 ]
-  %341 = add i64 %0, 280
-  %342 = inttoptr i64 %341 to ptr
-  %343 = load i64, ptr %342, align 8
+  store i64 2, ptr %3, align 8
+  br label %340
+340:
+  %341 = icmp eq i64 %333, 258
+  br i1 %341, label %346, label %342
+342:
+  %343 = load i64, ptr %3, align 8
   %344 = icmp eq i64 %343, 0
-  br i1 %344, label %345, label %392
+  br i1 %344, label %345, label %346
 345:
-  %346 = add i64 %0, 256
-  %347 = inttoptr i64 %346 to ptr
-  %348 = load i64, ptr %347, align 8
-  %349 = icmp eq i64 %348, 0
-  br i1 %349, label %350, label %392
-350:
-  store i64 %15, ptr %174, align 8
-  store i64 %18, ptr %176, align 8
-  br i1 %340, label %367, label %351
+  store i64 1, ptr %295, align 8
+  br label %346
+346:
+  br i1 %37, label %347, label %348
+347:
+  store i64 %12, ptr %119, align 8
+  store i64 %15, ptr %121, align 8
+  br label %380
+348:
+  store i64 %15, ptr %119, align 8
+  store i64 %18, ptr %121, align 8
+  %349 = load i64, ptr %3, align 8
+  %350 = icmp eq i64 %349, 0
+  br i1 %350, label %351, label %380
 351:
-  %352 = add i64 %9, 272
+  %352 = add i64 %0, 248
   %353 = inttoptr i64 %352 to ptr
   %354 = load i64, ptr %353, align 8
   %355 = icmp eq i64 %354, 0
-  br i1 %355, label %367, label %356
+  br i1 %355, label %356, label %360
 356:
-  %357 = add i64 %0, 88
-  %358 = inttoptr i64 %357 to ptr
-  %359 = load i64, ptr %358, align 8
-  %360 = inttoptr i64 %359 to ptr
-  %361 = tail call i64 %360(i64 %0, i64 %354)
-  %362 = and i64 %361, -257
-  %363 = icmp eq i64 %362, 2
-  br i1 %363, label %365, label %364
-364:
-  store i64 2, ptr %3, align 8
-  br label %365
-365:
-  %366 = icmp eq i64 %361, 258
-  br label %367
-367:
-  %368 = phi i1 [ true, %350 ], [ %366, %365 ], [ true, %351 ]
-  br i1 %37, label %370, label %369
-369:
-  store i64 %12, ptr %174, align 8
-  store i64 %15, ptr %176, align 8
-  br label %370
-370:
-  br i1 %368, label %371, label %388
-371:
-  %372 = select i1 %37, i64 280, i64 288
-  %373 = add i64 %372, %9
-  %374 = inttoptr i64 %373 to ptr
-  %375 = load i64, ptr %374, align 8
-  %376 = icmp eq i64 %375, 0
-  br i1 %376, label %392, label %377
-377:
-  %378 = add i64 %0, 88
-  %379 = inttoptr i64 %378 to ptr
-  %380 = load i64, ptr %379, align 8
-  %381 = inttoptr i64 %380 to ptr
-  %382 = tail call i64 %381(i64 %0, i64 %375)
-  %383 = and i64 %382, -257
-  %384 = icmp eq i64 %383, 2
-  br i1 %384, label %386, label %385
-385:
-  store i64 2, ptr %3, align 8
-  br label %386
-386:
-  %387 = icmp eq i64 %382, 258
-  br i1 %387, label %392, label %388
-388:
-  %389 = load i64, ptr %3, align 8
-  %390 = icmp eq i64 %389, 0
-  br i1 %390, label %391, label %392
-391:
-  store i64 1, ptr %347, align 8
-  br label %392
-392:
-  br i1 %37, label %394, label %393
-393:
-  store i64 %12, ptr %174, align 8
-  store i64 %15, ptr %176, align 8
-  br label %439
-394:
-  store i64 %15, ptr %174, align 8
-  store i64 %18, ptr %176, align 8
-  %395 = load i64, ptr %3, align 8
-  %396 = icmp eq i64 %395, 0
-  br i1 %396, label %397, label %439
-397:
-  %398 = add i64 %0, 256
-  %399 = inttoptr i64 %398 to ptr
-  %400 = load i64, ptr %399, align 8
-  %401 = icmp eq i64 %400, 0
-  br i1 %401, label %402, label %410
-402:
-  %403 = add i64 %0, 232
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load i64, ptr %404, align 8
-  %406 = add i64 %0, 216
-  %407 = inttoptr i64 %406 to ptr
-  %408 = load i64, ptr %407, align 8
-  %409 = icmp sgt i64 %405, %408
-  br i1 %409, label %410, label %439
-410:
+  %357 = load i64, ptr %47, align 8
+  %358 = load i64, ptr %58, align 8
+  %359 = icmp sgt i64 %357, %358
+  br i1 %359, label %360, label %380
+360:
   store i64 4, ptr %3, align 8
-  br label %439
-411:
-  %412 = phi i64 [ %118, %84 ], [ %144, %135 ], [ %131, %130 ]
-  %413 = icmp eq i64 %412, 0
-  br i1 %413, label %145, label %172
-414:
-  %415 = add i64 %0, 88
-  %416 = inttoptr i64 %415 to ptr
-  %417 = load i64, ptr %416, align 8
-  %418 = inttoptr i64 %417 to ptr
-  %419 = tail call i64 %418(i64 %0, i64 %179)
-  %420 = and i64 %419, -257
-  %421 = icmp eq i64 %420, 2
-  br i1 %421, label %423, label %422
-422:
+  br label %380
+361:
+  %362 = icmp eq i64 %78, 0
+  br label %363
+363:
+  %364 = phi i1 [ true, %6 ], [ %362, %361 ]
+  %365 = and i1 %37, %364
+  br i1 %365, label %82, label %117
+366:
+  %367 = add i64 %0, 88
+  %368 = inttoptr i64 %367 to ptr
+  %369 = load i64, ptr %368, align 8
+  %370 = inttoptr i64 %369 to ptr
+  %371 = tail call i64 %370(i64 %0, i64 %147)
+  %372 = and i64 %371, -257
+  %373 = icmp eq i64 %372, 2
+  br i1 %373, label %378, label %374
+374:
+  %375 = load i64, ptr %3, align 8
+  %376 = icmp eq i64 %375, 8
+  br i1 %376, label %378, label %377
+377:
   store i64 2, ptr %3, align 8
-  br label %423
-423:
-  %424 = icmp ne i64 %419, 258
-  br label %425
-425:
-  %426 = phi i1 [ %424, %423 ], [ false, %172 ]
-  %427 = or i1 %37, %426
-  br i1 %427, label %186, label %181
-428:
-  %429 = add i64 %0, 88
-  %430 = inttoptr i64 %429 to ptr
-  %431 = load i64, ptr %430, align 8
-  %432 = inttoptr i64 %431 to ptr
-  %433 = tail call i64 %432(i64 %0, i64 %184)
-  %434 = and i64 %433, -257
-  %435 = icmp eq i64 %434, 2
-  br i1 %435, label %437, label %436
-436:
+  br label %378
+378:
+  %379 = icmp eq i64 %371, 258
+  br i1 %379, label %151, label %282
+380:
+  ret i64 0
+}
+define noundef i64 @emit_cut(i64 %0) nounwind {
+  %2 = add i64 %0, 40
+  %3 = inttoptr i64 %2 to ptr
+  %4 = load i64, ptr %3, align 8
+  %5 = icmp eq i64 %4, 0
+  br i1 %5, label %6, label %202
+6:
+  %7 = add i64 %0, 32
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = add i64 %0, 192
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = add i64 %0, 176
+  %14 = inttoptr i64 %13 to ptr
+  %15 = load i64, ptr %14, align 8
+  %16 = add i64 %0, 184
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = add i64 %0, 72
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = add i64 %0, 264
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = add i64 %0, 232
+  %26 = inttoptr i64 %25 to ptr
+  %27 = load i64, ptr %26, align 8
+  %28 = add nsw i64 %27, %21
+  store i64 %28, ptr %26, align 8
+  %29 = add i64 %0, 80
+  %30 = inttoptr i64 %29 to ptr
+  %31 = load i64, ptr %30, align 8
+  %32 = shl i64 %31, 3
+  %33 = add i64 %32, %24
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = add nsw i64 %35, %21
+  store i64 %36, ptr %34, align 8
+  %37 = icmp ne i64 %12, 0
+  %38 = select i1 %37, i64 %12, i64 %15
+  %39 = load i64, ptr %8, align 8
+  %40 = add i64 %39, 336
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i64, ptr %41, align 8
+  %43 = add i64 %39, 328
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i64, ptr %44, align 8
+  %46 = add i64 %0, 224
+  %47 = inttoptr i64 %46 to ptr
+  %48 = load i64, ptr %47, align 8
+  %49 = add i64 %0, 200
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i64, ptr %50, align 8
+  %52 = add nsw i64 %45, %42
+  %53 = mul nsw i64 %48, %52
+  %54 = add nsw i64 %53, %42
+  %55 = shl nsw i64 %54, 3
+  %56 = add nsw i64 %55, %51
+  %57 = add i64 %0, 208
+  %58 = inttoptr i64 %57 to ptr
+  %59 = load i64, ptr %58, align 8
+  %60 = icmp slt i64 %48, %59
+  %61 = select i1 %60, i64 %56, i64 %15
+  %62 = tail call i64 @llvm.smax.i64(i64 %45, i64 0)
+  %63 = shl nuw i64 %62, 1
+  %64 = icmp sgt i64 %63, 0
+  br i1 %64, label %65, label %199
+65:
+  %66 = phi i64 [ %78, %65 ], [ 0, %6 ]
+  %67 = phi i64 [ %68, %65 ], [ 0, %6 ]
+  %68 = add nuw nsw i64 %67, 1
+  %69 = shl i64 %67, 2
+  %70 = add i64 %69, %15
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i32, ptr %71, align 4
+  %73 = add i64 %69, %38
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i32, ptr %74, align 4
+  %76 = xor i32 %75, %72
+  %77 = zext i32 %76 to i64
+  %78 = or i64 %66, %77
+  %79 = add i64 %69, %61
+  %80 = inttoptr i64 %79 to ptr
+  store i32 %72, ptr %80, align 4
+  %81 = icmp eq i64 %68, %63
+  br i1 %81, label %197, label %65
+82:
+  %83 = add i64 %9, 408
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = icmp eq i64 %85, 0
+  br i1 %86, label %117, label %87
+87:
+  %88 = add i64 %0, 256
+  %89 = inttoptr i64 %88 to ptr
+  %90 = load i64, ptr %89, align 8
+  %91 = add i64 %0, 272
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load i64, ptr %92, align 8
+  %94 = or i64 %93, %90
+  %95 = add i64 %0, 248
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  %98 = or i64 %94, %97
+  %99 = icmp eq i64 %98, 0
+  br i1 %99, label %100, label %202
+100:
+  store i64 1, ptr %89, align 8
+  %101 = add i64 %9, 288
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load i64, ptr %102, align 8
+  %104 = icmp eq i64 %103, 0
+  br i1 %104, label %202, label %105
+105:
+  %106 = add i64 %0, 88
+  %107 = inttoptr i64 %106 to ptr
+  %108 = load i64, ptr %107, align 8
+  %109 = inttoptr i64 %108 to ptr
+  %110 = tail call i64 %109(i64 %0, i64 %103)
+  %111 = and i64 %110, -257
+  %112 = icmp eq i64 %111, 2
+  br i1 %112, label %202, label %113
+113:
+  %114 = load i64, ptr %3, align 8
+  %115 = icmp eq i64 %114, 8
+  br i1 %115, label %202, label %116
+116:
   store i64 2, ptr %3, align 8
-  br label %437
-437:
-  %438 = icmp eq i64 %433, 258
-  br i1 %438, label %189, label %334
-439:
+  br label %202
+117:
+  %118 = add i64 %0, 56
+  %119 = inttoptr i64 %118 to ptr
+  store i64 %15, ptr %119, align 8
+  %120 = add i64 %0, 64
+  %121 = inttoptr i64 %120 to ptr
+  store i64 %18, ptr %121, align 8
+  %122 = add i64 %0, 240
+  %123 = inttoptr i64 %122 to ptr
+  %124 = load i64, ptr %123, align 8
+  %125 = add nsw i64 %124, %21
+  store i64 %125, ptr %123, align 8
+  %126 = add i64 %0, 272
+  %127 = inttoptr i64 %126 to ptr
+  %128 = load i64, ptr %127, align 8
+  %129 = icmp eq i64 %128, 0
+  br i1 %129, label %130, label %182
+130:
+  %131 = add i64 %0, 248
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load i64, ptr %132, align 8
+  %134 = icmp eq i64 %133, 0
+  br i1 %134, label %135, label %182
+135:
+  store i64 %15, ptr %119, align 8
+  store i64 %18, ptr %121, align 8
+  %136 = add i64 %9, 272
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load i64, ptr %137, align 8
+  %139 = icmp eq i64 %138, 0
+  br i1 %139, label %154, label %140
+140:
+  %141 = add i64 %0, 88
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i64, ptr %142, align 8
+  %144 = inttoptr i64 %143 to ptr
+  %145 = tail call i64 %144(i64 %0, i64 %138)
+  %146 = and i64 %145, -257
+  %147 = icmp eq i64 %146, 2
+  br i1 %147, label %152, label %148
+148:
+  %149 = load i64, ptr %3, align 8
+  %150 = icmp eq i64 %149, 8
+  br i1 %150, label %152, label %151
+151:
+  store i64 2, ptr %3, align 8
+  br label %152
+152:
+  %153 = icmp ne i64 %145, 258
+  br label %154
+154:
+  %155 = phi i1 [ %153, %152 ], [ false, %135 ]
+  br i1 %37, label %156, label %157
+156:
+  store i64 %12, ptr %119, align 8
+  store i64 %15, ptr %121, align 8
+  br label %157
+157:
+  br i1 %155, label %178, label %158
+158:
+  %159 = select i1 %37, i64 288, i64 280
+  %160 = add i64 %159, %9
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i64, ptr %161, align 8
+  %163 = icmp eq i64 %162, 0
+  br i1 %163, label %182, label %164
+164:
+  %165 = add i64 %0, 88
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load i64, ptr %166, align 8
+  %168 = inttoptr i64 %167 to ptr
+  %169 = tail call i64 %168(i64 %0, i64 %162)
+  %170 = and i64 %169, -257
+  %171 = icmp eq i64 %170, 2
+  br i1 %171, label %176, label %172
+172:
+  %173 = load i64, ptr %3, align 8
+  %174 = icmp eq i64 %173, 8
+  br i1 %174, label %176, label %175
+175:
+  store i64 2, ptr %3, align 8
+  br label %176
+176:
+  %177 = icmp eq i64 %169, 258
+  br i1 %177, label %182, label %178
+178:
+  %179 = load i64, ptr %3, align 8
+  %180 = icmp eq i64 %179, 0
+  br i1 %180, label %181, label %182
+181:
+  store i64 1, ptr %132, align 8
+  br label %182
+182:
+  br i1 %37, label %183, label %184
+183:
+  store i64 %12, ptr %119, align 8
+  store i64 %15, ptr %121, align 8
+  br label %202
+184:
+  store i64 %15, ptr %119, align 8
+  store i64 %18, ptr %121, align 8
+  %185 = load i64, ptr %3, align 8
+  %186 = icmp eq i64 %185, 0
+  br i1 %186, label %187, label %202
+187:
+  %188 = add i64 %0, 248
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i64, ptr %189, align 8
+  %191 = icmp eq i64 %190, 0
+  br i1 %191, label %192, label %196
+192:
+  %193 = load i64, ptr %47, align 8
+  %194 = load i64, ptr %58, align 8
+  %195 = icmp sgt i64 %193, %194
+  br i1 %195, label %196, label %202
+196:
+  store i64 4, ptr %3, align 8
+  br label %202
+197:
+  %198 = icmp eq i64 %78, 0
+  br label %199
+199:
+  %200 = phi i1 [ true, %6 ], [ %198, %197 ]
+  %201 = and i1 %37, %200
+  br i1 %201, label %82, label %117
+202:
   ret i64 0
 }
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
@@ -1304,272 +1561,653 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %7 = inttoptr i64 %6 to ptr
   %8 = load i64, ptr %7, align 8
   %9 = icmp eq i64 %2, 0
-  br i1 %9, label %16, label %10
+  br i1 %9, label %10, label %15
 10:
-  %11 = add i64 %8, 336
+  %11 = add i64 %1, 192
   %12 = inttoptr i64 %11 to ptr
-  %13 = load i64, ptr %12, align 8
-  %14 = shl nsw i64 %13, 3
-  %15 = add nsw i64 %14, %2
-  br label %16
-16:
-  %17 = phi i64 [ %15, %10 ], [ 0, %5 ]
-  %18 = add i64 %1, 200
-  %19 = inttoptr i64 %18 to ptr
-  store i64 %17, ptr %19, align 8
-  %20 = add i64 %1, 208
-  %21 = inttoptr i64 %20 to ptr
-  store i64 %3, ptr %21, align 8
-  %22 = add i64 %1, 216
-  %23 = inttoptr i64 %22 to ptr
-  store i64 %4, ptr %23, align 8
-  %24 = add i64 %1, 40
-  %25 = inttoptr i64 %24 to ptr
-  store i64 0, ptr %25, align 8
-  %26 = add i64 %1, 112
-  %27 = inttoptr i64 %26 to ptr
-  %28 = load i64, ptr %27, align 8
-  %29 = add i64 %1, 48
-  %30 = inttoptr i64 %29 to ptr
-  store i64 %28, ptr %30, align 8
-  %31 = tail call ptr @llvm.frameaddress.p0(i32 0)
-  %32 = ptrtoint ptr %31 to i64
-  %33 = load i64, ptr %7, align 8
-  %34 = add i64 %33, 168
-  %35 = inttoptr i64 %34 to ptr
-  %36 = load i64, ptr %35, align 8
-  %37 = sub nsw i64 %32, %36
-  %38 = add i64 %1, 128
+  store i64 0, ptr %12, align 8
+  %13 = add i64 %1, 200
+  %14 = inttoptr i64 %13 to ptr
+  store i64 %3, ptr %14, align 8
+  br label %83
+15:
+  %16 = add i64 %8, 336
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = shl nsw i64 %18, 3
+  %20 = add nsw i64 %19, %2
+  %21 = add i64 %1, 192
+  %22 = inttoptr i64 %21 to ptr
+  store i64 %20, ptr %22, align 8
+  %23 = add i64 %1, 200
+  %24 = inttoptr i64 %23 to ptr
+  store i64 %3, ptr %24, align 8
+  %25 = add i64 %1, 208
+  %26 = inttoptr i64 %25 to ptr
+  store i64 %4, ptr %26, align 8
+  %27 = load i64, ptr %22, align 8
+  %28 = add i64 %1, 400
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = add nsw i64 %30, 1
+  store i64 %31, ptr %29, align 8
+  %32 = icmp slt i64 %30, 256
+  %33 = urem i64 %30, 61
+  %34 = icmp eq i64 %33, 0
+  %35 = or i1 %32, %34
+  br i1 %35, label %36, label %477
+36:
+  %37 = load i64, ptr %7, align 8
+  %38 = add i64 %37, 328
   %39 = inttoptr i64 %38 to ptr
-  store i64 %37, ptr %39, align 8
-  %40 = load i64, ptr %7, align 8
-  %41 = load i64, ptr %19, align 8
-  %42 = add i64 %1, 176
-  %43 = inttoptr i64 %42 to ptr
-  %44 = load i64, ptr %43, align 8
-  %45 = icmp eq i64 %41, 0
-  br i1 %45, label %46, label %58
-46:
-  %47 = add i64 %1, 184
-  %48 = inttoptr i64 %47 to ptr
-  %49 = load i64, ptr %48, align 8
-  %50 = add i64 %1, 56
-  %51 = inttoptr i64 %50 to ptr
-  store i64 %44, ptr %51, align 8
-  %52 = add i64 %1, 64
-  %53 = inttoptr i64 %52 to ptr
-  store i64 %49, ptr %53, align 8
-  %54 = add i64 %40, 344
-  %55 = inttoptr i64 %54 to ptr
-  %56 = load i64, ptr %55, align 8
-  %57 = icmp eq i64 %56, 0
-  br i1 %57, label %86, label %67
-58:
-  %59 = add i64 %1, 56
-  %60 = inttoptr i64 %59 to ptr
-  store i64 %41, ptr %60, align 8
-  %61 = add i64 %1, 64
-  %62 = inttoptr i64 %61 to ptr
-  store i64 %44, ptr %62, align 8
-  %63 = add i64 %40, 344
-  %64 = inttoptr i64 %63 to ptr
-  %65 = load i64, ptr %64, align 8
-  %66 = icmp eq i64 %65, 0
-  br i1 %66, label %86, label %72
-67:
-  %68 = add i64 %40, 320
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load i64, ptr %69, align 8
-  %71 = shl i64 %70, 2
-  br label %81
+  %40 = load i64, ptr %39, align 8
+  %41 = add i64 %1, 392
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = shl i64 %30, 3
+  %45 = and i64 %44, 2040
+  %46 = mul i64 %45, %40
+  %47 = add nsw i64 %46, %43
+  %48 = icmp sgt i64 %40, 3
+  br i1 %48, label %49, label %60
+49:
+  %50 = phi i64 [ %57, %49 ], [ 0, %36 ]
+  %51 = shl nsw i64 %50, 3
+  %52 = add nsw i64 %51, %27
+  %53 = add nsw i64 %51, %47
+  %54 = inttoptr i64 %52 to ptr
+  %55 = load <4 x i64>, ptr %54, align 8
+  %56 = inttoptr i64 %53 to ptr
+  store <4 x i64> %55, ptr %56, align 8
+  %57 = add nuw nsw i64 %50, 4
+  %58 = add nuw nsw i64 %50, 8
+  %59 = icmp sgt i64 %58, %40
+  br i1 %59, label %60, label %49
+60:
+  %61 = phi i64 [ 0, %36 ], [ %57, %49 ]
+  %62 = and i64 %40, 2
+  %63 = icmp eq i64 %62, 0
+  br i1 %63, label %72, label %64
+64:
+  %65 = shl nsw i64 %61, 3
+  %66 = add nsw i64 %65, %27
+  %67 = add nsw i64 %65, %47
+  %68 = inttoptr i64 %66 to ptr
+  %69 = load <2 x i64>, ptr %68, align 8
+  %70 = inttoptr i64 %67 to ptr
+  store <2 x i64> %69, ptr %70, align 8
+  %71 = add nsw i64 %61, 2
+  br label %72
 72:
-  %73 = add i64 %40, 320
-  %74 = inttoptr i64 %73 to ptr
-  %75 = load i64, ptr %74, align 8
-  %76 = shl i64 %75, 2
-  %77 = add i64 %76, %41
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i32, ptr %78, align 4
-  %80 = add i32 %79, 2
-  br label %81
-81:
-  %82 = phi i64 [ %71, %67 ], [ %76, %72 ]
-  %83 = phi i32 [ 3, %67 ], [ %80, %72 ]
-  %84 = add i64 %82, %44
-  %85 = inttoptr i64 %84 to ptr
-  store i32 %83, ptr %85, align 4
-  br label %86
-86:
-  %87 = add i64 %1, 72
+  %73 = phi i64 [ %71, %64 ], [ %61, %60 ]
+  %74 = and i64 %40, 1
+  %75 = icmp eq i64 %74, 0
+  br i1 %75, label %477, label %76
+76:
+  %77 = shl i64 %73, 3
+  %78 = add i64 %77, %27
+  %79 = inttoptr i64 %78 to ptr
+  %80 = load i64, ptr %79, align 8
+  %81 = add i64 %77, %47
+  %82 = inttoptr i64 %81 to ptr
+  store i64 %80, ptr %82, align 8
+  br label %477
+83:
+  %84 = phi i64 [ 208, %10 ], [ 288, %477 ]
+  %85 = phi i64 [ %4, %10 ], [ %485, %477 ]
+  %86 = phi ptr [ %12, %10 ], [ %22, %477 ]
+  %87 = add i64 %1, %84
   %88 = inttoptr i64 %87 to ptr
-  store i64 1, ptr %88, align 8
-  %89 = add i64 %1, 80
+  store i64 %85, ptr %88, align 8
+  %89 = add i64 %1, 40
   %90 = inttoptr i64 %89 to ptr
   store i64 0, ptr %90, align 8
-  %91 = add i64 %1, 232
+  %91 = add i64 %1, 112
   %92 = inttoptr i64 %91 to ptr
-  store i64 0, ptr %92, align 8
-  %93 = add i64 %1, 240
-  %94 = inttoptr i64 %93 to ptr
-  store i64 0, ptr %94, align 8
-  %95 = add i64 %1, 248
-  %96 = inttoptr i64 %95 to ptr
-  store i64 0, ptr %96, align 8
-  %97 = add i64 %1, 256
-  %98 = inttoptr i64 %97 to ptr
-  store i64 0, ptr %98, align 8
-  %99 = add i64 %1, 264
+  %93 = load i64, ptr %92, align 8
+  %94 = add i64 %1, 48
+  %95 = inttoptr i64 %94 to ptr
+  store i64 %93, ptr %95, align 8
+  %96 = tail call ptr @llvm.frameaddress.p0(i32 0)
+  %97 = ptrtoint ptr %96 to i64
+  %98 = load i64, ptr %7, align 8
+  %99 = add i64 %98, 168
   %100 = inttoptr i64 %99 to ptr
-  store i64 0, ptr %100, align 8
-  %101 = add i64 %40, 400
-  %102 = inttoptr i64 %101 to ptr
-  %103 = load i64, ptr %102, align 8
-  %104 = icmp slt i64 %103, 1
-  br i1 %104, label %190, label %105
-105:
-  %106 = add i64 %1, 272
-  %107 = inttoptr i64 %106 to ptr
-  br label %108
-108:
-  %109 = phi i64 [ 0, %105 ], [ %110, %108 ]
-  %110 = add nuw nsw i64 %109, 1
-  %111 = shl i64 %109, 3
-  %112 = load i64, ptr %107, align 8
-  %113 = add i64 %112, %111
-  %114 = inttoptr i64 %113 to ptr
-  store i64 0, ptr %114, align 8
-  %115 = icmp eq i64 %110, %103
-  br i1 %115, label %190, label %108
-116:
-  %117 = phi i8 [ %214, %205 ], [ 1, %190 ], [ 0, %118 ]
-  store i8 %117, ptr %0, align 1
-  ret void
-118:
-  %119 = add i64 %8, 64
+  %101 = load i64, ptr %100, align 8
+  %102 = sub nsw i64 %97, %101
+  %103 = add i64 %1, 128
+  %104 = inttoptr i64 %103 to ptr
+  store i64 %102, ptr %104, align 8
+  %105 = load i64, ptr %7, align 8
+  %106 = load i64, ptr %86, align 8
+  %107 = add i64 %1, 176
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i64, ptr %108, align 8
+  %110 = icmp eq i64 %106, 0
+  br i1 %110, label %111, label %123
+111:
+  %112 = add i64 %1, 184
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i64, ptr %113, align 8
+  %115 = add i64 %1, 56
+  %116 = inttoptr i64 %115 to ptr
+  store i64 %109, ptr %116, align 8
+  %117 = add i64 %1, 64
+  %118 = inttoptr i64 %117 to ptr
+  store i64 %114, ptr %118, align 8
+  %119 = add i64 %105, 344
   %120 = inttoptr i64 %119 to ptr
   %121 = load i64, ptr %120, align 8
   %122 = icmp eq i64 %121, 0
-  br i1 %122, label %123, label %116
+  br i1 %122, label %151, label %132
 123:
-  store i64 0, ptr %25, align 8
-  %124 = load i64, ptr %27, align 8
-  store i64 %124, ptr %30, align 8
-  %125 = load i64, ptr %7, align 8
-  %126 = add i64 %125, 168
+  %124 = add i64 %1, 56
+  %125 = inttoptr i64 %124 to ptr
+  store i64 %106, ptr %125, align 8
+  %126 = add i64 %1, 64
   %127 = inttoptr i64 %126 to ptr
-  %128 = load i64, ptr %127, align 8
-  %129 = sub nsw i64 %32, %128
-  store i64 %129, ptr %39, align 8
-  %130 = load i64, ptr %7, align 8
-  %131 = load i64, ptr %19, align 8
-  %132 = load i64, ptr %43, align 8
-  %133 = icmp eq i64 %131, 0
-  br i1 %133, label %134, label %146
-134:
-  %135 = add i64 %1, 184
-  %136 = inttoptr i64 %135 to ptr
-  %137 = load i64, ptr %136, align 8
-  %138 = add i64 %1, 56
+  store i64 %109, ptr %127, align 8
+  %128 = add i64 %105, 344
+  %129 = inttoptr i64 %128 to ptr
+  %130 = load i64, ptr %129, align 8
+  %131 = icmp eq i64 %130, 0
+  br i1 %131, label %151, label %137
+132:
+  %133 = add i64 %105, 320
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load i64, ptr %134, align 8
+  %136 = shl i64 %135, 2
+  br label %146
+137:
+  %138 = add i64 %105, 320
   %139 = inttoptr i64 %138 to ptr
-  store i64 %132, ptr %139, align 8
-  %140 = add i64 %1, 64
-  %141 = inttoptr i64 %140 to ptr
-  store i64 %137, ptr %141, align 8
-  %142 = add i64 %130, 344
+  %140 = load i64, ptr %139, align 8
+  %141 = shl i64 %140, 2
+  %142 = add i64 %141, %106
   %143 = inttoptr i64 %142 to ptr
-  %144 = load i64, ptr %143, align 8
-  %145 = icmp eq i64 %144, 0
-  br i1 %145, label %174, label %155
+  %144 = load i32, ptr %143, align 4
+  %145 = add i32 %144, 2
+  br label %146
 146:
-  %147 = add i64 %1, 56
-  %148 = inttoptr i64 %147 to ptr
-  store i64 %131, ptr %148, align 8
-  %149 = add i64 %1, 64
+  %147 = phi i64 [ %136, %132 ], [ %141, %137 ]
+  %148 = phi i32 [ 3, %132 ], [ %145, %137 ]
+  %149 = add i64 %147, %109
   %150 = inttoptr i64 %149 to ptr
-  store i64 %132, ptr %150, align 8
-  %151 = add i64 %130, 344
-  %152 = inttoptr i64 %151 to ptr
-  %153 = load i64, ptr %152, align 8
-  %154 = icmp eq i64 %153, 0
-  br i1 %154, label %174, label %160
-155:
-  %156 = add i64 %130, 320
+  store i32 %148, ptr %150, align 4
+  br label %151
+151:
+  %152 = add i64 %1, 72
+  %153 = inttoptr i64 %152 to ptr
+  store i64 1, ptr %153, align 8
+  %154 = add i64 %1, 80
+  %155 = inttoptr i64 %154 to ptr
+  store i64 0, ptr %155, align 8
+  %156 = add i64 %1, 224
   %157 = inttoptr i64 %156 to ptr
-  %158 = load i64, ptr %157, align 8
-  %159 = shl i64 %158, 2
-  br label %169
-160:
-  %161 = add i64 %130, 320
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i64, ptr %162, align 8
-  %164 = shl i64 %163, 2
-  %165 = add i64 %164, %131
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load i32, ptr %166, align 4
-  %168 = add i32 %167, 2
-  br label %169
-169:
-  %170 = phi i64 [ %159, %155 ], [ %164, %160 ]
-  %171 = phi i32 [ 3, %155 ], [ %168, %160 ]
-  %172 = add i64 %170, %132
-  %173 = inttoptr i64 %172 to ptr
-  store i32 %171, ptr %173, align 4
-  br label %174
-174:
-  store i64 1, ptr %88, align 8
+  store i64 0, ptr %157, align 8
+  %158 = add i64 %1, 232
+  %159 = inttoptr i64 %158 to ptr
+  store i64 0, ptr %159, align 8
+  %160 = add i64 %1, 240
+  %161 = inttoptr i64 %160 to ptr
+  store i64 0, ptr %161, align 8
+  %162 = add i64 %1, 248
+  %163 = inttoptr i64 %162 to ptr
+  store i64 0, ptr %163, align 8
+  %164 = add i64 %1, 256
+  %165 = inttoptr i64 %164 to ptr
+  store i64 0, ptr %165, align 8
+  %166 = add i64 %105, 400
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i64, ptr %167, align 8
+  %169 = icmp slt i64 %168, 1
+  br i1 %169, label %486, label %170
+170:
+  %171 = add i64 %1, 264
+  %172 = inttoptr i64 %171 to ptr
+  br label %173
+173:
+  %174 = phi i64 [ 0, %170 ], [ %175, %173 ]
+  %175 = add nuw nsw i64 %174, 1
+  %176 = shl i64 %174, 3
+  %177 = load i64, ptr %172, align 8
+  %178 = add i64 %177, %176
+  %179 = inttoptr i64 %178 to ptr
+  store i64 0, ptr %179, align 8
+  %180 = icmp eq i64 %175, %168
+  br i1 %180, label %486, label %173
+181:
   store i64 0, ptr %90, align 8
-  store i64 0, ptr %92, align 8
-  store i64 0, ptr %94, align 8
-  store i64 0, ptr %96, align 8
-  store i64 0, ptr %98, align 8
-  store i64 0, ptr %100, align 8
-  %175 = add i64 %130, 400
-  %176 = inttoptr i64 %175 to ptr
-  %177 = load i64, ptr %176, align 8
-  %178 = icmp slt i64 %177, 1
-  br i1 %178, label %205, label %179
-179:
-  %180 = add i64 %1, 272
-  %181 = inttoptr i64 %180 to ptr
-  br label %182
-182:
-  %183 = phi i64 [ 0, %179 ], [ %184, %182 ]
-  %184 = add nuw nsw i64 %183, 1
-  %185 = shl i64 %183, 3
-  %186 = load i64, ptr %181, align 8
-  %187 = add i64 %186, %185
-  %188 = inttoptr i64 %187 to ptr
-  store i64 0, ptr %188, align 8
-  %189 = icmp eq i64 %184, %177
-  br i1 %189, label %205, label %182
-190:
-  %191 = select i1 %9, i64 256, i64 264
-  %192 = add i64 %8, %191
-  %193 = inttoptr i64 %192 to ptr
-  %194 = load i64, ptr %193, align 8
-  %195 = add i64 %1, 88
-  %196 = inttoptr i64 %195 to ptr
-  %197 = load i64, ptr %196, align 8
-  %198 = inttoptr i64 %197 to ptr
-  %199 = tail call i64 %198(i64 %1, i64 %194)
-  %200 = load i64, ptr %25, align 8
-  %201 = icmp ne i64 %200, 0
-  %202 = and i64 %200, 4
+  %182 = load i64, ptr %92, align 8
+  store i64 %182, ptr %95, align 8
+  %183 = load i64, ptr %7, align 8
+  %184 = add i64 %183, 168
+  %185 = inttoptr i64 %184 to ptr
+  %186 = load i64, ptr %185, align 8
+  %187 = sub nsw i64 %97, %186
+  store i64 %187, ptr %104, align 8
+  %188 = load i64, ptr %7, align 8
+  %189 = load i64, ptr %86, align 8
+  %190 = load i64, ptr %108, align 8
+  %191 = icmp eq i64 %189, 0
+  br i1 %191, label %192, label %204
+192:
+  %193 = add i64 %1, 184
+  %194 = inttoptr i64 %193 to ptr
+  %195 = load i64, ptr %194, align 8
+  %196 = add i64 %1, 56
+  %197 = inttoptr i64 %196 to ptr
+  store i64 %190, ptr %197, align 8
+  %198 = add i64 %1, 64
+  %199 = inttoptr i64 %198 to ptr
+  store i64 %195, ptr %199, align 8
+  %200 = add i64 %188, 344
+  %201 = inttoptr i64 %200 to ptr
+  %202 = load i64, ptr %201, align 8
   %203 = icmp eq i64 %202, 0
-  %204 = and i1 %201, %203
-  br i1 %204, label %118, label %116
-205:
-  store i64 2, ptr %25, align 8
-  %206 = add i64 %8, 248
-  %207 = inttoptr i64 %206 to ptr
-  %208 = load i64, ptr %207, align 8
-  %209 = inttoptr i64 %208 to ptr
-  %210 = tail call i64 %209(i64 %1)
-  %211 = load i64, ptr %25, align 8
-  %212 = and i64 %211, 3
-  %213 = icmp eq i64 %212, 0
-  %214 = zext i1 %213 to i8
-  br label %116
+  br i1 %203, label %232, label %213
+204:
+  %205 = add i64 %1, 56
+  %206 = inttoptr i64 %205 to ptr
+  store i64 %189, ptr %206, align 8
+  %207 = add i64 %1, 64
+  %208 = inttoptr i64 %207 to ptr
+  store i64 %190, ptr %208, align 8
+  %209 = add i64 %188, 344
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load i64, ptr %210, align 8
+  %212 = icmp eq i64 %211, 0
+  br i1 %212, label %232, label %218
+213:
+  %214 = add i64 %188, 320
+  %215 = inttoptr i64 %214 to ptr
+  %216 = load i64, ptr %215, align 8
+  %217 = shl i64 %216, 2
+  br label %227
+218:
+  %219 = add i64 %188, 320
+  %220 = inttoptr i64 %219 to ptr
+  %221 = load i64, ptr %220, align 8
+  %222 = shl i64 %221, 2
+  %223 = add i64 %222, %189
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load i32, ptr %224, align 4
+  %226 = add i32 %225, 2
+  br label %227
+227:
+  %228 = phi i64 [ %217, %213 ], [ %222, %218 ]
+  %229 = phi i32 [ 3, %213 ], [ %226, %218 ]
+  %230 = add i64 %228, %190
+  %231 = inttoptr i64 %230 to ptr
+  store i32 %229, ptr %231, align 4
+  br label %232
+232:
+  store i64 1, ptr %153, align 8
+  store i64 0, ptr %155, align 8
+  store i64 0, ptr %157, align 8
+  store i64 0, ptr %159, align 8
+  store i64 0, ptr %161, align 8
+  store i64 0, ptr %163, align 8
+  store i64 0, ptr %165, align 8
+  %233 = add i64 %188, 400
+  %234 = inttoptr i64 %233 to ptr
+  %235 = load i64, ptr %234, align 8
+  %236 = icmp slt i64 %235, 1
+  br i1 %236, label %501, label %237
+237:
+  %238 = add i64 %1, 264
+  %239 = inttoptr i64 %238 to ptr
+  br label %240
+240:
+  %241 = phi i64 [ 0, %237 ], [ %242, %240 ]
+  %242 = add nuw nsw i64 %241, 1
+  %243 = shl i64 %241, 3
+  %244 = load i64, ptr %239, align 8
+  %245 = add i64 %244, %243
+  %246 = inttoptr i64 %245 to ptr
+  store i64 0, ptr %246, align 8
+  %247 = icmp eq i64 %242, %235
+  br i1 %247, label %501, label %240
+248:
+  %249 = add i64 %1, 280
+  %250 = inttoptr i64 %249 to ptr
+  %251 = load i64, ptr %250, align 8
+  %252 = icmp eq i64 %251, 0
+  br i1 %252, label %397, label %253
+253:
+  store i64 0, ptr %250, align 8
+  %254 = add i64 %8, 336
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i64, ptr %255, align 8
+  %257 = icmp eq i64 %256, 0
+  br i1 %257, label %397, label %258
+258:
+  %259 = load i64, ptr %90, align 8
+  %260 = icmp eq i64 %259, 0
+  br i1 %260, label %261, label %397
+261:
+  %262 = load i64, ptr %157, align 8
+  %263 = tail call i64 @llvm.smin.i64(i64 %4, i64 %262)
+  %264 = load i64, ptr %7, align 8
+  %265 = add i64 %264, 336
+  %266 = inttoptr i64 %265 to ptr
+  %267 = load i64, ptr %266, align 8
+  %268 = add i64 %264, 328
+  %269 = inttoptr i64 %268 to ptr
+  %270 = load i64, ptr %269, align 8
+  %271 = add i64 %270, %267
+  %272 = shl i64 %271, 3
+  %273 = load i64, ptr %95, align 8
+  %274 = add nuw i64 %263, 31
+  %275 = lshr i64 %274, 5
+  %276 = icmp slt i64 %263, 1
+  %277 = icmp eq i64 %275, 0
+  %278 = select i1 %276, i1 true, i1 %277
+  br i1 %278, label %397, label %279
+279:
+  %280 = shl nsw i64 %267, 3
+  %281 = add i64 %280, %3
+  %282 = add i64 %264, 368
+  %283 = inttoptr i64 %282 to ptr
+  %284 = add i64 %264, 312
+  %285 = inttoptr i64 %284 to ptr
+  %286 = add i64 %264, 360
+  %287 = inttoptr i64 %286 to ptr
+  %288 = add i64 %264, 352
+  %289 = inttoptr i64 %288 to ptr
+  %290 = add i64 %264, 320
+  %291 = inttoptr i64 %290 to ptr
+  %292 = add i64 %1, 184
+  %293 = inttoptr i64 %292 to ptr
+  %294 = add i64 %1, 56
+  %295 = inttoptr i64 %294 to ptr
+  %296 = add i64 %1, 64
+  %297 = inttoptr i64 %296 to ptr
+  br label %362
+298:
+  %299 = load i64, ptr %285, align 8
+  %300 = load i64, ptr %287, align 8
+  %301 = or i64 %300, %299
+  %302 = load i64, ptr %289, align 8
+  %303 = inttoptr i64 %302 to ptr
+  %304 = tail call i64 %303(i64 %1, i64 %370, i64 %272, i64 %368, i64 %301)
+  %305 = load i64, ptr %291, align 8
+  %306 = shl i64 %305, 2
+  %307 = add i64 %306, 8
+  br label %308
+308:
+  %309 = phi i64 [ %307, %298 ], [ %272, %362 ]
+  %310 = phi i64 [ %304, %298 ], [ %370, %362 ]
+  %311 = icmp slt i64 %367, 1
+  br i1 %311, label %360, label %373
+312:
+  %313 = add i64 %383, 432
+  %314 = inttoptr i64 %313 to ptr
+  %315 = load i64, ptr %314, align 8
+  %316 = icmp slt i64 %315, 1
+  br i1 %316, label %395, label %335
+317:
+  %318 = load i64, ptr %293, align 8
+  store i64 %379, ptr %295, align 8
+  store i64 %318, ptr %297, align 8
+  %319 = load i64, ptr %95, align 8
+  %320 = add i64 %383, 312
+  %321 = inttoptr i64 %320 to ptr
+  %322 = load i64, ptr %321, align 8
+  %323 = load i64, ptr %492, align 8
+  %324 = inttoptr i64 %323 to ptr
+  %325 = tail call i64 %324(i64 %1, i64 %322)
+  %326 = load i64, ptr %90, align 8
+  %327 = icmp eq i64 %326, 0
+  br i1 %327, label %328, label %334
+328:
+  %329 = load i64, ptr %95, align 8
+  %330 = sub nsw i64 %329, %319
+  %331 = freeze i64 %330
+  %332 = ashr i64 %331, 2
+  %333 = icmp slt i64 %332, 1
+  br i1 %333, label %334, label %350
+334:
+  store i64 %319, ptr %95, align 8
+  br label %395
+335:
+  %336 = phi i64 [ %337, %335 ], [ 0, %312 ]
+  %337 = add nuw nsw i64 %336, 1
+  %338 = shl i64 %336, 3
+  %339 = add i64 %338, %393
+  %340 = inttoptr i64 %339 to ptr
+  %341 = load i64, ptr %340, align 8
+  %342 = shl i64 %341, 2
+  %343 = add i64 %342, %379
+  %344 = inttoptr i64 %343 to ptr
+  %345 = load i32, ptr %344, align 4
+  %346 = shl i64 %336, 2
+  %347 = add i64 %346, %382
+  %348 = inttoptr i64 %347 to ptr
+  store i32 %345, ptr %348, align 4
+  %349 = icmp eq i64 %315, %337
+  br i1 %349, label %395, label %335
+350:
+  %351 = phi i64 [ %352, %350 ], [ 0, %328 ]
+  %352 = add nuw nsw i64 %351, 1
+  %353 = shl i64 %351, 2
+  %354 = add i64 %353, %319
+  %355 = inttoptr i64 %354 to ptr
+  %356 = load i32, ptr %355, align 4
+  %357 = add i64 %353, %382
+  %358 = inttoptr i64 %357 to ptr
+  store i32 %356, ptr %358, align 4
+  %359 = icmp eq i64 %352, %332
+  br i1 %359, label %334, label %350
+360:
+  store i64 %273, ptr %95, align 8
+  %361 = icmp sgt i64 %363, 1
+  br i1 %361, label %362, label %397
+362:
+  %363 = phi i64 [ %275, %279 ], [ %365, %360 ]
+  %364 = phi i64 [ 0, %279 ], [ %366, %360 ]
+  %365 = add nsw i64 %363, -1
+  %366 = add nuw i64 %364, 32
+  %367 = sub nsw i64 %263, %364
+  %368 = tail call i64 @llvm.smin.i64(i64 %367, i64 32)
+  %369 = mul nsw i64 %364, %272
+  %370 = add i64 %281, %369
+  %371 = load i64, ptr %283, align 8
+  %372 = icmp eq i64 %371, 0
+  br i1 %372, label %308, label %298
+373:
+  %374 = phi i64 [ %376, %395 ], [ %368, %308 ]
+  %375 = phi i64 [ %377, %395 ], [ 0, %308 ]
+  %376 = add nsw i64 %374, -1
+  %377 = add nuw nsw i64 %375, 1
+  %378 = mul nsw i64 %375, %309
+  %379 = add nsw i64 %378, %310
+  %380 = add nuw nsw i64 %375, %364
+  %381 = mul nsw i64 %380, %272
+  %382 = add nsw i64 %381, %3
+  %383 = load i64, ptr %7, align 8
+  %384 = add i64 %383, 336
+  %385 = inttoptr i64 %384 to ptr
+  %386 = load i64, ptr %385, align 8
+  %387 = shl i64 %386, 3
+  %388 = add i64 %382, -8
+  %389 = add i64 %388, %387
+  %390 = inttoptr i64 %389 to ptr
+  store i64 0, ptr %390, align 8
+  %391 = add i64 %383, 424
+  %392 = inttoptr i64 %391 to ptr
+  %393 = load i64, ptr %392, align 8
+  %394 = icmp eq i64 %393, 0
+  br i1 %394, label %317, label %312
+395:
+  %396 = icmp samesign ugt i64 %374, 1
+  br i1 %396, label %373, label %360
+397:
+  %398 = load i64, ptr %90, align 8
+  %399 = icmp ne i64 %398, 0
+  %400 = and i64 %398, 4
+  %401 = icmp eq i64 %400, 0
+  %402 = and i1 %399, %401
+  br i1 %402, label %405, label %403
+403:
+  %404 = phi i8 [ %524, %515 ], [ 1, %397 ], [ 0, %405 ]
+  store i8 %404, ptr %0, align 1
+  ret void
+405:
+  %406 = add i64 %8, 64
+  %407 = inttoptr i64 %406 to ptr
+  %408 = load i64, ptr %407, align 8
+  %409 = icmp eq i64 %408, 0
+  br i1 %409, label %410, label %403
+410:
+  store i64 0, ptr %90, align 8
+  %411 = load i64, ptr %92, align 8
+  store i64 %411, ptr %95, align 8
+  %412 = load i64, ptr %7, align 8
+  %413 = add i64 %412, 168
+  %414 = inttoptr i64 %413 to ptr
+  %415 = load i64, ptr %414, align 8
+  %416 = sub nsw i64 %97, %415
+  store i64 %416, ptr %104, align 8
+  %417 = load i64, ptr %7, align 8
+  %418 = load i64, ptr %86, align 8
+  %419 = load i64, ptr %108, align 8
+  %420 = icmp eq i64 %418, 0
+  br i1 %420, label %421, label %433
+421:
+  %422 = add i64 %1, 184
+  %423 = inttoptr i64 %422 to ptr
+  %424 = load i64, ptr %423, align 8
+  %425 = add i64 %1, 56
+  %426 = inttoptr i64 %425 to ptr
+  store i64 %419, ptr %426, align 8
+  %427 = add i64 %1, 64
+  %428 = inttoptr i64 %427 to ptr
+  store i64 %424, ptr %428, align 8
+  %429 = add i64 %417, 344
+  %430 = inttoptr i64 %429 to ptr
+  %431 = load i64, ptr %430, align 8
+  %432 = icmp eq i64 %431, 0
+  br i1 %432, label %461, label %442
+433:
+  %434 = add i64 %1, 56
+  %435 = inttoptr i64 %434 to ptr
+  store i64 %418, ptr %435, align 8
+  %436 = add i64 %1, 64
+  %437 = inttoptr i64 %436 to ptr
+  store i64 %419, ptr %437, align 8
+  %438 = add i64 %417, 344
+  %439 = inttoptr i64 %438 to ptr
+  %440 = load i64, ptr %439, align 8
+  %441 = icmp eq i64 %440, 0
+  br i1 %441, label %461, label %447
+442:
+  %443 = add i64 %417, 320
+  %444 = inttoptr i64 %443 to ptr
+  %445 = load i64, ptr %444, align 8
+  %446 = shl i64 %445, 2
+  br label %456
+447:
+  %448 = add i64 %417, 320
+  %449 = inttoptr i64 %448 to ptr
+  %450 = load i64, ptr %449, align 8
+  %451 = shl i64 %450, 2
+  %452 = add i64 %451, %418
+  %453 = inttoptr i64 %452 to ptr
+  %454 = load i32, ptr %453, align 4
+  %455 = add i32 %454, 2
+  br label %456
+456:
+  %457 = phi i64 [ %446, %442 ], [ %451, %447 ]
+  %458 = phi i32 [ 3, %442 ], [ %455, %447 ]
+  %459 = add i64 %457, %419
+  %460 = inttoptr i64 %459 to ptr
+  store i32 %458, ptr %460, align 4
+  br label %461
+461:
+  store i64 1, ptr %153, align 8
+  store i64 0, ptr %155, align 8
+  store i64 0, ptr %157, align 8
+  store i64 0, ptr %159, align 8
+  store i64 0, ptr %161, align 8
+  store i64 0, ptr %163, align 8
+  store i64 0, ptr %165, align 8
+  %462 = add i64 %417, 400
+  %463 = inttoptr i64 %462 to ptr
+  %464 = load i64, ptr %463, align 8
+  %465 = icmp slt i64 %464, 1
+  br i1 %465, label %515, label %466
+466:
+  %467 = add i64 %1, 264
+  %468 = inttoptr i64 %467 to ptr
+  br label %469
+469:
+  %470 = phi i64 [ 0, %466 ], [ %471, %469 ]
+  %471 = add nuw nsw i64 %470, 1
+  %472 = shl i64 %470, 3
+  %473 = load i64, ptr %468, align 8
+  %474 = add i64 %473, %472
+  %475 = inttoptr i64 %474 to ptr
+  store i64 0, ptr %475, align 8
+  %476 = icmp eq i64 %471, %464
+  br i1 %476, label %515, label %469
+477:
+  %478 = add i64 %8, 448
+  %479 = inttoptr i64 %478 to ptr
+  %480 = load i64, ptr %479, align 8
+  %481 = add i64 %1, 280
+  %482 = inttoptr i64 %481 to ptr
+  store i64 %480, ptr %482, align 8
+  %483 = add i64 %8, 440
+  %484 = inttoptr i64 %483 to ptr
+  %485 = load i64, ptr %484, align 8
+  br label %83
+486:
+  %487 = select i1 %9, i64 256, i64 264
+  %488 = add i64 %8, %487
+  %489 = inttoptr i64 %488 to ptr
+  %490 = load i64, ptr %489, align 8
+  %491 = add i64 %1, 88
+  %492 = inttoptr i64 %491 to ptr
+  %493 = load i64, ptr %492, align 8
+  %494 = inttoptr i64 %493 to ptr
+  %495 = tail call i64 %494(i64 %1, i64 %490)
+  %496 = add i64 %1, 288
+  %497 = inttoptr i64 %496 to ptr
+  store i64 0, ptr %497, align 8
+  %498 = load i64, ptr %90, align 8
+  %499 = and i64 %498, 8
+  %500 = icmp eq i64 %499, 0
+  br i1 %500, label %248, label %181
+501:
+  %502 = add i64 %1, 384
+  %503 = inttoptr i64 %502 to ptr
+  %504 = load i64, ptr %503, align 8
+  %505 = load i64, ptr %7, align 8
+  %506 = add i64 %505, 224
+  %507 = inttoptr i64 %506 to ptr
+  %508 = load i64, ptr %507, align 8
+  store i64 %508, ptr %503, align 8
+  %509 = add i64 %8, 264
+  %510 = inttoptr i64 %509 to ptr
+  %511 = load i64, ptr %510, align 8
+  %512 = load i64, ptr %492, align 8
+  %513 = inttoptr i64 %512 to ptr
+  %514 = tail call i64 %513(i64 %1, i64 %511)
+  store i64 %504, ptr %503, align 8
+  br label %248
+515:
+  store i64 2, ptr %90, align 8
+  %516 = add i64 %8, 248
+  %517 = inttoptr i64 %516 to ptr
+  %518 = load i64, ptr %517, align 8
+  %519 = inttoptr i64 %518 to ptr
+  %520 = tail call i64 %519(i64 %1)
+  %521 = load i64, ptr %90, align 8
+  %522 = and i64 %521, 3
+  %523 = icmp eq i64 %522, 0
+  %524 = zext i1 %523 to i8
+  br label %403
 }
 define i64 @list_steps(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i8, align 1
@@ -1579,7 +2217,7 @@ define i64 @list_steps(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %7 = icmp eq i8 %6, 0
   br i1 %7, label %12, label %8
 8:
-  %9 = add i64 %0, 232
+  %9 = add i64 %0, 224
   %10 = inttoptr i64 %9 to ptr
   %11 = load i64, ptr %10, align 8
   br label %12
@@ -1611,154 +2249,160 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %25 = add nsw i64 %24, %18
   %26 = xor i64 %25, %0
   %27 = icmp slt i64 %26, 4096
-  br i1 %27, label %28, label %114
+  br i1 %27, label %28, label %119
 28:
-  %29 = add i64 %14, 320
+  %29 = add i64 %14, 88
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
-  %32 = icmp slt i64 %31, 1
-  br i1 %32, label %114, label %33
+  %32 = icmp sgt i64 %31, 15
+  br i1 %32, label %33, label %119
 33:
-  %34 = phi i64 [ %35, %33 ], [ 0, %28 ]
-  %35 = add nuw nsw i64 %34, 1
-  %36 = shl i64 %34, 2
-  %37 = add i64 %36, %24
-  %38 = inttoptr i64 %37 to ptr
-  %39 = load i32, ptr %38, align 4
-  %40 = zext i32 %39 to i64
-  %41 = and i64 %40, 3
-  %42 = icmp eq i64 %41, 0
-  %43 = shl nuw nsw i64 %40, 1
-  %44 = select i1 %42, i64 %43, i64 0
-  %45 = add nsw i64 %44, %14
-  %46 = inttoptr i64 %45 to ptr
-  tail call void @llvm.prefetch.p0(ptr %46, i32 0, i32 3, i32 1)
-  %47 = add nsw i64 %45, 56
-  %48 = inttoptr i64 %47 to ptr
-  tail call void @llvm.prefetch.p0(ptr %48, i32 0, i32 3, i32 1)
-  %49 = icmp eq i64 %31, %35
-  br i1 %49, label %114, label %33
-50:
+  %34 = add i64 %14, 320
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = icmp slt i64 %36, 1
+  br i1 %37, label %119, label %38
+38:
+  %39 = phi i64 [ %40, %38 ], [ 0, %33 ]
+  %40 = add nuw nsw i64 %39, 1
+  %41 = shl i64 %39, 2
+  %42 = add i64 %41, %24
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i32, ptr %43, align 4
+  %45 = zext i32 %44 to i64
+  %46 = and i64 %45, 3
+  %47 = icmp eq i64 %46, 0
+  %48 = shl nuw nsw i64 %45, 1
+  %49 = select i1 %47, i64 %48, i64 0
+  %50 = add nsw i64 %49, %14
+  %51 = inttoptr i64 %50 to ptr
+  tail call void @llvm.prefetch.p0(ptr %51, i32 0, i32 3, i32 1)
+  %52 = add nsw i64 %50, 56
+  %53 = inttoptr i64 %52 to ptr
+  tail call void @llvm.prefetch.p0(ptr %53, i32 0, i32 3, i32 1)
+  %54 = icmp eq i64 %36, %40
+  br i1 %54, label %119, label %38
+55:
   store i8 0, ptr %7, align 1
   call fastcc void @0(ptr %7, i64 %10, i64 %0, i64 %1, i64 %2)
-  %51 = load i8, ptr %7, align 1
-  %52 = icmp eq i8 %51, 0
-  br i1 %52, label %53, label %61
-53:
-  %54 = add i64 %4, 24
-  %55 = inttoptr i64 %54 to ptr
-  store i64 1, ptr %55, align 8
-  %56 = load i64, ptr %116, align 8
-  %57 = or i64 %56, 4
-  store i64 %57, ptr %116, align 8
-  %58 = lshr i64 %56, 2
-  %59 = and i64 %58, 1
-  %60 = xor i64 %59, 1
-  br label %66
-61:
-  %62 = add i64 %10, 232
-  %63 = inttoptr i64 %62 to ptr
-  %64 = load i64, ptr %63, align 8
-  %65 = icmp sgt i64 %64, %2
-  br i1 %65, label %133, label %72
+  %56 = load i8, ptr %7, align 1
+  %57 = icmp eq i8 %56, 0
+  br i1 %57, label %58, label %66
+58:
+  %59 = add i64 %4, 24
+  %60 = inttoptr i64 %59 to ptr
+  store i64 1, ptr %60, align 8
+  %61 = load i64, ptr %121, align 8
+  %62 = or i64 %61, 4
+  store i64 %62, ptr %121, align 8
+  %63 = lshr i64 %61, 2
+  %64 = and i64 %63, 1
+  %65 = xor i64 %64, 1
+  br label %71
 66:
-  %67 = phi i64 [ 8, %53 ], [ 24, %109 ]
-  %68 = phi i64 [ %60, %53 ], [ 1, %109 ]
-  %69 = phi i64 [ 0, %53 ], [ %64, %109 ]
-  %70 = add i64 %67, %4
-  %71 = inttoptr i64 %70 to ptr
-  store i64 %68, ptr %71, align 8
-  br label %133
-72:
-  %73 = add i64 %10, 240
-  %74 = inttoptr i64 %73 to ptr
-  %75 = load i64, ptr %74, align 8
-  %76 = add i64 %10, 248
-  %77 = inttoptr i64 %76 to ptr
-  %78 = load i64, ptr %77, align 8
-  %79 = add i64 %64, %78
-  %80 = sub i64 %75, %79
-  store i64 %80, ptr %11, align 8
-  %81 = inttoptr i64 %4 to ptr
-  %82 = load i64, ptr %81, align 8
-  %83 = load i64, ptr %77, align 8
-  %84 = add nsw i64 %83, %82
-  store i64 %84, ptr %81, align 8
-  %85 = load i64, ptr %13, align 8
-  %86 = add i64 %85, 400
-  %87 = inttoptr i64 %86 to ptr
-  %88 = load i64, ptr %87, align 8
-  %89 = icmp slt i64 %88, 1
-  br i1 %89, label %93, label %90
-90:
-  %91 = add i64 %10, 272
+  %67 = add i64 %10, 224
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i64, ptr %68, align 8
+  %70 = icmp sgt i64 %69, %2
+  br i1 %70, label %138, label %77
+71:
+  %72 = phi i64 [ 8, %58 ], [ 24, %114 ]
+  %73 = phi i64 [ %65, %58 ], [ 1, %114 ]
+  %74 = phi i64 [ 0, %58 ], [ %69, %114 ]
+  %75 = add i64 %72, %4
+  %76 = inttoptr i64 %75 to ptr
+  store i64 %73, ptr %76, align 8
+  br label %138
+77:
+  %78 = add i64 %10, 232
+  %79 = inttoptr i64 %78 to ptr
+  %80 = load i64, ptr %79, align 8
+  %81 = add i64 %10, 240
+  %82 = inttoptr i64 %81 to ptr
+  %83 = load i64, ptr %82, align 8
+  %84 = add i64 %69, %83
+  %85 = sub i64 %80, %84
+  store i64 %85, ptr %11, align 8
+  %86 = inttoptr i64 %4 to ptr
+  %87 = load i64, ptr %86, align 8
+  %88 = load i64, ptr %82, align 8
+  %89 = add nsw i64 %88, %87
+  store i64 %89, ptr %86, align 8
+  %90 = load i64, ptr %13, align 8
+  %91 = add i64 %90, 400
   %92 = inttoptr i64 %91 to ptr
-  br label %120
-93:
-  %94 = add i64 %10, 256
-  %95 = inttoptr i64 %94 to ptr
-  %96 = load i64, ptr %95, align 8
-  %97 = icmp eq i64 %96, 0
-  br i1 %97, label %106, label %98
+  %93 = load i64, ptr %92, align 8
+  %94 = icmp slt i64 %93, 1
+  br i1 %94, label %98, label %95
+95:
+  %96 = add i64 %10, 264
+  %97 = inttoptr i64 %96 to ptr
+  br label %125
 98:
-  %99 = load i64, ptr %116, align 8
-  %100 = or i64 %99, 2
-  store i64 %100, ptr %116, align 8
-  %101 = and i64 %99, 2
+  %99 = add i64 %10, 248
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i64, ptr %100, align 8
   %102 = icmp eq i64 %101, 0
-  br i1 %102, label %103, label %106
+  br i1 %102, label %111, label %103
 103:
-  %104 = add i64 %4, 16
-  %105 = inttoptr i64 %104 to ptr
-  store i64 1, ptr %105, align 8
-  br label %106
-106:
-  %107 = load i64, ptr %74, align 8
-  %108 = icmp eq i64 %107, 0
-  br i1 %108, label %109, label %133
-109:
-  %110 = load i64, ptr %116, align 8
-  %111 = or i64 %110, 8
-  store i64 %111, ptr %116, align 8
-  %112 = and i64 %110, 8
+  %104 = load i64, ptr %121, align 8
+  %105 = or i64 %104, 2
+  store i64 %105, ptr %121, align 8
+  %106 = and i64 %104, 2
+  %107 = icmp eq i64 %106, 0
+  br i1 %107, label %108, label %111
+108:
+  %109 = add i64 %4, 16
+  %110 = inttoptr i64 %109 to ptr
+  store i64 1, ptr %110, align 8
+  br label %111
+111:
+  %112 = load i64, ptr %79, align 8
   %113 = icmp eq i64 %112, 0
-  br i1 %113, label %133, label %66
+  br i1 %113, label %114, label %138
 114:
-  %115 = add i64 %10, 288
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = and i64 %117, 4
-  %119 = icmp eq i64 %118, 0
-  br i1 %119, label %50, label %53
-120:
-  %121 = phi i64 [ 0, %90 ], [ %122, %120 ]
-  %122 = add nuw nsw i64 %121, 1
-  %123 = shl i64 %121, 3
-  %124 = add i64 %123, %3
-  %125 = inttoptr i64 %124 to ptr
-  %126 = load i64, ptr %125, align 8
-  %127 = load i64, ptr %92, align 8
-  %128 = add i64 %127, %123
-  %129 = inttoptr i64 %128 to ptr
-  %130 = load i64, ptr %129, align 8
-  %131 = add nsw i64 %130, %126
-  store i64 %131, ptr %125, align 8
-  %132 = icmp eq i64 %122, %88
-  br i1 %132, label %93, label %120
-133:
-  %134 = phi i64 [ %64, %106 ], [ %64, %61 ], [ %64, %109 ], [ %69, %66 ]
-  ret i64 %134
+  %115 = load i64, ptr %121, align 8
+  %116 = or i64 %115, 8
+  store i64 %116, ptr %121, align 8
+  %117 = and i64 %115, 8
+  %118 = icmp eq i64 %117, 0
+  br i1 %118, label %138, label %71
+119:
+  %120 = add i64 %10, 296
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = and i64 %122, 4
+  %124 = icmp eq i64 %123, 0
+  br i1 %124, label %55, label %58
+125:
+  %126 = phi i64 [ 0, %95 ], [ %127, %125 ]
+  %127 = add nuw nsw i64 %126, 1
+  %128 = shl i64 %126, 3
+  %129 = add i64 %128, %3
+  %130 = inttoptr i64 %129 to ptr
+  %131 = load i64, ptr %130, align 8
+  %132 = load i64, ptr %97, align 8
+  %133 = add i64 %132, %128
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load i64, ptr %134, align 8
+  %136 = add nsw i64 %135, %131
+  store i64 %136, ptr %130, align 8
+  %137 = icmp eq i64 %127, %93
+  br i1 %137, label %98, label %125
+138:
+  %139 = phi i64 [ %69, %111 ], [ %69, %66 ], [ %69, %114 ], [ %74, %71 ]
+  ret i64 %139
 }
 define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %3, 8
   %6 = inttoptr i64 %5 to ptr
   %7 = load i64, ptr %6, align 8
-  %8 = add i64 %7, 288
+  %8 = add i64 %7, 296
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
   %11 = and i64 %10, 1
   %12 = icmp eq i64 %11, 0
-  br i1 %12, label %13, label %68
+  br i1 %12, label %13, label %71
 13:
   %14 = add i64 %7, 32
   %15 = inttoptr i64 %14 to ptr
@@ -1804,14 +2448,14 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 49:
   %50 = load i64, ptr %18, align 8
   %51 = icmp eq i64 %50, 0
-  br i1 %51, label %68, label %52
+  br i1 %51, label %71, label %52
 52:
   %53 = load i64, ptr %9, align 8
   %54 = or i64 %53, 1
   store i64 %54, ptr %9, align 8
   %55 = and i64 %53, 1
   %56 = xor i64 %55, 1
-  br label %68
+  br label %71
 57:
   %58 = add i64 %7, 88
   %59 = inttoptr i64 %58 to ptr
@@ -1820,16 +2464,20 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %62 = tail call i64 %61(i64 %7, i64 %47)
   %63 = and i64 %62, -257
   %64 = icmp eq i64 %63, 2
-  br i1 %64, label %66, label %65
+  br i1 %64, label %69, label %65
 65:
-  store i64 2, ptr %18, align 8
-  br label %66
-66:
-  %67 = icmp eq i64 %62, 258
-  br i1 %67, label %49, label %52
+  %66 = load i64, ptr %18, align 8
+  %67 = icmp eq i64 %66, 8
+  br i1 %67, label %69, label %68
 68:
-  %69 = phi i64 [ %56, %52 ], [ 0, %4 ], [ 0, %49 ]
-  ret i64 %69
+  store i64 2, ptr %18, align 8
+  br label %69
+69:
+  %70 = icmp eq i64 %62, 258
+  br i1 %70, label %49, label %52
+71:
+  %72 = phi i64 [ %56, %52 ], [ 0, %4 ], [ 0, %49 ]
+  ret i64 %72
 }
 define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 40
@@ -1858,100 +2506,123 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %23 = inttoptr i64 %22 to ptr
   %24 = load i64, ptr %23, align 8
   %25 = icmp eq i64 %24, 0
-  br i1 %25, label %102, label %26
+  br i1 %25, label %124, label %26
 26:
   %27 = shl nsw i64 %24, 3
-  %28 = add nsw i64 %27, %1
-  %29 = add i64 %21, 320
-  %30 = inttoptr i64 %29 to ptr
-  %31 = load i64, ptr %30, align 8
-  %32 = add i64 %21, 312
+  %28 = load i64, ptr %9, align 8
+  %29 = add i64 %27, %1
+  %30 = add i64 %21, 368
+  %31 = inttoptr i64 %30 to ptr
+  %32 = add i64 %0, 184
   %33 = inttoptr i64 %32 to ptr
-  %34 = load i64, ptr %33, align 8
-  %35 = add i64 %21, 368
-  %36 = inttoptr i64 %35 to ptr
-  %37 = load i64, ptr %36, align 8
-  %38 = icmp eq i64 %37, 0
-  br i1 %38, label %58, label %39
-39:
-  %40 = add i64 %0, 192
-  %41 = inttoptr i64 %40 to ptr
-  %42 = load i64, ptr %41, align 8
-  %43 = shl i64 %31, 2
-  %44 = add i64 %43, %28
-  %45 = inttoptr i64 %44 to ptr
-  %46 = load i32, ptr %45, align 4
-  %47 = add i64 %42, %43
+  %34 = add i64 %0, 56
+  %35 = inttoptr i64 %34 to ptr
+  %36 = add i64 %0, 64
+  %37 = inttoptr i64 %36 to ptr
+  %38 = add i64 %0, 88
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %31, align 8
+  %41 = icmp eq i64 %40, 0
+  br i1 %41, label %111, label %42
+42:
+  %43 = add i64 %21, 352
+  %44 = inttoptr i64 %43 to ptr
+  %45 = add i64 %21, 360
+  %46 = inttoptr i64 %45 to ptr
+  %47 = add i64 %21, 312
   %48 = inttoptr i64 %47 to ptr
-  store i32 %46, ptr %48, align 4
-  %49 = add i64 %21, 352
+  %49 = add i64 %21, 328
   %50 = inttoptr i64 %49 to ptr
   %51 = load i64, ptr %50, align 8
-  %52 = add i64 %21, 360
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load i64, ptr %53, align 8
-  %55 = or i64 %54, %34
-  %56 = inttoptr i64 %51 to ptr
-  %57 = tail call i64 %56(i64 %0, i64 %28, i64 %42, i64 %55)
-  br label %58
-58:
-  %59 = phi i64 [ %42, %39 ], [ %28, %26 ]
-  %60 = icmp eq i64 %34, 0
-  br i1 %60, label %83, label %61
-61:
-  %62 = add i64 %0, 184
-  %63 = inttoptr i64 %62 to ptr
-  %64 = load i64, ptr %63, align 8
-  %65 = add i64 %0, 56
-  %66 = inttoptr i64 %65 to ptr
-  store i64 %59, ptr %66, align 8
-  %67 = add i64 %0, 64
-  %68 = inttoptr i64 %67 to ptr
-  store i64 %64, ptr %68, align 8
-  %69 = load i64, ptr %9, align 8
-  %70 = add i64 %0, 88
-  %71 = inttoptr i64 %70 to ptr
-  %72 = load i64, ptr %71, align 8
-  %73 = inttoptr i64 %72 to ptr
-  %74 = tail call i64 %73(i64 %0, i64 %34)
-  %75 = load i64, ptr %4, align 8
-  %76 = icmp eq i64 %75, 0
-  br i1 %76, label %77, label %81
-77:
-  %78 = load i64, ptr %9, align 8
-  %79 = sub nsw i64 %78, %69
-  %80 = ashr i64 %79, 2
-  br label %81
-81:
-  %82 = phi i64 [ %80, %77 ], [ 0, %61 ]
-  store i64 %69, ptr %9, align 8
-  br label %83
-83:
-  %84 = phi i64 [ %69, %81 ], [ %59, %58 ]
-  %85 = phi i64 [ %82, %81 ], [ %31, %58 ]
-  %86 = load i64, ptr %23, align 8
-  %87 = shl i64 %86, 3
-  %88 = add i64 %1, -8
-  %89 = add i64 %88, %87
+  %52 = add i64 %51, %24
+  %53 = shl i64 %52, 3
+  %54 = load i64, ptr %48, align 8
+  %55 = load i64, ptr %46, align 8
+  %56 = or i64 %55, %54
+  %57 = load i64, ptr %44, align 8
+  %58 = inttoptr i64 %57 to ptr
+  %59 = tail call i64 %58(i64 %0, i64 %29, i64 %53, i64 1, i64 %56)
+  %60 = load i64, ptr %13, align 8
+  %61 = add i64 %60, 336
+  %62 = inttoptr i64 %61 to ptr
+  br label %111
+63:
+  %64 = add i64 %113, 432
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i64, ptr %65, align 8
+  %67 = icmp slt i64 %66, 1
+  br i1 %67, label %110, label %85
+68:
+  %69 = load i64, ptr %33, align 8
+  store i64 %114, ptr %35, align 8
+  store i64 %69, ptr %37, align 8
+  %70 = load i64, ptr %9, align 8
+  %71 = add i64 %113, 312
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i64, ptr %72, align 8
+  %74 = load i64, ptr %39, align 8
+  %75 = inttoptr i64 %74 to ptr
+  %76 = tail call i64 %75(i64 %0, i64 %73)
+  %77 = load i64, ptr %4, align 8
+  %78 = icmp eq i64 %77, 0
+  br i1 %78, label %79, label %110
+79:
+  %80 = load i64, ptr %9, align 8
+  %81 = sub nsw i64 %80, %70
+  %82 = freeze i64 %81
+  %83 = ashr i64 %82, 2
+  %84 = icmp slt i64 %83, 1
+  br i1 %84, label %110, label %100
+85:
+  %86 = phi i64 [ %87, %85 ], [ 0, %63 ]
+  %87 = add nuw nsw i64 %86, 1
+  %88 = shl i64 %86, 3
+  %89 = add i64 %88, %122
   %90 = inttoptr i64 %89 to ptr
-  store i64 0, ptr %90, align 8
-  %91 = icmp slt i64 %85, 1
-  br i1 %91, label %102, label %92
-92:
-  %93 = phi i64 [ %94, %92 ], [ 0, %83 ]
-  %94 = add nuw nsw i64 %93, 1
-  %95 = shl i64 %93, 2
-  %96 = add i64 %95, %84
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load i32, ptr %97, align 4
-  %99 = add i64 %95, %1
-  %100 = inttoptr i64 %99 to ptr
-  store i32 %98, ptr %100, align 4
-  %101 = icmp eq i64 %85, %94
-  br i1 %101, label %102, label %92
-102:
-  %103 = load i64, ptr %4, align 8
-  ret i64 %103
+  %91 = load i64, ptr %90, align 8
+  %92 = shl i64 %91, 2
+  %93 = add i64 %92, %114
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i32, ptr %94, align 4
+  %96 = shl i64 %86, 2
+  %97 = add i64 %96, %1
+  %98 = inttoptr i64 %97 to ptr
+  store i32 %95, ptr %98, align 4
+  %99 = icmp eq i64 %66, %87
+  br i1 %99, label %110, label %85
+100:
+  %101 = phi i64 [ %102, %100 ], [ 0, %79 ]
+  %102 = add nuw nsw i64 %101, 1
+  %103 = shl i64 %101, 2
+  %104 = add i64 %103, %70
+  %105 = inttoptr i64 %104 to ptr
+  %106 = load i32, ptr %105, align 4
+  %107 = add i64 %103, %1
+  %108 = inttoptr i64 %107 to ptr
+  store i32 %106, ptr %108, align 4
+  %109 = icmp eq i64 %102, %83
+  br i1 %109, label %110, label %100
+110:
+  store i64 %28, ptr %9, align 8
+  br label %124
+111:
+  %112 = phi ptr [ %62, %42 ], [ %23, %26 ]
+  %113 = phi i64 [ %60, %42 ], [ %21, %26 ]
+  %114 = phi i64 [ %59, %42 ], [ %29, %26 ]
+  %115 = load i64, ptr %112, align 8
+  %116 = shl i64 %115, 3
+  %117 = add i64 %1, -8
+  %118 = add i64 %117, %116
+  %119 = inttoptr i64 %118 to ptr
+  store i64 0, ptr %119, align 8
+  %120 = add i64 %113, 424
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = icmp eq i64 %122, 0
+  br i1 %123, label %68, label %63
+124:
+  %125 = load i64, ptr %4, align 8
+  ret i64 %125
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6, ptr %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
@@ -1971,14 +2642,14 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   %26 = icmp slt i64 %8, 2
   %27 = select i1 %26, i64 0, i64 %25
   %28 = icmp sgt i64 %27, 0
-  br i1 %28, label %29, label %579
+  br i1 %28, label %29, label %584
 29:
   %30 = load i64, ptr %7, align 8
   %31 = getelementptr i8, ptr %1, i64 424
   %32 = load i64, ptr %31, align 8
   %33 = getelementptr i8, ptr %1, i64 64
   %34 = shl nsw i64 %5, 3
-  %35 = add i64 %0, 232
+  %35 = add i64 %0, 224
   %36 = inttoptr i64 %35 to ptr
   %37 = add i64 %0, 112
   %38 = inttoptr i64 %37 to ptr
@@ -2019,7 +2690,7 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   %73 = icmp eq i64 %72, 0
   %74 = and i64 %23, 1
   %75 = icmp eq i64 %74, 0
-  %76 = add i64 %0, 200
+  %76 = add i64 %0, 192
   %77 = inttoptr i64 %76 to ptr
   %78 = tail call i64 @llvm.usub.sat.i64(i64 %23, i64 12)
   %79 = icmp sgt i64 %78, 0
@@ -2033,8 +2704,8 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   %87 = select i1 %41, i1 true, i1 %86
   br label %88
 88:
-  %89 = phi i64 [ %30, %29 ], [ %306, %305 ]
-  %90 = phi i64 [ 0, %29 ], [ %91, %305 ]
+  %89 = phi i64 [ %30, %29 ], [ %311, %310 ]
+  %90 = phi i64 [ 0, %29 ], [ %91, %310 ]
   %91 = add nuw nsw i64 %90, 1
   %92 = add nsw i64 %90, %6
   %93 = load i64, ptr %33, align 8
@@ -2054,542 +2725,548 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   %107 = add nsw i64 %106, %100
   %108 = xor i64 %107, %95
   %109 = icmp slt i64 %108, 4096
-  br i1 %109, label %110, label %310
+  br i1 %109, label %110, label %315
 110:
-  %111 = add i64 %96, 320
+  %111 = add i64 %96, 88
   %112 = inttoptr i64 %111 to ptr
   %113 = load i64, ptr %112, align 8
-  %114 = icmp slt i64 %113, 1
-  br i1 %114, label %310, label %115
+  %114 = icmp sgt i64 %113, 15
+  br i1 %114, label %115, label %315
 115:
-  %116 = phi i64 [ %117, %115 ], [ 0, %110 ]
-  %117 = add nuw nsw i64 %116, 1
-  %118 = shl i64 %116, 2
-  %119 = add i64 %118, %106
-  %120 = inttoptr i64 %119 to ptr
-  %121 = load i32, ptr %120, align 4
-  %122 = zext i32 %121 to i64
-  %123 = and i64 %122, 3
-  %124 = icmp eq i64 %123, 0
-  %125 = shl nuw nsw i64 %122, 1
-  %126 = select i1 %124, i64 %125, i64 0
-  %127 = add nsw i64 %126, %96
-  %128 = inttoptr i64 %127 to ptr
-  tail call void @llvm.prefetch.p0(ptr %128, i32 0, i32 3, i32 1)
-  %129 = add nsw i64 %127, 56
-  %130 = inttoptr i64 %129 to ptr
-  tail call void @llvm.prefetch.p0(ptr %130, i32 0, i32 3, i32 1)
-  %131 = icmp eq i64 %113, %117
-  br i1 %131, label %310, label %115
-132:
-  %133 = load i64, ptr %36, align 8
-  %134 = icmp sgt i64 %133, %4
-  %135 = add nsw i64 %133, %89
-  %136 = icmp sgt i64 %135, %10
-  %137 = select i1 %134, i1 true, i1 %136
-  br i1 %137, label %579, label %138
-138:
-  %139 = load i64, ptr %38, align 8
-  %140 = icmp slt i64 %133, 1
-  br i1 %140, label %305, label %313
-141:
-  br i1 %52, label %142, label %184
-142:
-  %143 = phi i64 [ %182, %142 ], [ 0, %141 ]
-  %144 = phi i64 [ %181, %142 ], [ -7046029254386353131, %141 ]
-  %145 = shl nsw i64 %143, 3
-  %146 = add nsw i64 %145, %317
-  %147 = inttoptr i64 %146 to ptr
-  %148 = load <8 x i32>, ptr %147, align 8
-  %149 = add i64 %146, 32
-  %150 = inttoptr i64 %149 to ptr
-  %151 = load <8 x i32>, ptr %150, align 8
-  %152 = add i64 %146, 64
-  %153 = inttoptr i64 %152 to ptr
-  %154 = load <8 x i32>, ptr %153, align 8
-  %155 = add <8 x i32> %148, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %156 = bitcast <8 x i32> %155 to <4 x i64>
-  %157 = bitcast <8 x i32> %155 to <4 x i64>
-  %158 = and <4 x i64> %157, splat (i64 4294967295)
-  %159 = lshr <4 x i64> %156, splat (i64 32)
-  %160 = mul nuw <4 x i64> %158, %159
-  %161 = add <8 x i32> %151, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %162 = bitcast <8 x i32> %161 to <4 x i64>
-  %163 = bitcast <8 x i32> %161 to <4 x i64>
-  %164 = and <4 x i64> %163, splat (i64 4294967295)
-  %165 = lshr <4 x i64> %162, splat (i64 32)
-  %166 = mul nuw <4 x i64> %164, %165
-  %167 = add <8 x i32> %154, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %168 = bitcast <8 x i32> %167 to <4 x i64>
-  %169 = bitcast <8 x i32> %167 to <4 x i64>
-  %170 = and <4 x i64> %169, splat (i64 4294967295)
-  %171 = lshr <4 x i64> %168, splat (i64 32)
-  %172 = mul nuw <4 x i64> %170, %171
-  %173 = add <4 x i64> %166, %160
-  %174 = add <4 x i64> %173, %172
-  %175 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %174)
-  %176 = xor i64 %175, %144
-  %177 = zext i64 %176 to i128
-  %178 = mul nuw i128 %177, 15485907386658061715
-  %179 = lshr i128 %178, 64
-  %180 = xor i128 %179, %178
-  %181 = trunc i128 %180 to i64
-  %182 = add nuw nsw i64 %143, 12
-  %183 = icmp slt i64 %182, %51
-  br i1 %183, label %142, label %184
-184:
-  %185 = phi i64 [ -7046029254386353131, %141 ], [ %181, %142 ]
-  %186 = add nsw i64 %317, %53
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load <8 x i32>, ptr %187, align 8
-  %189 = add i64 %57, %186
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load <8 x i32>, ptr %190, align 8
-  %192 = add i64 %59, %317
-  %193 = inttoptr i64 %192 to ptr
-  %194 = load <8 x i32>, ptr %193, align 8
-  %195 = add <8 x i32> %188, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %196 = bitcast <8 x i32> %195 to <4 x i64>
-  %197 = bitcast <8 x i32> %195 to <4 x i64>
-  %198 = and <4 x i64> %197, splat (i64 4294967295)
-  %199 = lshr <4 x i64> %196, splat (i64 32)
-  %200 = mul nuw <4 x i64> %198, %199
-  %201 = add <8 x i32> %191, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %202 = bitcast <8 x i32> %201 to <4 x i64>
-  %203 = bitcast <8 x i32> %201 to <4 x i64>
-  %204 = and <4 x i64> %203, splat (i64 4294967295)
-  %205 = lshr <4 x i64> %202, splat (i64 32)
-  %206 = mul nuw <4 x i64> %204, %205
-  %207 = add <8 x i32> %194, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %208 = bitcast <8 x i32> %207 to <4 x i64>
-  %209 = bitcast <8 x i32> %207 to <4 x i64>
-  %210 = and <4 x i64> %209, splat (i64 4294967295)
-  %211 = lshr <4 x i64> %208, splat (i64 32)
-  %212 = mul nuw <4 x i64> %210, %211
-  %213 = add <4 x i64> %206, %200
-  %214 = add <4 x i64> %213, %212
-  %215 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %214)
-  %216 = xor i64 %215, %185
-  %217 = zext i64 %216 to i128
-  %218 = mul nuw i128 %217, 15485907386658061715
-  %219 = lshr i128 %218, 64
-  %220 = xor i128 %219, %218
-  %221 = trunc i128 %220 to i64
-  br label %318
-222:
-  br i1 %87, label %223, label %240
-223:
-  %224 = phi i64 [ -7046029254386353131, %222 ], [ %262, %242 ]
-  br i1 %49, label %230, label %225
-225:
-  %226 = add i64 %317, %50
-  %227 = inttoptr i64 %226 to ptr
-  %228 = load i64, ptr %227, align 8
-  %229 = xor i64 %228, %224
-  br label %230
+  %116 = add i64 %96, 320
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i64, ptr %117, align 8
+  %119 = icmp slt i64 %118, 1
+  br i1 %119, label %315, label %120
+120:
+  %121 = phi i64 [ %122, %120 ], [ 0, %115 ]
+  %122 = add nuw nsw i64 %121, 1
+  %123 = shl i64 %121, 2
+  %124 = add i64 %123, %106
+  %125 = inttoptr i64 %124 to ptr
+  %126 = load i32, ptr %125, align 4
+  %127 = zext i32 %126 to i64
+  %128 = and i64 %127, 3
+  %129 = icmp eq i64 %128, 0
+  %130 = shl nuw nsw i64 %127, 1
+  %131 = select i1 %129, i64 %130, i64 0
+  %132 = add nsw i64 %131, %96
+  %133 = inttoptr i64 %132 to ptr
+  tail call void @llvm.prefetch.p0(ptr %133, i32 0, i32 3, i32 1)
+  %134 = add nsw i64 %132, 56
+  %135 = inttoptr i64 %134 to ptr
+  tail call void @llvm.prefetch.p0(ptr %135, i32 0, i32 3, i32 1)
+  %136 = icmp eq i64 %118, %122
+  br i1 %136, label %315, label %120
+137:
+  %138 = load i64, ptr %36, align 8
+  %139 = icmp sgt i64 %138, %4
+  %140 = add nsw i64 %138, %89
+  %141 = icmp sgt i64 %140, %10
+  %142 = select i1 %139, i1 true, i1 %141
+  br i1 %142, label %584, label %143
+143:
+  %144 = load i64, ptr %38, align 8
+  %145 = icmp slt i64 %138, 1
+  br i1 %145, label %310, label %318
+146:
+  br i1 %52, label %147, label %189
+147:
+  %148 = phi i64 [ %187, %147 ], [ 0, %146 ]
+  %149 = phi i64 [ %186, %147 ], [ -7046029254386353131, %146 ]
+  %150 = shl nsw i64 %148, 3
+  %151 = add nsw i64 %150, %322
+  %152 = inttoptr i64 %151 to ptr
+  %153 = load <8 x i32>, ptr %152, align 8
+  %154 = add i64 %151, 32
+  %155 = inttoptr i64 %154 to ptr
+  %156 = load <8 x i32>, ptr %155, align 8
+  %157 = add i64 %151, 64
+  %158 = inttoptr i64 %157 to ptr
+  %159 = load <8 x i32>, ptr %158, align 8
+  %160 = add <8 x i32> %153, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %161 = bitcast <8 x i32> %160 to <4 x i64>
+  %162 = bitcast <8 x i32> %160 to <4 x i64>
+  %163 = and <4 x i64> %162, splat (i64 4294967295)
+  %164 = lshr <4 x i64> %161, splat (i64 32)
+  %165 = mul nuw <4 x i64> %163, %164
+  %166 = add <8 x i32> %156, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %167 = bitcast <8 x i32> %166 to <4 x i64>
+  %168 = bitcast <8 x i32> %166 to <4 x i64>
+  %169 = and <4 x i64> %168, splat (i64 4294967295)
+  %170 = lshr <4 x i64> %167, splat (i64 32)
+  %171 = mul nuw <4 x i64> %169, %170
+  %172 = add <8 x i32> %159, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %173 = bitcast <8 x i32> %172 to <4 x i64>
+  %174 = bitcast <8 x i32> %172 to <4 x i64>
+  %175 = and <4 x i64> %174, splat (i64 4294967295)
+  %176 = lshr <4 x i64> %173, splat (i64 32)
+  %177 = mul nuw <4 x i64> %175, %176
+  %178 = add <4 x i64> %171, %165
+  %179 = add <4 x i64> %178, %177
+  %180 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %179)
+  %181 = xor i64 %180, %149
+  %182 = zext i64 %181 to i128
+  %183 = mul nuw i128 %182, 15485907386658061715
+  %184 = lshr i128 %183, 64
+  %185 = xor i128 %184, %183
+  %186 = trunc i128 %185 to i64
+  %187 = add nuw nsw i64 %148, 12
+  %188 = icmp slt i64 %187, %51
+  br i1 %188, label %147, label %189
+189:
+  %190 = phi i64 [ -7046029254386353131, %146 ], [ %186, %147 ]
+  %191 = add nsw i64 %322, %53
+  %192 = inttoptr i64 %191 to ptr
+  %193 = load <8 x i32>, ptr %192, align 8
+  %194 = add i64 %57, %191
+  %195 = inttoptr i64 %194 to ptr
+  %196 = load <8 x i32>, ptr %195, align 8
+  %197 = add i64 %59, %322
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load <8 x i32>, ptr %198, align 8
+  %200 = add <8 x i32> %193, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %201 = bitcast <8 x i32> %200 to <4 x i64>
+  %202 = bitcast <8 x i32> %200 to <4 x i64>
+  %203 = and <4 x i64> %202, splat (i64 4294967295)
+  %204 = lshr <4 x i64> %201, splat (i64 32)
+  %205 = mul nuw <4 x i64> %203, %204
+  %206 = add <8 x i32> %196, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %207 = bitcast <8 x i32> %206 to <4 x i64>
+  %208 = bitcast <8 x i32> %206 to <4 x i64>
+  %209 = and <4 x i64> %208, splat (i64 4294967295)
+  %210 = lshr <4 x i64> %207, splat (i64 32)
+  %211 = mul nuw <4 x i64> %209, %210
+  %212 = add <8 x i32> %199, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %213 = bitcast <8 x i32> %212 to <4 x i64>
+  %214 = bitcast <8 x i32> %212 to <4 x i64>
+  %215 = and <4 x i64> %214, splat (i64 4294967295)
+  %216 = lshr <4 x i64> %213, splat (i64 32)
+  %217 = mul nuw <4 x i64> %215, %216
+  %218 = add <4 x i64> %211, %205
+  %219 = add <4 x i64> %218, %217
+  %220 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %219)
+  %221 = xor i64 %220, %190
+  %222 = zext i64 %221 to i128
+  %223 = mul nuw i128 %222, 15485907386658061715
+  %224 = lshr i128 %223, 64
+  %225 = xor i128 %224, %223
+  %226 = trunc i128 %225 to i64
+  br label %323
+227:
+  br i1 %87, label %228, label %245
+228:
+  %229 = phi i64 [ -7046029254386353131, %227 ], [ %267, %247 ]
+  br i1 %49, label %235, label %230
 230:
-  %231 = phi i64 [ %229, %225 ], [ %224, %223 ]
-  %232 = lshr i64 %231, 32
-  %233 = xor i64 %232, %231
-  %234 = mul i64 %233, -2960836687051489901
-  %235 = lshr i64 %234, 32
-  %236 = xor i64 %235, %234
-  %237 = mul i64 %236, -2960836687051489901
-  %238 = lshr i64 %237, 32
-  %239 = xor i64 %238, %237
-  br label %318
-240:
-  %241 = add i64 %317, 8
-  br label %242
-242:
-  %243 = phi i64 [ -7046029254386353131, %240 ], [ %262, %242 ]
-  %244 = phi i64 [ 0, %240 ], [ %247, %242 ]
-  %245 = phi i64 [ %47, %240 ], [ %246, %242 ]
-  %246 = add nsw i64 %245, -1
-  %247 = add nuw nsw i64 %244, 2
-  %248 = shl i64 %244, 3
-  %249 = add i64 %248, %317
-  %250 = inttoptr i64 %249 to ptr
-  %251 = load i64, ptr %250, align 8
-  %252 = xor i64 %251, -2960836687051489901
-  %253 = add i64 %241, %248
-  %254 = inttoptr i64 %253 to ptr
-  %255 = load i64, ptr %254, align 8
-  %256 = xor i64 %255, %243
-  %257 = zext i64 %252 to i128
-  %258 = zext i64 %256 to i128
-  %259 = mul nuw i128 %258, %257
-  %260 = lshr i128 %259, 64
-  %261 = xor i128 %260, %259
-  %262 = trunc i128 %261 to i64
-  %263 = icmp sgt i64 %245, 1
-  br i1 %263, label %242, label %223
-264:
-  %265 = icmp ne i64 %487, %92
-  br i1 %69, label %300, label %266
-266:
-  %267 = add nsw i64 %341, %20
-  %268 = mul nsw i64 %70, %333
-  %269 = add nsw i64 %268, %11
-  br i1 %71, label %270, label %281
-270:
-  %271 = phi i64 [ %278, %270 ], [ 0, %266 ]
-  %272 = shl nsw i64 %271, 3
-  %273 = add nsw i64 %272, %267
-  %274 = add nsw i64 %272, %269
-  %275 = inttoptr i64 %273 to ptr
-  %276 = load <4 x i64>, ptr %275, align 8
-  %277 = inttoptr i64 %274 to ptr
-  store <4 x i64> %276, ptr %277, align 8
-  %278 = add nuw nsw i64 %271, 4
-  %279 = add nuw nsw i64 %271, 8
-  %280 = icmp sgt i64 %279, %23
-  br i1 %280, label %281, label %270
-281:
-  %282 = phi i64 [ 0, %266 ], [ %278, %270 ]
-  br i1 %73, label %291, label %283
-283:
-  %284 = shl nsw i64 %282, 3
-  %285 = add nsw i64 %284, %267
-  %286 = add nsw i64 %284, %269
-  %287 = inttoptr i64 %285 to ptr
-  %288 = load <2 x i64>, ptr %287, align 8
-  %289 = inttoptr i64 %286 to ptr
-  store <2 x i64> %288, ptr %289, align 8
-  %290 = add nsw i64 %282, 2
-  br label %291
-291:
-  %292 = phi i64 [ %290, %283 ], [ %282, %281 ]
-  br i1 %75, label %489, label %293
-293:
-  %294 = shl i64 %292, 3
-  %295 = add i64 %294, %267
-  %296 = inttoptr i64 %295 to ptr
-  %297 = load i64, ptr %296, align 8
-  %298 = add i64 %294, %269
-  %299 = inttoptr i64 %298 to ptr
-  store i64 %297, ptr %299, align 8
-  br label %489
-300:
-  %301 = phi i1 [ %578, %576 ], [ %265, %264 ]
-  %302 = zext i1 %301 to i64
-  %303 = add nsw i64 %333, %302
-  %304 = icmp eq i64 %133, %335
-  br i1 %304, label %305, label %332
+  %231 = add i64 %322, %50
+  %232 = inttoptr i64 %231 to ptr
+  %233 = load i64, ptr %232, align 8
+  %234 = xor i64 %233, %229
+  br label %235
+235:
+  %236 = phi i64 [ %234, %230 ], [ %229, %228 ]
+  %237 = lshr i64 %236, 32
+  %238 = xor i64 %237, %236
+  %239 = mul i64 %238, -2960836687051489901
+  %240 = lshr i64 %239, 32
+  %241 = xor i64 %240, %239
+  %242 = mul i64 %241, -2960836687051489901
+  %243 = lshr i64 %242, 32
+  %244 = xor i64 %243, %242
+  br label %323
+245:
+  %246 = add i64 %322, 8
+  br label %247
+247:
+  %248 = phi i64 [ -7046029254386353131, %245 ], [ %267, %247 ]
+  %249 = phi i64 [ 0, %245 ], [ %252, %247 ]
+  %250 = phi i64 [ %47, %245 ], [ %251, %247 ]
+  %251 = add nsw i64 %250, -1
+  %252 = add nuw nsw i64 %249, 2
+  %253 = shl i64 %249, 3
+  %254 = add i64 %253, %322
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i64, ptr %255, align 8
+  %257 = xor i64 %256, -2960836687051489901
+  %258 = add i64 %246, %253
+  %259 = inttoptr i64 %258 to ptr
+  %260 = load i64, ptr %259, align 8
+  %261 = xor i64 %260, %248
+  %262 = zext i64 %257 to i128
+  %263 = zext i64 %261 to i128
+  %264 = mul nuw i128 %263, %262
+  %265 = lshr i128 %264, 64
+  %266 = xor i128 %265, %264
+  %267 = trunc i128 %266 to i64
+  %268 = icmp sgt i64 %250, 1
+  br i1 %268, label %247, label %228
+269:
+  %270 = icmp ne i64 %492, %92
+  br i1 %69, label %305, label %271
+271:
+  %272 = add nsw i64 %346, %20
+  %273 = mul nsw i64 %70, %338
+  %274 = add nsw i64 %273, %11
+  br i1 %71, label %275, label %286
+275:
+  %276 = phi i64 [ %283, %275 ], [ 0, %271 ]
+  %277 = shl nsw i64 %276, 3
+  %278 = add nsw i64 %277, %272
+  %279 = add nsw i64 %277, %274
+  %280 = inttoptr i64 %278 to ptr
+  %281 = load <4 x i64>, ptr %280, align 8
+  %282 = inttoptr i64 %279 to ptr
+  store <4 x i64> %281, ptr %282, align 8
+  %283 = add nuw nsw i64 %276, 4
+  %284 = add nuw nsw i64 %276, 8
+  %285 = icmp sgt i64 %284, %23
+  br i1 %285, label %286, label %275
+286:
+  %287 = phi i64 [ 0, %271 ], [ %283, %275 ]
+  br i1 %73, label %296, label %288
+288:
+  %289 = shl nsw i64 %287, 3
+  %290 = add nsw i64 %289, %272
+  %291 = add nsw i64 %289, %274
+  %292 = inttoptr i64 %290 to ptr
+  %293 = load <2 x i64>, ptr %292, align 8
+  %294 = inttoptr i64 %291 to ptr
+  store <2 x i64> %293, ptr %294, align 8
+  %295 = add nsw i64 %287, 2
+  br label %296
+296:
+  %297 = phi i64 [ %295, %288 ], [ %287, %286 ]
+  br i1 %75, label %494, label %298
+298:
+  %299 = shl i64 %297, 3
+  %300 = add i64 %299, %272
+  %301 = inttoptr i64 %300 to ptr
+  %302 = load i64, ptr %301, align 8
+  %303 = add i64 %299, %274
+  %304 = inttoptr i64 %303 to ptr
+  store i64 %302, ptr %304, align 8
+  br label %494
 305:
-  %306 = phi i64 [ %89, %138 ], [ %303, %300 ]
-  %307 = getelementptr i64, ptr %7, i64 %90
-  %308 = getelementptr i8, ptr %307, i64 8
-  store i64 %306, ptr %308, align 8
-  %309 = icmp eq i64 %91, %27
-  br i1 %309, label %579, label %88
+  %306 = phi i1 [ %583, %581 ], [ %270, %269 ]
+  %307 = zext i1 %306 to i64
+  %308 = add nsw i64 %338, %307
+  %309 = icmp eq i64 %138, %340
+  br i1 %309, label %310, label %337
 310:
+  %311 = phi i64 [ %89, %143 ], [ %308, %305 ]
+  %312 = getelementptr i64, ptr %7, i64 %90
+  %313 = getelementptr i8, ptr %312, i64 8
+  store i64 %311, ptr %313, align 8
+  %314 = icmp eq i64 %91, %27
+  br i1 %314, label %584, label %88
+315:
   store i8 0, ptr %13, align 1
   call fastcc void @0(ptr %13, i64 %0, i64 %95, i64 %24, i64 %4)
-  %311 = load i8, ptr %13, align 1
-  %312 = icmp eq i8 %311, 0
-  br i1 %312, label %579, label %132
-313:
-  %314 = phi i64 [ %315, %318 ], [ 0, %138 ]
-  %315 = add nuw nsw i64 %314, 1
-  %316 = mul nsw i64 %314, %34
-  %317 = add nsw i64 %316, %24
-  br i1 %39, label %141, label %222
+  %316 = load i8, ptr %13, align 1
+  %317 = icmp eq i8 %316, 0
+  br i1 %317, label %584, label %137
 318:
-  %319 = phi i64 [ %221, %184 ], [ %239, %230 ]
-  %320 = or i64 %319, 4294967296
-  %321 = shl i64 %314, 3
-  %322 = add i64 %321, %139
-  %323 = inttoptr i64 %322 to ptr
-  store i64 %320, ptr %323, align 8
-  %324 = load i64, ptr %60, align 8
-  %325 = sub nsw i64 64, %324
-  %326 = lshr i64 %320, %325
-  %327 = shl nsw i64 %326, 6
-  %328 = load i64, ptr %61, align 8
-  %329 = add nsw i64 %327, %328
-  %330 = inttoptr i64 %329 to ptr
-  tail call void @llvm.prefetch.p0(ptr %330, i32 0, i32 3, i32 1)
-  %331 = icmp eq i64 %133, %315
-  br i1 %331, label %332, label %313
-332:
-  %333 = phi i64 [ %303, %300 ], [ %89, %318 ]
-  %334 = phi i64 [ %335, %300 ], [ 0, %318 ]
-  %335 = add nuw nsw i64 %334, 1
-  %336 = shl i64 %334, 3
-  %337 = add i64 %336, %139
-  %338 = inttoptr i64 %337 to ptr
-  %339 = load i64, ptr %338, align 8
-  %340 = mul nsw i64 %334, %34
-  %341 = add nsw i64 %340, %24
-  %342 = load i64, ptr %61, align 8
-  %343 = load i64, ptr %60, align 8
-  %344 = load i64, ptr %33, align 8
-  %345 = shl i64 64, %343
-  %346 = add nsw i64 %345, -1
-  %347 = sub nsw i64 64, %343
-  %348 = lshr i64 %339, %347
-  %349 = shl nsw i64 %348, 6
-  %350 = lshr i64 %339, 32
-  %351 = trunc nuw i64 %350 to i32
-  %352 = insertelement <8 x i32> poison, i32 %351, i64 0
-  %353 = shufflevector <8 x i32> %352, <8 x i32> poison, <8 x i32> zeroinitializer
-  %354 = inttoptr i64 %341 to ptr
-  %355 = add nsw i64 %341, %53
-  %356 = inttoptr i64 %355 to ptr
-  %357 = add i64 %355, %67
-  %358 = inttoptr i64 %357 to ptr
-  %359 = add i64 %355, %68
-  %360 = inttoptr i64 %359 to ptr
-  br label %361
-361:
-  %362 = phi i64 [ %349, %332 ], [ %476, %474 ]
-  %363 = add nsw i64 %362, %342
-  %364 = inttoptr i64 %363 to ptr
-  %365 = load <16 x i32>, ptr %364, align 64
-  %366 = shufflevector <16 x i32> %365, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %367 = icmp eq <8 x i32> %366, %353
-  %368 = bitcast <8 x i1> %367 to i8
-  %369 = icmp eq i8 %368, 0
-  br i1 %369, label %465, label %370
-370:
-  %371 = zext i8 %368 to i64
-  br label %372
-372:
-  %373 = phi i64 [ %463, %461 ], [ %371, %370 ]
-  %374 = tail call i64 @llvm.cttz.i64(i64 %373, i1 false)
-  %375 = shl nuw nsw i64 %374, 3
-  %376 = add i64 %375, %363
-  %377 = inttoptr i64 %376 to ptr
-  %378 = load i64, ptr %377, align 8
-  %379 = and i64 %378, 4294967295
-  %380 = add nsw i64 %379, -1
-  %381 = mul nsw i64 %380, %34
-  %382 = add nsw i64 %381, %344
-  br i1 %62, label %383, label %440
-383:
-  br i1 %52, label %384, label %417
-384:
-  %385 = phi i64 [ %414, %384 ], [ 0, %383 ]
-  %386 = phi i64 [ %415, %384 ], [ 0, %383 ]
-  %387 = shl nsw i64 %386, 3
-  %388 = add nsw i64 %387, %382
-  %389 = add nsw i64 %387, %341
-  %390 = inttoptr i64 %388 to ptr
-  %391 = load <4 x i64>, ptr %390, align 8
-  %392 = add i64 %388, 32
-  %393 = inttoptr i64 %392 to ptr
-  %394 = load <4 x i64>, ptr %393, align 8
-  %395 = add i64 %388, 64
-  %396 = inttoptr i64 %395 to ptr
-  %397 = load <4 x i64>, ptr %396, align 8
-  %398 = inttoptr i64 %389 to ptr
+  %319 = phi i64 [ %320, %323 ], [ 0, %143 ]
+  %320 = add nuw nsw i64 %319, 1
+  %321 = mul nsw i64 %319, %34
+  %322 = add nsw i64 %321, %24
+  br i1 %39, label %146, label %227
+323:
+  %324 = phi i64 [ %226, %189 ], [ %244, %235 ]
+  %325 = or i64 %324, 4294967296
+  %326 = shl i64 %319, 3
+  %327 = add i64 %326, %144
+  %328 = inttoptr i64 %327 to ptr
+  store i64 %325, ptr %328, align 8
+  %329 = load i64, ptr %60, align 8
+  %330 = sub nsw i64 64, %329
+  %331 = lshr i64 %325, %330
+  %332 = shl nsw i64 %331, 6
+  %333 = load i64, ptr %61, align 8
+  %334 = add nsw i64 %332, %333
+  %335 = inttoptr i64 %334 to ptr
+  tail call void @llvm.prefetch.p0(ptr %335, i32 0, i32 3, i32 1)
+  %336 = icmp eq i64 %138, %320
+  br i1 %336, label %337, label %318
+337:
+  %338 = phi i64 [ %308, %305 ], [ %89, %323 ]
+  %339 = phi i64 [ %340, %305 ], [ 0, %323 ]
+  %340 = add nuw nsw i64 %339, 1
+  %341 = shl i64 %339, 3
+  %342 = add i64 %341, %144
+  %343 = inttoptr i64 %342 to ptr
+  %344 = load i64, ptr %343, align 8
+  %345 = mul nsw i64 %339, %34
+  %346 = add nsw i64 %345, %24
+  %347 = load i64, ptr %61, align 8
+  %348 = load i64, ptr %60, align 8
+  %349 = load i64, ptr %33, align 8
+  %350 = shl i64 64, %348
+  %351 = add nsw i64 %350, -1
+  %352 = sub nsw i64 64, %348
+  %353 = lshr i64 %344, %352
+  %354 = shl nsw i64 %353, 6
+  %355 = lshr i64 %344, 32
+  %356 = trunc nuw i64 %355 to i32
+  %357 = insertelement <8 x i32> poison, i32 %356, i64 0
+  %358 = shufflevector <8 x i32> %357, <8 x i32> poison, <8 x i32> zeroinitializer
+  %359 = inttoptr i64 %346 to ptr
+  %360 = add nsw i64 %346, %53
+  %361 = inttoptr i64 %360 to ptr
+  %362 = add i64 %360, %67
+  %363 = inttoptr i64 %362 to ptr
+  %364 = add i64 %360, %68
+  %365 = inttoptr i64 %364 to ptr
+  br label %366
+366:
+  %367 = phi i64 [ %354, %337 ], [ %481, %479 ]
+  %368 = add nsw i64 %367, %347
+  %369 = inttoptr i64 %368 to ptr
+  %370 = load <16 x i32>, ptr %369, align 64
+  %371 = shufflevector <16 x i32> %370, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %372 = icmp eq <8 x i32> %371, %358
+  %373 = bitcast <8 x i1> %372 to i8
+  %374 = icmp eq i8 %373, 0
+  br i1 %374, label %470, label %375
+375:
+  %376 = zext i8 %373 to i64
+  br label %377
+377:
+  %378 = phi i64 [ %468, %466 ], [ %376, %375 ]
+  %379 = tail call i64 @llvm.cttz.i64(i64 %378, i1 false)
+  %380 = shl nuw nsw i64 %379, 3
+  %381 = add i64 %380, %368
+  %382 = inttoptr i64 %381 to ptr
+  %383 = load i64, ptr %382, align 8
+  %384 = and i64 %383, 4294967295
+  %385 = add nsw i64 %384, -1
+  %386 = mul nsw i64 %385, %34
+  %387 = add nsw i64 %386, %349
+  br i1 %62, label %388, label %445
+388:
+  br i1 %52, label %389, label %422
+389:
+  %390 = phi i64 [ %419, %389 ], [ 0, %388 ]
+  %391 = phi i64 [ %420, %389 ], [ 0, %388 ]
+  %392 = shl nsw i64 %391, 3
+  %393 = add nsw i64 %392, %387
+  %394 = add nsw i64 %392, %346
+  %395 = inttoptr i64 %393 to ptr
+  %396 = load <4 x i64>, ptr %395, align 8
+  %397 = add i64 %393, 32
+  %398 = inttoptr i64 %397 to ptr
   %399 = load <4 x i64>, ptr %398, align 8
-  %400 = add i64 %389, 32
+  %400 = add i64 %393, 64
   %401 = inttoptr i64 %400 to ptr
   %402 = load <4 x i64>, ptr %401, align 8
-  %403 = add i64 %389, 64
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load <4 x i64>, ptr %404, align 8
-  %406 = icmp ne <4 x i64> %391, %399
-  %407 = icmp ne <4 x i64> %394, %402
-  %408 = or <4 x i1> %406, %407
-  %409 = icmp ne <4 x i64> %397, %405
-  %410 = or <4 x i1> %408, %409
-  %411 = bitcast <4 x i1> %410 to i4
-  %412 = icmp ne i4 %411, 0
-  %413 = zext i1 %412 to i64
-  %414 = or i64 %385, %413
-  %415 = add nuw nsw i64 %386, 12
-  %416 = icmp slt i64 %415, %51
-  br i1 %416, label %384, label %417
-417:
-  %418 = phi i64 [ 0, %383 ], [ %414, %384 ]
-  %419 = add nsw i64 %382, %53
-  %420 = inttoptr i64 %419 to ptr
-  %421 = load <4 x i64>, ptr %420, align 8
-  %422 = add i64 %419, %67
-  %423 = inttoptr i64 %422 to ptr
-  %424 = load <4 x i64>, ptr %423, align 8
-  %425 = add i64 %419, %68
-  %426 = inttoptr i64 %425 to ptr
-  %427 = load <4 x i64>, ptr %426, align 8
-  %428 = load <4 x i64>, ptr %356, align 8
-  %429 = load <4 x i64>, ptr %358, align 8
-  %430 = load <4 x i64>, ptr %360, align 8
-  %431 = icmp ne <4 x i64> %421, %428
-  %432 = icmp ne <4 x i64> %424, %429
-  %433 = or <4 x i1> %431, %432
-  %434 = icmp ne <4 x i64> %427, %430
-  %435 = or <4 x i1> %433, %434
-  %436 = bitcast <4 x i1> %435 to i4
-  %437 = icmp ne i4 %436, 0
-  %438 = zext i1 %437 to i64
-  %439 = or i64 %418, %438
-  br label %477
-440:
-  br i1 %64, label %448, label %441
-441:
-  %442 = inttoptr i64 %382 to ptr
-  %443 = load <2 x i64>, ptr %442, align 8
-  %444 = load <2 x i64>, ptr %354, align 8
-  %445 = icmp ne <2 x i64> %443, %444
-  %446 = bitcast <2 x i1> %445 to i2
-  %447 = zext i2 %446 to i64
-  br label %448
-448:
-  %449 = phi i64 [ %447, %441 ], [ 0, %440 ]
-  %450 = phi i64 [ 16, %441 ], [ 0, %440 ]
-  br i1 %49, label %477, label %451
-451:
-  %452 = add i64 %450, %382
-  %453 = inttoptr i64 %452 to ptr
-  %454 = load i64, ptr %453, align 8
-  %455 = add i64 %450, %341
-  %456 = inttoptr i64 %455 to ptr
-  %457 = load i64, ptr %456, align 8
-  %458 = icmp ne i64 %454, %457
-  %459 = zext i1 %458 to i64
-  %460 = or i64 %449, %459
-  br label %477
-461:
-  %462 = add nsw i64 %373, -1
-  %463 = and i64 %462, %373
-  %464 = icmp eq i64 %463, 0
-  br i1 %464, label %465, label %372
-465:
-  %466 = icmp eq <8 x i32> %366, zeroinitializer
-  %467 = bitcast <8 x i1> %466 to i8
-  %468 = icmp eq i8 %467, 0
-  br i1 %468, label %474, label %469
-469:
-  %470 = icmp slt i64 %333, 0
-  %471 = select i1 %470, i64 %10, i64 0
-  %472 = getelementptr i32, ptr %9, i64 %333
-  %473 = getelementptr i32, ptr %472, i64 %471
-  store i32 -1, ptr %473, align 4
-  br label %579
+  %403 = inttoptr i64 %394 to ptr
+  %404 = load <4 x i64>, ptr %403, align 8
+  %405 = add i64 %394, 32
+  %406 = inttoptr i64 %405 to ptr
+  %407 = load <4 x i64>, ptr %406, align 8
+  %408 = add i64 %394, 64
+  %409 = inttoptr i64 %408 to ptr
+  %410 = load <4 x i64>, ptr %409, align 8
+  %411 = icmp ne <4 x i64> %396, %404
+  %412 = icmp ne <4 x i64> %399, %407
+  %413 = or <4 x i1> %411, %412
+  %414 = icmp ne <4 x i64> %402, %410
+  %415 = or <4 x i1> %413, %414
+  %416 = bitcast <4 x i1> %415 to i4
+  %417 = icmp ne i4 %416, 0
+  %418 = zext i1 %417 to i64
+  %419 = or i64 %390, %418
+  %420 = add nuw nsw i64 %391, 12
+  %421 = icmp slt i64 %420, %51
+  br i1 %421, label %389, label %422
+422:
+  %423 = phi i64 [ 0, %388 ], [ %419, %389 ]
+  %424 = add nsw i64 %387, %53
+  %425 = inttoptr i64 %424 to ptr
+  %426 = load <4 x i64>, ptr %425, align 8
+  %427 = add i64 %424, %67
+  %428 = inttoptr i64 %427 to ptr
+  %429 = load <4 x i64>, ptr %428, align 8
+  %430 = add i64 %424, %68
+  %431 = inttoptr i64 %430 to ptr
+  %432 = load <4 x i64>, ptr %431, align 8
+  %433 = load <4 x i64>, ptr %361, align 8
+  %434 = load <4 x i64>, ptr %363, align 8
+  %435 = load <4 x i64>, ptr %365, align 8
+  %436 = icmp ne <4 x i64> %426, %433
+  %437 = icmp ne <4 x i64> %429, %434
+  %438 = or <4 x i1> %436, %437
+  %439 = icmp ne <4 x i64> %432, %435
+  %440 = or <4 x i1> %438, %439
+  %441 = bitcast <4 x i1> %440 to i4
+  %442 = icmp ne i4 %441, 0
+  %443 = zext i1 %442 to i64
+  %444 = or i64 %423, %443
+  br label %482
+445:
+  br i1 %64, label %453, label %446
+446:
+  %447 = inttoptr i64 %387 to ptr
+  %448 = load <2 x i64>, ptr %447, align 8
+  %449 = load <2 x i64>, ptr %359, align 8
+  %450 = icmp ne <2 x i64> %448, %449
+  %451 = bitcast <2 x i1> %450 to i2
+  %452 = zext i2 %451 to i64
+  br label %453
+453:
+  %454 = phi i64 [ %452, %446 ], [ 0, %445 ]
+  %455 = phi i64 [ 16, %446 ], [ 0, %445 ]
+  br i1 %49, label %482, label %456
+456:
+  %457 = add i64 %455, %387
+  %458 = inttoptr i64 %457 to ptr
+  %459 = load i64, ptr %458, align 8
+  %460 = add i64 %455, %346
+  %461 = inttoptr i64 %460 to ptr
+  %462 = load i64, ptr %461, align 8
+  %463 = icmp ne i64 %459, %462
+  %464 = zext i1 %463 to i64
+  %465 = or i64 %454, %464
+  br label %482
+466:
+  %467 = add nsw i64 %378, -1
+  %468 = and i64 %467, %378
+  %469 = icmp eq i64 %468, 0
+  br i1 %469, label %470, label %377
+470:
+  %471 = icmp eq <8 x i32> %371, zeroinitializer
+  %472 = bitcast <8 x i1> %471 to i8
+  %473 = icmp eq i8 %472, 0
+  br i1 %473, label %479, label %474
 474:
-  %475 = add nsw i64 %362, 64
-  %476 = and i64 %475, %346
-  br label %361
-477:
-  %478 = phi i64 [ %439, %417 ], [ %460, %451 ], [ %449, %448 ]
-  %479 = icmp eq i64 %478, 0
-  br i1 %479, label %480, label %461
-480:
-  %481 = icmp slt i64 %333, 0
-  %482 = select i1 %481, i64 %10, i64 0
-  %483 = getelementptr i32, ptr %9, i64 %333
-  %484 = getelementptr i32, ptr %483, i64 %482
-  %485 = trunc i64 %380 to i32
-  store i32 %485, ptr %484, align 4
-  %486 = shl i64 %380, 32
-  %487 = ashr exact i64 %486, 32
-  %488 = icmp slt i64 %487, 0
-  br i1 %488, label %579, label %264
-489:
-  %490 = load i64, ptr %77, align 8
-  br i1 %71, label %491, label %554
-491:
-  br i1 %79, label %492, label %525
-492:
-  %493 = phi i64 [ %523, %492 ], [ 0, %491 ]
-  %494 = phi i64 [ %522, %492 ], [ 0, %491 ]
-  %495 = shl nsw i64 %493, 3
-  %496 = add nsw i64 %495, %267
-  %497 = add nsw i64 %495, %490
-  %498 = inttoptr i64 %496 to ptr
-  %499 = load <4 x i64>, ptr %498, align 8
-  %500 = add i64 %496, 32
-  %501 = inttoptr i64 %500 to ptr
-  %502 = load <4 x i64>, ptr %501, align 8
-  %503 = add i64 %496, 64
-  %504 = inttoptr i64 %503 to ptr
-  %505 = load <4 x i64>, ptr %504, align 8
-  %506 = inttoptr i64 %497 to ptr
+  %475 = icmp slt i64 %338, 0
+  %476 = select i1 %475, i64 %10, i64 0
+  %477 = getelementptr i32, ptr %9, i64 %338
+  %478 = getelementptr i32, ptr %477, i64 %476
+  store i32 -1, ptr %478, align 4
+  br label %584
+479:
+  %480 = add nsw i64 %367, 64
+  %481 = and i64 %480, %351
+  br label %366
+482:
+  %483 = phi i64 [ %444, %422 ], [ %465, %456 ], [ %454, %453 ]
+  %484 = icmp eq i64 %483, 0
+  br i1 %484, label %485, label %466
+485:
+  %486 = icmp slt i64 %338, 0
+  %487 = select i1 %486, i64 %10, i64 0
+  %488 = getelementptr i32, ptr %9, i64 %338
+  %489 = getelementptr i32, ptr %488, i64 %487
+  %490 = trunc i64 %385 to i32
+  store i32 %490, ptr %489, align 4
+  %491 = shl i64 %385, 32
+  %492 = ashr exact i64 %491, 32
+  %493 = icmp slt i64 %492, 0
+  br i1 %493, label %584, label %269
+494:
+  %495 = load i64, ptr %77, align 8
+  br i1 %71, label %496, label %559
+496:
+  br i1 %79, label %497, label %530
+497:
+  %498 = phi i64 [ %528, %497 ], [ 0, %496 ]
+  %499 = phi i64 [ %527, %497 ], [ 0, %496 ]
+  %500 = shl nsw i64 %498, 3
+  %501 = add nsw i64 %500, %272
+  %502 = add nsw i64 %500, %495
+  %503 = inttoptr i64 %501 to ptr
+  %504 = load <4 x i64>, ptr %503, align 8
+  %505 = add i64 %501, 32
+  %506 = inttoptr i64 %505 to ptr
   %507 = load <4 x i64>, ptr %506, align 8
-  %508 = add i64 %497, 32
+  %508 = add i64 %501, 64
   %509 = inttoptr i64 %508 to ptr
   %510 = load <4 x i64>, ptr %509, align 8
-  %511 = add i64 %497, 64
-  %512 = inttoptr i64 %511 to ptr
-  %513 = load <4 x i64>, ptr %512, align 8
-  %514 = icmp ne <4 x i64> %499, %507
-  %515 = icmp ne <4 x i64> %502, %510
-  %516 = or <4 x i1> %514, %515
-  %517 = icmp ne <4 x i64> %505, %513
-  %518 = or <4 x i1> %516, %517
-  %519 = bitcast <4 x i1> %518 to i4
-  %520 = icmp ne i4 %519, 0
-  %521 = zext i1 %520 to i64
-  %522 = or i64 %494, %521
-  %523 = add nuw nsw i64 %493, 12
-  %524 = icmp slt i64 %523, %78
-  br i1 %524, label %492, label %525
-525:
-  %526 = phi i64 [ 0, %491 ], [ %522, %492 ]
-  %527 = add nsw i64 %267, %80
-  %528 = add nsw i64 %490, %80
-  %529 = inttoptr i64 %527 to ptr
-  %530 = load <4 x i64>, ptr %529, align 8
-  %531 = add i64 %527, %84
-  %532 = inttoptr i64 %531 to ptr
-  %533 = load <4 x i64>, ptr %532, align 8
-  %534 = add i64 %527, %85
-  %535 = inttoptr i64 %534 to ptr
-  %536 = load <4 x i64>, ptr %535, align 8
-  %537 = inttoptr i64 %528 to ptr
+  %511 = inttoptr i64 %502 to ptr
+  %512 = load <4 x i64>, ptr %511, align 8
+  %513 = add i64 %502, 32
+  %514 = inttoptr i64 %513 to ptr
+  %515 = load <4 x i64>, ptr %514, align 8
+  %516 = add i64 %502, 64
+  %517 = inttoptr i64 %516 to ptr
+  %518 = load <4 x i64>, ptr %517, align 8
+  %519 = icmp ne <4 x i64> %504, %512
+  %520 = icmp ne <4 x i64> %507, %515
+  %521 = or <4 x i1> %519, %520
+  %522 = icmp ne <4 x i64> %510, %518
+  %523 = or <4 x i1> %521, %522
+  %524 = bitcast <4 x i1> %523 to i4
+  %525 = icmp ne i4 %524, 0
+  %526 = zext i1 %525 to i64
+  %527 = or i64 %499, %526
+  %528 = add nuw nsw i64 %498, 12
+  %529 = icmp slt i64 %528, %78
+  br i1 %529, label %497, label %530
+530:
+  %531 = phi i64 [ 0, %496 ], [ %527, %497 ]
+  %532 = add nsw i64 %272, %80
+  %533 = add nsw i64 %495, %80
+  %534 = inttoptr i64 %532 to ptr
+  %535 = load <4 x i64>, ptr %534, align 8
+  %536 = add i64 %532, %84
+  %537 = inttoptr i64 %536 to ptr
   %538 = load <4 x i64>, ptr %537, align 8
-  %539 = add i64 %528, %84
+  %539 = add i64 %532, %85
   %540 = inttoptr i64 %539 to ptr
   %541 = load <4 x i64>, ptr %540, align 8
-  %542 = add i64 %528, %85
-  %543 = inttoptr i64 %542 to ptr
-  %544 = load <4 x i64>, ptr %543, align 8
-  %545 = icmp ne <4 x i64> %530, %538
-  %546 = icmp ne <4 x i64> %533, %541
-  %547 = or <4 x i1> %545, %546
-  %548 = icmp ne <4 x i64> %536, %544
-  %549 = or <4 x i1> %547, %548
-  %550 = bitcast <4 x i1> %549 to i4
-  %551 = icmp ne i4 %550, 0
-  %552 = zext i1 %551 to i64
-  %553 = or i64 %526, %552
-  br label %576
-554:
-  br i1 %73, label %563, label %555
-555:
-  %556 = inttoptr i64 %267 to ptr
-  %557 = load <2 x i64>, ptr %556, align 8
-  %558 = inttoptr i64 %490 to ptr
-  %559 = load <2 x i64>, ptr %558, align 8
-  %560 = icmp ne <2 x i64> %557, %559
-  %561 = bitcast <2 x i1> %560 to i2
-  %562 = zext i2 %561 to i64
-  br label %563
-563:
-  %564 = phi i64 [ 16, %555 ], [ 0, %554 ]
-  %565 = phi i64 [ %562, %555 ], [ 0, %554 ]
-  br i1 %75, label %576, label %566
-566:
-  %567 = add i64 %564, %267
-  %568 = inttoptr i64 %567 to ptr
-  %569 = load i64, ptr %568, align 8
-  %570 = add i64 %564, %490
-  %571 = inttoptr i64 %570 to ptr
-  %572 = load i64, ptr %571, align 8
-  %573 = icmp ne i64 %569, %572
-  %574 = zext i1 %573 to i64
-  %575 = or i64 %565, %574
-  br label %576
-576:
-  %577 = phi i64 [ %553, %525 ], [ %575, %566 ], [ %565, %563 ]
-  %578 = icmp ne i64 %577, 0
-  br label %300
-579:
-  %580 = phi i64 [ %25, %12 ], [ %90, %469 ], [ %90, %480 ], [ %25, %305 ], [ %90, %310 ], [ %90, %132 ]
-  ret i64 %580
+  %542 = inttoptr i64 %533 to ptr
+  %543 = load <4 x i64>, ptr %542, align 8
+  %544 = add i64 %533, %84
+  %545 = inttoptr i64 %544 to ptr
+  %546 = load <4 x i64>, ptr %545, align 8
+  %547 = add i64 %533, %85
+  %548 = inttoptr i64 %547 to ptr
+  %549 = load <4 x i64>, ptr %548, align 8
+  %550 = icmp ne <4 x i64> %535, %543
+  %551 = icmp ne <4 x i64> %538, %546
+  %552 = or <4 x i1> %550, %551
+  %553 = icmp ne <4 x i64> %541, %549
+  %554 = or <4 x i1> %552, %553
+  %555 = bitcast <4 x i1> %554 to i4
+  %556 = icmp ne i4 %555, 0
+  %557 = zext i1 %556 to i64
+  %558 = or i64 %531, %557
+  br label %581
+559:
+  br i1 %73, label %568, label %560
+560:
+  %561 = inttoptr i64 %272 to ptr
+  %562 = load <2 x i64>, ptr %561, align 8
+  %563 = inttoptr i64 %495 to ptr
+  %564 = load <2 x i64>, ptr %563, align 8
+  %565 = icmp ne <2 x i64> %562, %564
+  %566 = bitcast <2 x i1> %565 to i2
+  %567 = zext i2 %566 to i64
+  br label %568
+568:
+  %569 = phi i64 [ 16, %560 ], [ 0, %559 ]
+  %570 = phi i64 [ %567, %560 ], [ 0, %559 ]
+  br i1 %75, label %581, label %571
+571:
+  %572 = add i64 %569, %272
+  %573 = inttoptr i64 %572 to ptr
+  %574 = load i64, ptr %573, align 8
+  %575 = add i64 %569, %495
+  %576 = inttoptr i64 %575 to ptr
+  %577 = load i64, ptr %576, align 8
+  %578 = icmp ne i64 %574, %577
+  %579 = zext i1 %578 to i64
+  %580 = or i64 %570, %579
+  br label %581
+581:
+  %582 = phi i64 [ %558, %530 ], [ %580, %571 ], [ %570, %568 ]
+  %583 = icmp ne i64 %582, 0
+  br label %305
+584:
+  %585 = phi i64 [ %25, %12 ], [ %90, %474 ], [ %90, %485 ], [ %25, %310 ], [ %90, %315 ], [ %90, %137 ]
+  ret i64 %585
 }
 define i64 @evaluate_formula(i64 %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr readonly %5, i64 %6, ptr readonly %7, i64 %8, ptr writeonly %9, i64 %10) nounwind {
   %12 = add i64 %0, 32
@@ -2634,9 +3311,9 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr readonl
   %48 = inttoptr i64 %47 to ptr
   br label %49
 49:
-  %50 = phi i64 [ 0, %11 ], [ %53, %111 ]
+  %50 = phi i64 [ 0, %11 ], [ %53, %114 ]
   %51 = icmp eq i64 %50, %38
-  br i1 %51, label %116, label %52
+  br i1 %51, label %119, label %52
 52:
   %53 = add nuw i64 %50, 1
   %54 = getelementptr i32, ptr %5, i64 %50
@@ -2698,31 +3375,35 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr readonl
   store i64 %97, ptr %99, align 8
   br label %100
 100:
-  br i1 %46, label %111, label %101
+  br i1 %46, label %114, label %101
 101:
   %102 = load i64, ptr %48, align 8
   %103 = inttoptr i64 %102 to ptr
   %104 = tail call i64 %103(i64 %0, i64 %1)
   %105 = and i64 %104, -257
   %106 = icmp eq i64 %105, 2
-  br i1 %106, label %108, label %107
+  br i1 %106, label %111, label %107
 107:
+  %108 = load i64, ptr %23, align 8
+  %109 = icmp eq i64 %108, 8
+  br i1 %109, label %111, label %110
+110:
   store i64 2, ptr %23, align 8
-  br label %108
-108:
-  %109 = icmp eq i64 %104, 258
-  %110 = zext i1 %109 to i8
   br label %111
 111:
-  %112 = phi i8 [ %110, %108 ], [ 1, %100 ]
-  %113 = getelementptr i8, ptr %9, i64 %50
-  store i8 %112, ptr %113, align 1
-  %114 = load i64, ptr %23, align 8
-  %115 = icmp eq i64 %114, 0
-  br i1 %115, label %49, label %116
-116:
-  %117 = phi i64 [ %50, %111 ], [ %6, %49 ]
-  ret i64 %117
+  %112 = icmp eq i64 %104, 258
+  %113 = zext i1 %112 to i8
+  br label %114
+114:
+  %115 = phi i8 [ %113, %111 ], [ 1, %100 ]
+  %116 = getelementptr i8, ptr %9, i64 %50
+  store i8 %115, ptr %116, align 1
+  %117 = load i64, ptr %23, align 8
+  %118 = icmp eq i64 %117, 0
+  br i1 %118, label %49, label %119
+119:
+  %120 = phi i64 [ %50, %114 ], [ %6, %49 ]
+  ret i64 %120
 }
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)

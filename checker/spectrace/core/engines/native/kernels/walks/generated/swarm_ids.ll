@@ -1,17 +1,17 @@
-; made from 6394ec1ff8a70e7390abd894bee26a1041162ea07bcc1d644794895afe4a7fc3
+; made from 45b10c6d8a9896d7e07442334a068a19289540c504a505bb84396ccdbbe3222a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
   %5 = load i64, ptr %4, align 8
-  %6 = add i64 %5, 288
+  %6 = add i64 %5, 296
   %7 = inttoptr i64 %6 to ptr
   store i64 0, ptr %7, align 8
-  %8 = add i64 %5, 280
+  %8 = add i64 %5, 272
   %9 = inttoptr i64 %8 to ptr
   store i64 0, ptr %9, align 8
   %10 = getelementptr i8, ptr %0, i64 224
   %11 = load i64, ptr %10, align 8
-  %12 = add i64 %5, 224
+  %12 = add i64 %5, 216
   %13 = inttoptr i64 %12 to ptr
   store i64 %11, ptr %13, align 8
   %14 = getelementptr i8, ptr %0, i64 200
@@ -49,13 +49,13 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   store i64 %21, ptr %40, align 8
   br label %292
 41:
-  %42 = add i64 %5, 256
+  %42 = add i64 %5, 248
   %43 = inttoptr i64 %42 to ptr
   %44 = load i64, ptr %43, align 8
   %45 = icmp eq i64 %44, 0
   br i1 %45, label %46, label %292
 46:
-  %47 = add i64 %5, 240
+  %47 = add i64 %5, 232
   %48 = inttoptr i64 %47 to ptr
   %49 = load i64, ptr %48, align 8
   %50 = icmp eq i64 %49, 0
@@ -253,7 +253,7 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %219 = icmp eq i64 %265, %21
   br i1 %219, label %220, label %263
 220:
-  %221 = add i64 %56, 272
+  %221 = add i64 %56, 264
   %222 = inttoptr i64 %221 to ptr
   %223 = load i64, ptr %222, align 8
   %224 = add nsw i64 %223, 8
@@ -531,7 +531,7 @@ define i64 @judge_ids(ptr initializes((368, 376)) %0, i64 %1, i64 %2, i64 %3) no
   store i64 %160, ptr %162, align 8
   br label %199
 163:
-  %164 = add i64 %6, 288
+  %164 = add i64 %6, 296
   %165 = inttoptr i64 %164 to ptr
   store i64 0, ptr %165, align 8
   %166 = getelementptr i8, ptr %0, i64 208

@@ -1,11 +1,11 @@
-; made from aecff9c5bcc84f1081158ea8362dc17429628a11ea4d3e7b8fed9450b03f6eae
+; made from a1c21a72da59b323b7edf41a3ed09379ddd3b6f91d334e9618b5fc862b55a6ef
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
   %3 = inttoptr i64 %2 to ptr
   %4 = load i64, ptr %3, align 8
   %5 = icmp eq i64 %4, 0
-  br i1 %5, label %6, label %512
+  br i1 %5, label %6, label %524
 6:
   %7 = add i64 %0, 512
   %8 = inttoptr i64 %7 to ptr
@@ -13,7 +13,7 @@ define noundef i64 @offer(i64 %0) nounwind {
   %10 = add i64 %9, 16
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8
-  %13 = add i64 %0, 200
+  %13 = add i64 %0, 192
   %14 = inttoptr i64 %13 to ptr
   %15 = load i64, ptr %14, align 8
   %16 = add i64 %0, 176
@@ -45,7 +45,7 @@ define noundef i64 @offer(i64 %0) nounwind {
   %39 = add i64 %38, 40
   %40 = inttoptr i64 %39 to ptr
   store i64 4, ptr %40, align 8
-  br label %512
+  br label %524
 41:
   %42 = icmp eq i64 %15, 0
   br i1 %42, label %56, label %43
@@ -67,7 +67,7 @@ define noundef i64 @offer(i64 %0) nounwind {
 56:
   %57 = phi i64 [ 288, %43 ], [ 280, %41 ]
   %58 = load i64, ptr %19, align 8
-  %59 = add i64 %58, 200
+  %59 = add i64 %58, 192
   %60 = inttoptr i64 %59 to ptr
   %61 = load i64, ptr %60, align 8
   %62 = add i64 %58, 176
@@ -117,13 +117,13 @@ define noundef i64 @offer(i64 %0) nounwind {
   %102 = inttoptr i64 %101 to ptr
   %103 = load atomic i64, ptr %102 acquire, align 8
   %104 = icmp eq i64 %103, 0
-  br i1 %104, label %129, label %116
+  br i1 %104, label %132, label %116
 105:
   store i64 %61, ptr %94, align 8
   store i64 %64, ptr %96, align 8
   br label %106
 106:
-  br i1 %130, label %159, label %107
+  br i1 %133, label %165, label %107
 107:
   %108 = load i64, ptr %19, align 8
   %109 = add i64 %108, 32
@@ -133,7 +133,7 @@ define noundef i64 @offer(i64 %0) nounwind {
   %113 = inttoptr i64 %112 to ptr
   %114 = load atomic i64, ptr %113 acquire, align 8
   %115 = icmp eq i64 %114, 0
-  br i1 %115, label %165, label %146
+  br i1 %115, label %171, label %149
 116:
   %117 = add i64 %58, 88
   %118 = inttoptr i64 %117 to ptr
@@ -142,475 +142,491 @@ define noundef i64 @offer(i64 %0) nounwind {
   %121 = tail call i64 %120(i64 %58, i64 %103)
   %122 = and i64 %121, -257
   %123 = icmp eq i64 %122, 2
-  br i1 %123, label %127, label %124
+  br i1 %123, label %130, label %124
 124:
   %125 = add i64 %58, 40
   %126 = inttoptr i64 %125 to ptr
-  store i64 2, ptr %126, align 8
-  br label %127
-127:
-  %128 = icmp ne i64 %121, 258
-  br label %129
+  %127 = load i64, ptr %126, align 8
+  %128 = icmp eq i64 %127, 8
+  br i1 %128, label %130, label %129
 129:
-  %130 = phi i1 [ %128, %127 ], [ false, %56 ]
-  %131 = load i64, ptr %66, align 8
-  %132 = inttoptr i64 %131 to ptr
-  store i64 %69, ptr %132, align 8
-  %133 = load i64, ptr %71, align 8
-  %134 = add i64 %133, 8
+  store i64 2, ptr %126, align 8
+  br label %130
+130:
+  %131 = icmp ne i64 %121, 258
+  br label %132
+132:
+  %133 = phi i1 [ %131, %130 ], [ false, %56 ]
+  %134 = load i64, ptr %66, align 8
   %135 = inttoptr i64 %134 to ptr
-  %136 = load i64, ptr %135, align 8
-  %137 = load i64, ptr %81, align 8
-  %138 = shl i64 %136, 3
-  %139 = add i64 %137, %138
-  %140 = inttoptr i64 %139 to ptr
-  %141 = load i64, ptr %140, align 8
-  %142 = inttoptr i64 %141 to ptr
-  %143 = load i64, ptr %142, align 8
-  %144 = add nsw i64 %143, -2
-  store i64 %144, ptr %142, align 8
-  %145 = icmp eq i64 %61, 0
-  br i1 %145, label %106, label %105
-146:
-  %147 = add i64 %58, 88
-  %148 = inttoptr i64 %147 to ptr
-  %149 = load i64, ptr %148, align 8
-  %150 = inttoptr i64 %149 to ptr
-  %151 = tail call i64 %150(i64 %58, i64 %114)
-  %152 = and i64 %151, -257
-  %153 = icmp eq i64 %152, 2
-  br i1 %153, label %157, label %154
-154:
-  %155 = add i64 %58, 40
-  %156 = inttoptr i64 %155 to ptr
-  store i64 2, ptr %156, align 8
-  br label %157
+  store i64 %69, ptr %135, align 8
+  %136 = load i64, ptr %71, align 8
+  %137 = add i64 %136, 8
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i64, ptr %138, align 8
+  %140 = load i64, ptr %81, align 8
+  %141 = shl i64 %139, 3
+  %142 = add i64 %140, %141
+  %143 = inttoptr i64 %142 to ptr
+  %144 = load i64, ptr %143, align 8
+  %145 = inttoptr i64 %144 to ptr
+  %146 = load i64, ptr %145, align 8
+  %147 = add nsw i64 %146, -2
+  store i64 %147, ptr %145, align 8
+  %148 = icmp eq i64 %61, 0
+  br i1 %148, label %106, label %105
+149:
+  %150 = add i64 %58, 88
+  %151 = inttoptr i64 %150 to ptr
+  %152 = load i64, ptr %151, align 8
+  %153 = inttoptr i64 %152 to ptr
+  %154 = tail call i64 %153(i64 %58, i64 %114)
+  %155 = and i64 %154, -257
+  %156 = icmp eq i64 %155, 2
+  br i1 %156, label %163, label %157
 157:
-  %158 = icmp eq i64 %151, 258
-  br i1 %158, label %165, label %159
-159:
-  %160 = add i64 %12, 272
-  %161 = inttoptr i64 %160 to ptr
-  store i64 5, ptr %161, align 8
-  %162 = load i64, ptr %19, align 8
-  %163 = add i64 %162, 40
-  %164 = inttoptr i64 %163 to ptr
-  store i64 4, ptr %164, align 8
-  br label %512
+  %158 = add i64 %58, 40
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load i64, ptr %159, align 8
+  %161 = icmp eq i64 %160, 8
+  br i1 %161, label %163, label %162
+162:
+  store i64 2, ptr %159, align 8
+  br label %163
+163:
+  %164 = icmp eq i64 %154, 258
+  br i1 %164, label %171, label %165
 165:
-  %166 = load i64, ptr %19, align 8
-  %167 = add i64 %166, 200
-  %168 = inttoptr i64 %167 to ptr
-  %169 = load i64, ptr %168, align 8
-  %170 = add i64 %166, 176
-  %171 = inttoptr i64 %170 to ptr
-  %172 = load i64, ptr %171, align 8
-  %173 = load i64, ptr %66, align 8
+  %166 = add i64 %12, 272
+  %167 = inttoptr i64 %166 to ptr
+  store i64 5, ptr %167, align 8
+  %168 = load i64, ptr %19, align 8
+  %169 = add i64 %168, 40
+  %170 = inttoptr i64 %169 to ptr
+  store i64 4, ptr %170, align 8
+  br label %524
+171:
+  %172 = load i64, ptr %19, align 8
+  %173 = add i64 %172, 192
   %174 = inttoptr i64 %173 to ptr
   %175 = load i64, ptr %174, align 8
-  %176 = load i64, ptr %71, align 8
-  %177 = add i64 %176, 16
-  %178 = inttoptr i64 %177 to ptr
-  %179 = load i64, ptr %178, align 8
-  store i64 %179, ptr %174, align 8
-  %180 = load i64, ptr %71, align 8
-  %181 = add i64 %180, 8
-  %182 = inttoptr i64 %181 to ptr
-  %183 = load i64, ptr %182, align 8
-  %184 = load i64, ptr %81, align 8
-  %185 = shl i64 %183, 3
-  %186 = add i64 %184, %185
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load i64, ptr %187, align 8
-  %189 = inttoptr i64 %188 to ptr
-  %190 = load i64, ptr %189, align 8
-  %191 = add nsw i64 %190, 2
-  store i64 %191, ptr %189, align 8
-  %192 = add i64 %166, 184
+  %176 = add i64 %172, 176
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i64, ptr %177, align 8
+  %179 = load i64, ptr %66, align 8
+  %180 = inttoptr i64 %179 to ptr
+  %181 = load i64, ptr %180, align 8
+  %182 = load i64, ptr %71, align 8
+  %183 = add i64 %182, 16
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i64, ptr %184, align 8
+  store i64 %185, ptr %180, align 8
+  %186 = load i64, ptr %71, align 8
+  %187 = add i64 %186, 8
+  %188 = inttoptr i64 %187 to ptr
+  %189 = load i64, ptr %188, align 8
+  %190 = load i64, ptr %81, align 8
+  %191 = shl i64 %189, 3
+  %192 = add i64 %190, %191
   %193 = inttoptr i64 %192 to ptr
   %194 = load i64, ptr %193, align 8
-  %195 = add i64 %166, 56
-  %196 = inttoptr i64 %195 to ptr
-  store i64 %172, ptr %196, align 8
-  %197 = add i64 %166, 64
-  %198 = inttoptr i64 %197 to ptr
-  store i64 %194, ptr %198, align 8
-  %199 = load i64, ptr %19, align 8
-  %200 = add i64 %199, 32
-  %201 = inttoptr i64 %200 to ptr
-  %202 = load i64, ptr %201, align 8
-  %203 = add i64 %202, 296
+  %195 = inttoptr i64 %194 to ptr
+  %196 = load i64, ptr %195, align 8
+  %197 = add nsw i64 %196, 2
+  store i64 %197, ptr %195, align 8
+  %198 = add i64 %172, 184
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load i64, ptr %199, align 8
+  %201 = add i64 %172, 56
+  %202 = inttoptr i64 %201 to ptr
+  store i64 %178, ptr %202, align 8
+  %203 = add i64 %172, 64
   %204 = inttoptr i64 %203 to ptr
-  %205 = load atomic i64, ptr %204 acquire, align 8
-  %206 = icmp eq i64 %205, 0
-  br i1 %206, label %232, label %219
-207:
-  store i64 %169, ptr %196, align 8
-  store i64 %172, ptr %198, align 8
-  br label %208
-208:
-  %209 = or i1 %42, %233
-  br i1 %209, label %262, label %210
-210:
-  %211 = load i64, ptr %19, align 8
-  %212 = add i64 %211, 32
-  %213 = inttoptr i64 %212 to ptr
-  %214 = load i64, ptr %213, align 8
-  %215 = add i64 %214, 304
-  %216 = inttoptr i64 %215 to ptr
-  %217 = load atomic i64, ptr %216 acquire, align 8
-  %218 = icmp eq i64 %217, 0
-  br i1 %218, label %273, label %249
-219:
-  %220 = add i64 %166, 88
-  %221 = inttoptr i64 %220 to ptr
-  %222 = load i64, ptr %221, align 8
-  %223 = inttoptr i64 %222 to ptr
-  %224 = tail call i64 %223(i64 %166, i64 %205)
-  %225 = and i64 %224, -257
-  %226 = icmp eq i64 %225, 2
-  br i1 %226, label %230, label %227
-227:
-  %228 = add i64 %166, 40
+  store i64 %200, ptr %204, align 8
+  %205 = load i64, ptr %19, align 8
+  %206 = add i64 %205, 32
+  %207 = inttoptr i64 %206 to ptr
+  %208 = load i64, ptr %207, align 8
+  %209 = add i64 %208, 296
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load atomic i64, ptr %210 acquire, align 8
+  %212 = icmp eq i64 %211, 0
+  br i1 %212, label %241, label %225
+213:
+  store i64 %175, ptr %202, align 8
+  store i64 %178, ptr %204, align 8
+  br label %214
+214:
+  %215 = or i1 %42, %242
+  br i1 %215, label %274, label %216
+216:
+  %217 = load i64, ptr %19, align 8
+  %218 = add i64 %217, 32
+  %219 = inttoptr i64 %218 to ptr
+  %220 = load i64, ptr %219, align 8
+  %221 = add i64 %220, 304
+  %222 = inttoptr i64 %221 to ptr
+  %223 = load atomic i64, ptr %222 acquire, align 8
+  %224 = icmp eq i64 %223, 0
+  br i1 %224, label %285, label %258
+225:
+  %226 = add i64 %172, 88
+  %227 = inttoptr i64 %226 to ptr
+  %228 = load i64, ptr %227, align 8
   %229 = inttoptr i64 %228 to ptr
-  store i64 2, ptr %229, align 8
-  br label %230
-230:
-  %231 = icmp ne i64 %224, 258
-  br label %232
-232:
-  %233 = phi i1 [ %231, %230 ], [ false, %165 ]
-  %234 = load i64, ptr %66, align 8
+  %230 = tail call i64 %229(i64 %172, i64 %211)
+  %231 = and i64 %230, -257
+  %232 = icmp eq i64 %231, 2
+  br i1 %232, label %239, label %233
+233:
+  %234 = add i64 %172, 40
   %235 = inttoptr i64 %234 to ptr
-  store i64 %175, ptr %235, align 8
-  %236 = load i64, ptr %71, align 8
-  %237 = add i64 %236, 8
-  %238 = inttoptr i64 %237 to ptr
-  %239 = load i64, ptr %238, align 8
-  %240 = load i64, ptr %81, align 8
-  %241 = shl i64 %239, 3
-  %242 = add i64 %240, %241
-  %243 = inttoptr i64 %242 to ptr
-  %244 = load i64, ptr %243, align 8
-  %245 = inttoptr i64 %244 to ptr
-  %246 = load i64, ptr %245, align 8
-  %247 = add nsw i64 %246, -2
-  store i64 %247, ptr %245, align 8
-  %248 = icmp eq i64 %169, 0
-  br i1 %248, label %208, label %207
-249:
-  %250 = add i64 %166, 88
-  %251 = inttoptr i64 %250 to ptr
-  %252 = load i64, ptr %251, align 8
-  %253 = inttoptr i64 %252 to ptr
-  %254 = tail call i64 %253(i64 %166, i64 %217)
-  %255 = and i64 %254, -257
-  %256 = icmp eq i64 %255, 2
-  br i1 %256, label %260, label %257
-257:
-  %258 = add i64 %166, 40
-  %259 = inttoptr i64 %258 to ptr
-  store i64 2, ptr %259, align 8
-  br label %260
-260:
-  %261 = icmp eq i64 %254, 258
-  br i1 %261, label %273, label %263
-262:
-  br i1 %233, label %263, label %272
-263:
-  %264 = load i64, ptr %3, align 8
-  %265 = icmp eq i64 %264, 0
-  br i1 %265, label %512, label %266
+  %236 = load i64, ptr %235, align 8
+  %237 = icmp eq i64 %236, 8
+  br i1 %237, label %239, label %238
+238:
+  store i64 2, ptr %235, align 8
+  br label %239
+239:
+  %240 = icmp ne i64 %230, 258
+  br label %241
+241:
+  %242 = phi i1 [ %240, %239 ], [ false, %171 ]
+  %243 = load i64, ptr %66, align 8
+  %244 = inttoptr i64 %243 to ptr
+  store i64 %181, ptr %244, align 8
+  %245 = load i64, ptr %71, align 8
+  %246 = add i64 %245, 8
+  %247 = inttoptr i64 %246 to ptr
+  %248 = load i64, ptr %247, align 8
+  %249 = load i64, ptr %81, align 8
+  %250 = shl i64 %248, 3
+  %251 = add i64 %249, %250
+  %252 = inttoptr i64 %251 to ptr
+  %253 = load i64, ptr %252, align 8
+  %254 = inttoptr i64 %253 to ptr
+  %255 = load i64, ptr %254, align 8
+  %256 = add nsw i64 %255, -2
+  store i64 %256, ptr %254, align 8
+  %257 = icmp eq i64 %175, 0
+  br i1 %257, label %214, label %213
+258:
+  %259 = add i64 %172, 88
+  %260 = inttoptr i64 %259 to ptr
+  %261 = load i64, ptr %260, align 8
+  %262 = inttoptr i64 %261 to ptr
+  %263 = tail call i64 %262(i64 %172, i64 %223)
+  %264 = and i64 %263, -257
+  %265 = icmp eq i64 %264, 2
+  br i1 %265, label %272, label %266
 266:
-  %267 = add i64 %12, 272
+  %267 = add i64 %172, 40
   %268 = inttoptr i64 %267 to ptr
-  store i64 5, ptr %268, align 8
-  %269 = load i64, ptr %19, align 8
-  %270 = add i64 %269, 40
-  %271 = inttoptr i64 %270 to ptr
-  store i64 4, ptr %271, align 8
-  br label %512
+  %269 = load i64, ptr %268, align 8
+  %270 = icmp eq i64 %269, 8
+  br i1 %270, label %272, label %271
+271:
+  store i64 2, ptr %268, align 8
+  br label %272
 272:
-  br i1 %42, label %377, label %273
-273:
-  %274 = add i64 %12, 96
-  %275 = inttoptr i64 %274 to ptr
-  %276 = load i64, ptr %275, align 8
+  %273 = icmp eq i64 %263, 258
+  br i1 %273, label %285, label %275
+274:
+  br i1 %242, label %275, label %284
+275:
+  %276 = load i64, ptr %3, align 8
   %277 = icmp eq i64 %276, 0
-  br i1 %277, label %377, label %278
+  br i1 %277, label %524, label %278
 278:
-  %279 = icmp sgt i64 %26, 3
-  br i1 %279, label %280, label %351
-280:
-  %281 = tail call i64 @llvm.usub.sat.i64(i64 %26, i64 12)
-  %282 = icmp samesign ult i64 %26, 13
-  br i1 %282, label %316, label %283
-283:
-  %284 = phi i64 [ %314, %283 ], [ 0, %280 ]
-  %285 = phi i64 [ %313, %283 ], [ 0, %280 ]
-  %286 = shl nsw i64 %284, 3
-  %287 = add nsw i64 %286, %15
-  %288 = add nsw i64 %286, %18
-  %289 = inttoptr i64 %287 to ptr
-  %290 = load <4 x i64>, ptr %289, align 8
-  %291 = add i64 %287, 32
-  %292 = inttoptr i64 %291 to ptr
-  %293 = load <4 x i64>, ptr %292, align 8
-  %294 = add i64 %287, 64
-  %295 = inttoptr i64 %294 to ptr
-  %296 = load <4 x i64>, ptr %295, align 8
-  %297 = inttoptr i64 %288 to ptr
-  %298 = load <4 x i64>, ptr %297, align 8
-  %299 = add i64 %288, 32
-  %300 = inttoptr i64 %299 to ptr
-  %301 = load <4 x i64>, ptr %300, align 8
-  %302 = add i64 %288, 64
-  %303 = inttoptr i64 %302 to ptr
-  %304 = load <4 x i64>, ptr %303, align 8
-  %305 = icmp ne <4 x i64> %290, %298
-  %306 = icmp ne <4 x i64> %293, %301
-  %307 = or <4 x i1> %305, %306
-  %308 = icmp ne <4 x i64> %296, %304
-  %309 = or <4 x i1> %307, %308
-  %310 = bitcast <4 x i1> %309 to i4
-  %311 = icmp ne i4 %310, 0
-  %312 = zext i1 %311 to i64
-  %313 = or i64 %285, %312
-  %314 = add nuw nsw i64 %284, 12
-  %315 = icmp slt i64 %314, %281
-  br i1 %315, label %283, label %316
-316:
-  %317 = phi i64 [ 0, %280 ], [ %313, %283 ]
-  %318 = shl nsw i64 %281, 3
-  %319 = add nsw i64 %318, %15
-  %320 = add nsw i64 %318, %18
-  %321 = sub nsw i64 %26, %281
-  %322 = add nsw i64 %321, -4
-  %323 = inttoptr i64 %319 to ptr
-  %324 = load <4 x i64>, ptr %323, align 8
-  %325 = shl i64 %322, 2
-  %326 = and i64 %325, -8
-  %327 = add i64 %326, %319
-  %328 = inttoptr i64 %327 to ptr
-  %329 = load <4 x i64>, ptr %328, align 8
-  %330 = shl i64 %322, 3
-  %331 = add i64 %330, %319
-  %332 = inttoptr i64 %331 to ptr
-  %333 = load <4 x i64>, ptr %332, align 8
-  %334 = inttoptr i64 %320 to ptr
-  %335 = load <4 x i64>, ptr %334, align 8
-  %336 = add i64 %326, %320
-  %337 = inttoptr i64 %336 to ptr
-  %338 = load <4 x i64>, ptr %337, align 8
-  %339 = add i64 %330, %320
+  %279 = add i64 %12, 272
+  %280 = inttoptr i64 %279 to ptr
+  store i64 5, ptr %280, align 8
+  %281 = load i64, ptr %19, align 8
+  %282 = add i64 %281, 40
+  %283 = inttoptr i64 %282 to ptr
+  store i64 4, ptr %283, align 8
+  br label %524
+284:
+  br i1 %42, label %389, label %285
+285:
+  %286 = add i64 %12, 96
+  %287 = inttoptr i64 %286 to ptr
+  %288 = load i64, ptr %287, align 8
+  %289 = icmp eq i64 %288, 0
+  br i1 %289, label %389, label %290
+290:
+  %291 = icmp sgt i64 %26, 3
+  br i1 %291, label %292, label %363
+292:
+  %293 = tail call i64 @llvm.usub.sat.i64(i64 %26, i64 12)
+  %294 = icmp samesign ult i64 %26, 13
+  br i1 %294, label %328, label %295
+295:
+  %296 = phi i64 [ %326, %295 ], [ 0, %292 ]
+  %297 = phi i64 [ %325, %295 ], [ 0, %292 ]
+  %298 = shl nsw i64 %296, 3
+  %299 = add nsw i64 %298, %15
+  %300 = add nsw i64 %298, %18
+  %301 = inttoptr i64 %299 to ptr
+  %302 = load <4 x i64>, ptr %301, align 8
+  %303 = add i64 %299, 32
+  %304 = inttoptr i64 %303 to ptr
+  %305 = load <4 x i64>, ptr %304, align 8
+  %306 = add i64 %299, 64
+  %307 = inttoptr i64 %306 to ptr
+  %308 = load <4 x i64>, ptr %307, align 8
+  %309 = inttoptr i64 %300 to ptr
+  %310 = load <4 x i64>, ptr %309, align 8
+  %311 = add i64 %300, 32
+  %312 = inttoptr i64 %311 to ptr
+  %313 = load <4 x i64>, ptr %312, align 8
+  %314 = add i64 %300, 64
+  %315 = inttoptr i64 %314 to ptr
+  %316 = load <4 x i64>, ptr %315, align 8
+  %317 = icmp ne <4 x i64> %302, %310
+  %318 = icmp ne <4 x i64> %305, %313
+  %319 = or <4 x i1> %317, %318
+  %320 = icmp ne <4 x i64> %308, %316
+  %321 = or <4 x i1> %319, %320
+  %322 = bitcast <4 x i1> %321 to i4
+  %323 = icmp ne i4 %322, 0
+  %324 = zext i1 %323 to i64
+  %325 = or i64 %297, %324
+  %326 = add nuw nsw i64 %296, 12
+  %327 = icmp slt i64 %326, %293
+  br i1 %327, label %295, label %328
+328:
+  %329 = phi i64 [ 0, %292 ], [ %325, %295 ]
+  %330 = shl nsw i64 %293, 3
+  %331 = add nsw i64 %330, %15
+  %332 = add nsw i64 %330, %18
+  %333 = sub nsw i64 %26, %293
+  %334 = add nsw i64 %333, -4
+  %335 = inttoptr i64 %331 to ptr
+  %336 = load <4 x i64>, ptr %335, align 8
+  %337 = shl i64 %334, 2
+  %338 = and i64 %337, -8
+  %339 = add i64 %338, %331
   %340 = inttoptr i64 %339 to ptr
   %341 = load <4 x i64>, ptr %340, align 8
-  %342 = icmp ne <4 x i64> %324, %335
-  %343 = icmp ne <4 x i64> %329, %338
-  %344 = or <4 x i1> %342, %343
-  %345 = icmp ne <4 x i64> %333, %341
-  %346 = or <4 x i1> %344, %345
-  %347 = bitcast <4 x i1> %346 to i4
-  %348 = icmp ne i4 %347, 0
-  %349 = zext i1 %348 to i64
-  %350 = or i64 %317, %349
-  br label %506
-351:
-  %352 = and i64 %26, 2
-  %353 = icmp eq i64 %352, 0
-  br i1 %353, label %362, label %354
-354:
-  %355 = inttoptr i64 %15 to ptr
-  %356 = load <2 x i64>, ptr %355, align 8
-  %357 = inttoptr i64 %18 to ptr
-  %358 = load <2 x i64>, ptr %357, align 8
-  %359 = icmp ne <2 x i64> %356, %358
-  %360 = bitcast <2 x i1> %359 to i2
-  %361 = zext i2 %360 to i64
-  br label %362
-362:
-  %363 = phi i64 [ 16, %354 ], [ 0, %351 ]
-  %364 = phi i64 [ %361, %354 ], [ 0, %351 ]
-  %365 = and i64 %26, 1
-  %366 = icmp eq i64 %365, 0
-  br i1 %366, label %506, label %367
-367:
-  %368 = add i64 %363, %15
-  %369 = inttoptr i64 %368 to ptr
-  %370 = load i64, ptr %369, align 8
-  %371 = add i64 %363, %18
-  %372 = inttoptr i64 %371 to ptr
-  %373 = load i64, ptr %372, align 8
-  %374 = icmp ne i64 %370, %373
-  %375 = zext i1 %374 to i64
-  %376 = or i64 %364, %375
-  br label %506
-377:
-  %378 = add i64 %12, 264
-  %379 = inttoptr i64 %378 to ptr
-  %380 = load i64, ptr %379, align 8
-  %381 = add i64 %12, 240
-  %382 = inttoptr i64 %381 to ptr
-  %383 = load i64, ptr %382, align 8
-  %384 = icmp eq i64 %383, 0
-  br i1 %384, label %427, label %385
-385:
-  %386 = add i64 %12, 48
-  %387 = inttoptr i64 %386 to ptr
-  %388 = load i64, ptr %387, align 8
-  %389 = shl nsw i64 %26, 3
-  %390 = mul nsw i64 %389, %380
-  %391 = add nsw i64 %388, %390
-  %392 = icmp sgt i64 %26, 3
-  br i1 %392, label %393, label %404
-393:
-  %394 = phi i64 [ %401, %393 ], [ 0, %385 ]
-  %395 = shl nsw i64 %394, 3
-  %396 = add nsw i64 %395, %18
-  %397 = add nsw i64 %395, %391
-  %398 = inttoptr i64 %396 to ptr
-  %399 = load <4 x i64>, ptr %398, align 8
-  %400 = inttoptr i64 %397 to ptr
-  store <4 x i64> %399, ptr %400, align 8
-  %401 = add nuw nsw i64 %394, 4
-  %402 = add nuw nsw i64 %394, 8
-  %403 = icmp sgt i64 %402, %26
-  br i1 %403, label %404, label %393
-404:
-  %405 = phi i64 [ 0, %385 ], [ %401, %393 ]
-  %406 = and i64 %26, 2
-  %407 = icmp eq i64 %406, 0
-  br i1 %407, label %416, label %408
-408:
-  %409 = shl nsw i64 %405, 3
-  %410 = add nsw i64 %409, %18
-  %411 = add nsw i64 %409, %391
-  %412 = inttoptr i64 %410 to ptr
-  %413 = load <2 x i64>, ptr %412, align 8
-  %414 = inttoptr i64 %411 to ptr
-  store <2 x i64> %413, ptr %414, align 8
-  %415 = add nsw i64 %405, 2
-  br label %416
+  %342 = shl i64 %334, 3
+  %343 = add i64 %342, %331
+  %344 = inttoptr i64 %343 to ptr
+  %345 = load <4 x i64>, ptr %344, align 8
+  %346 = inttoptr i64 %332 to ptr
+  %347 = load <4 x i64>, ptr %346, align 8
+  %348 = add i64 %338, %332
+  %349 = inttoptr i64 %348 to ptr
+  %350 = load <4 x i64>, ptr %349, align 8
+  %351 = add i64 %342, %332
+  %352 = inttoptr i64 %351 to ptr
+  %353 = load <4 x i64>, ptr %352, align 8
+  %354 = icmp ne <4 x i64> %336, %347
+  %355 = icmp ne <4 x i64> %341, %350
+  %356 = or <4 x i1> %354, %355
+  %357 = icmp ne <4 x i64> %345, %353
+  %358 = or <4 x i1> %356, %357
+  %359 = bitcast <4 x i1> %358 to i4
+  %360 = icmp ne i4 %359, 0
+  %361 = zext i1 %360 to i64
+  %362 = or i64 %329, %361
+  br label %518
+363:
+  %364 = and i64 %26, 2
+  %365 = icmp eq i64 %364, 0
+  br i1 %365, label %374, label %366
+366:
+  %367 = inttoptr i64 %15 to ptr
+  %368 = load <2 x i64>, ptr %367, align 8
+  %369 = inttoptr i64 %18 to ptr
+  %370 = load <2 x i64>, ptr %369, align 8
+  %371 = icmp ne <2 x i64> %368, %370
+  %372 = bitcast <2 x i1> %371 to i2
+  %373 = zext i2 %372 to i64
+  br label %374
+374:
+  %375 = phi i64 [ 16, %366 ], [ 0, %363 ]
+  %376 = phi i64 [ %373, %366 ], [ 0, %363 ]
+  %377 = and i64 %26, 1
+  %378 = icmp eq i64 %377, 0
+  br i1 %378, label %518, label %379
+379:
+  %380 = add i64 %375, %15
+  %381 = inttoptr i64 %380 to ptr
+  %382 = load i64, ptr %381, align 8
+  %383 = add i64 %375, %18
+  %384 = inttoptr i64 %383 to ptr
+  %385 = load i64, ptr %384, align 8
+  %386 = icmp ne i64 %382, %385
+  %387 = zext i1 %386 to i64
+  %388 = or i64 %376, %387
+  br label %518
+389:
+  %390 = add i64 %12, 264
+  %391 = inttoptr i64 %390 to ptr
+  %392 = load i64, ptr %391, align 8
+  %393 = add i64 %12, 240
+  %394 = inttoptr i64 %393 to ptr
+  %395 = load i64, ptr %394, align 8
+  %396 = icmp eq i64 %395, 0
+  br i1 %396, label %439, label %397
+397:
+  %398 = add i64 %12, 48
+  %399 = inttoptr i64 %398 to ptr
+  %400 = load i64, ptr %399, align 8
+  %401 = shl nsw i64 %26, 3
+  %402 = mul nsw i64 %401, %392
+  %403 = add nsw i64 %400, %402
+  %404 = icmp sgt i64 %26, 3
+  br i1 %404, label %405, label %416
+405:
+  %406 = phi i64 [ %413, %405 ], [ 0, %397 ]
+  %407 = shl nsw i64 %406, 3
+  %408 = add nsw i64 %407, %18
+  %409 = add nsw i64 %407, %403
+  %410 = inttoptr i64 %408 to ptr
+  %411 = load <4 x i64>, ptr %410, align 8
+  %412 = inttoptr i64 %409 to ptr
+  store <4 x i64> %411, ptr %412, align 8
+  %413 = add nuw nsw i64 %406, 4
+  %414 = add nuw nsw i64 %406, 8
+  %415 = icmp sgt i64 %414, %26
+  br i1 %415, label %416, label %405
 416:
-  %417 = phi i64 [ %415, %408 ], [ %405, %404 ]
-  %418 = and i64 %26, 1
+  %417 = phi i64 [ 0, %397 ], [ %413, %405 ]
+  %418 = and i64 %26, 2
   %419 = icmp eq i64 %418, 0
-  br i1 %419, label %509, label %420
+  br i1 %419, label %428, label %420
 420:
-  %421 = shl i64 %417, 3
-  %422 = add i64 %421, %18
-  %423 = inttoptr i64 %422 to ptr
-  %424 = load i64, ptr %423, align 8
-  %425 = add i64 %421, %391
-  %426 = inttoptr i64 %425 to ptr
-  store i64 %424, ptr %426, align 8
-  br label %509
-427:
-  %428 = add i64 %0, 72
-  %429 = inttoptr i64 %428 to ptr
-  %430 = load i64, ptr %429, align 8
-  %431 = tail call i64 @llvm.smax.i64(i64 %430, i64 1)
-  %432 = tail call i64 @llvm.umin.i64(i64 %431, i64 1073741823)
-  %433 = add nsw i64 %432, %380
-  store i64 %433, ptr %379, align 8
-  %434 = icmp eq i64 %380, 0
-  br i1 %434, label %455, label %435
-435:
-  %436 = add i64 %12, 192
-  %437 = inttoptr i64 %436 to ptr
-  %438 = load i64, ptr %437, align 8
-  %439 = add nsw i64 %438, -7046029254386353131
-  store i64 %439, ptr %437, align 8
-  %440 = lshr i64 %439, 32
-  %441 = xor i64 %440, %439
-  %442 = mul i64 %441, -2960836687051489901
-  %443 = lshr i64 %442, 32
-  %444 = xor i64 %443, %442
-  %445 = mul i64 %444, -2960836687051489901
-  %446 = lshr i64 %445, 43
-  %447 = lshr i64 %445, 11
-  %448 = xor i64 %446, %447
-  %449 = uitofp nneg i64 %448 to double
-  %450 = fmul double %449, 0x3CA0000000000000
-  %451 = sitofp i64 %433 to double
-  %452 = fmul double %450, %451
-  %453 = fptosi double %452 to i64
-  %454 = icmp sgt i64 %432, %453
-  br i1 %454, label %455, label %494
-455:
-  %456 = add i64 %12, 248
-  %457 = inttoptr i64 %456 to ptr
-  %458 = load i64, ptr %457, align 8
-  %459 = icmp sgt i64 %26, 3
-  br i1 %459, label %460, label %471
-460:
-  %461 = phi i64 [ %468, %460 ], [ 0, %455 ]
-  %462 = shl nsw i64 %461, 3
-  %463 = add nsw i64 %462, %18
-  %464 = add nsw i64 %462, %458
-  %465 = inttoptr i64 %463 to ptr
-  %466 = load <4 x i64>, ptr %465, align 8
-  %467 = inttoptr i64 %464 to ptr
-  store <4 x i64> %466, ptr %467, align 8
-  %468 = add nuw nsw i64 %461, 4
-  %469 = add nuw nsw i64 %461, 8
-  %470 = icmp sgt i64 %469, %26
-  br i1 %470, label %471, label %460
-471:
-  %472 = phi i64 [ 0, %455 ], [ %468, %460 ]
-  %473 = and i64 %26, 2
-  %474 = icmp eq i64 %473, 0
-  br i1 %474, label %483, label %475
-475:
-  %476 = shl nsw i64 %472, 3
-  %477 = add nsw i64 %476, %18
-  %478 = add nsw i64 %476, %458
-  %479 = inttoptr i64 %477 to ptr
-  %480 = load <2 x i64>, ptr %479, align 8
-  %481 = inttoptr i64 %478 to ptr
-  store <2 x i64> %480, ptr %481, align 8
-  %482 = add nsw i64 %472, 2
-  br label %483
+  %421 = shl nsw i64 %417, 3
+  %422 = add nsw i64 %421, %18
+  %423 = add nsw i64 %421, %403
+  %424 = inttoptr i64 %422 to ptr
+  %425 = load <2 x i64>, ptr %424, align 8
+  %426 = inttoptr i64 %423 to ptr
+  store <2 x i64> %425, ptr %426, align 8
+  %427 = add nsw i64 %417, 2
+  br label %428
+428:
+  %429 = phi i64 [ %427, %420 ], [ %417, %416 ]
+  %430 = and i64 %26, 1
+  %431 = icmp eq i64 %430, 0
+  br i1 %431, label %521, label %432
+432:
+  %433 = shl i64 %429, 3
+  %434 = add i64 %433, %18
+  %435 = inttoptr i64 %434 to ptr
+  %436 = load i64, ptr %435, align 8
+  %437 = add i64 %433, %403
+  %438 = inttoptr i64 %437 to ptr
+  store i64 %436, ptr %438, align 8
+  br label %521
+439:
+  %440 = add i64 %0, 72
+  %441 = inttoptr i64 %440 to ptr
+  %442 = load i64, ptr %441, align 8
+  %443 = tail call i64 @llvm.smax.i64(i64 %442, i64 1)
+  %444 = tail call i64 @llvm.umin.i64(i64 %443, i64 1073741823)
+  %445 = add nsw i64 %444, %392
+  store i64 %445, ptr %391, align 8
+  %446 = icmp eq i64 %392, 0
+  br i1 %446, label %467, label %447
+447:
+  %448 = add i64 %12, 192
+  %449 = inttoptr i64 %448 to ptr
+  %450 = load i64, ptr %449, align 8
+  %451 = add nsw i64 %450, -7046029254386353131
+  store i64 %451, ptr %449, align 8
+  %452 = lshr i64 %451, 32
+  %453 = xor i64 %452, %451
+  %454 = mul i64 %453, -2960836687051489901
+  %455 = lshr i64 %454, 32
+  %456 = xor i64 %455, %454
+  %457 = mul i64 %456, -2960836687051489901
+  %458 = lshr i64 %457, 43
+  %459 = lshr i64 %457, 11
+  %460 = xor i64 %458, %459
+  %461 = uitofp nneg i64 %460 to double
+  %462 = fmul double %461, 0x3CA0000000000000
+  %463 = sitofp i64 %445 to double
+  %464 = fmul double %462, %463
+  %465 = fptosi double %464 to i64
+  %466 = icmp sgt i64 %444, %465
+  br i1 %466, label %467, label %506
+467:
+  %468 = add i64 %12, 248
+  %469 = inttoptr i64 %468 to ptr
+  %470 = load i64, ptr %469, align 8
+  %471 = icmp sgt i64 %26, 3
+  br i1 %471, label %472, label %483
+472:
+  %473 = phi i64 [ %480, %472 ], [ 0, %467 ]
+  %474 = shl nsw i64 %473, 3
+  %475 = add nsw i64 %474, %18
+  %476 = add nsw i64 %474, %470
+  %477 = inttoptr i64 %475 to ptr
+  %478 = load <4 x i64>, ptr %477, align 8
+  %479 = inttoptr i64 %476 to ptr
+  store <4 x i64> %478, ptr %479, align 8
+  %480 = add nuw nsw i64 %473, 4
+  %481 = add nuw nsw i64 %473, 8
+  %482 = icmp sgt i64 %481, %26
+  br i1 %482, label %483, label %472
 483:
-  %484 = phi i64 [ %482, %475 ], [ %472, %471 ]
-  %485 = and i64 %26, 1
+  %484 = phi i64 [ 0, %467 ], [ %480, %472 ]
+  %485 = and i64 %26, 2
   %486 = icmp eq i64 %485, 0
-  br i1 %486, label %494, label %487
+  br i1 %486, label %495, label %487
 487:
-  %488 = shl i64 %484, 3
-  %489 = add i64 %488, %18
-  %490 = inttoptr i64 %489 to ptr
-  %491 = load i64, ptr %490, align 8
-  %492 = add i64 %488, %458
-  %493 = inttoptr i64 %492 to ptr
-  store i64 %491, ptr %493, align 8
-  br label %494
-494:
-  %495 = add i64 %12, 88
-  %496 = inttoptr i64 %495 to ptr
-  %497 = load i64, ptr %496, align 8
-  %498 = icmp ne i64 %497, 0
-  %499 = or i1 %42, %498
-  br i1 %499, label %500, label %512
-500:
-  %501 = add i64 %12, 272
+  %488 = shl nsw i64 %484, 3
+  %489 = add nsw i64 %488, %18
+  %490 = add nsw i64 %488, %470
+  %491 = inttoptr i64 %489 to ptr
+  %492 = load <2 x i64>, ptr %491, align 8
+  %493 = inttoptr i64 %490 to ptr
+  store <2 x i64> %492, ptr %493, align 8
+  %494 = add nsw i64 %484, 2
+  br label %495
+495:
+  %496 = phi i64 [ %494, %487 ], [ %484, %483 ]
+  %497 = and i64 %26, 1
+  %498 = icmp eq i64 %497, 0
+  br i1 %498, label %506, label %499
+499:
+  %500 = shl i64 %496, 3
+  %501 = add i64 %500, %18
   %502 = inttoptr i64 %501 to ptr
-  store i64 1, ptr %502, align 8
-  %503 = load i64, ptr %19, align 8
-  %504 = add i64 %503, 40
+  %503 = load i64, ptr %502, align 8
+  %504 = add i64 %500, %470
   %505 = inttoptr i64 %504 to ptr
-  store i64 4, ptr %505, align 8
-  br label %512
+  store i64 %503, ptr %505, align 8
+  br label %506
 506:
-  %507 = phi i64 [ %350, %316 ], [ %376, %367 ], [ %364, %362 ]
-  %508 = icmp eq i64 %507, 0
-  br i1 %508, label %512, label %377
-509:
-  %510 = load i64, ptr %379, align 8
-  %511 = add nsw i64 %510, 1
-  store i64 %511, ptr %379, align 8
-  br label %512
+  %507 = add i64 %12, 88
+  %508 = inttoptr i64 %507 to ptr
+  %509 = load i64, ptr %508, align 8
+  %510 = icmp ne i64 %509, 0
+  %511 = or i1 %42, %510
+  br i1 %511, label %512, label %524
 512:
+  %513 = add i64 %12, 272
+  %514 = inttoptr i64 %513 to ptr
+  store i64 1, ptr %514, align 8
+  %515 = load i64, ptr %19, align 8
+  %516 = add i64 %515, 40
+  %517 = inttoptr i64 %516 to ptr
+  store i64 4, ptr %517, align 8
+  br label %524
+518:
+  %519 = phi i64 [ %362, %328 ], [ %388, %379 ], [ %376, %374 ]
+  %520 = icmp eq i64 %519, 0
+  br i1 %520, label %524, label %389
+521:
+  %522 = load i64, ptr %391, align 8
+  %523 = add nsw i64 %522, 1
+  store i64 %523, ptr %391, align 8
+  br label %524
+524:
   ret i64 0
 }
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
@@ -885,12 +901,12 @@ define i64 @list_initial(i64 %0) nounwind {
   %17 = add i64 %0, 200
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
-  %20 = add i64 %4, 200
+  %20 = add i64 %4, 192
   %21 = inttoptr i64 %20 to ptr
   store i64 %19, ptr %21, align 8
   br label %28
 22:
-  %23 = add i64 %4, 200
+  %23 = add i64 %4, 192
   %24 = inttoptr i64 %23 to ptr
   store i64 0, ptr %24, align 8
   %25 = add i64 %4, 184
@@ -1011,12 +1027,12 @@ define i64 @advance(i64 %0) nounwind {
   br i1 %70, label %75, label %71
 71:
   %72 = load i64, ptr %21, align 8
-  %73 = add i64 %66, 200
+  %73 = add i64 %66, 192
   %74 = inttoptr i64 %73 to ptr
   store i64 %72, ptr %74, align 8
   br label %81
 75:
-  %76 = add i64 %66, 200
+  %76 = add i64 %66, 192
   %77 = inttoptr i64 %76 to ptr
   store i64 0, ptr %77, align 8
   %78 = add i64 %66, 184

@@ -1,0 +1,325 @@
+"""Writes *flat* code for a busy unit: code for the shapes that its values have had so far.
+
+A function whose domain never changed is read like an array, loops over constant sets are unrolled,
+and units whose memos do not pay are written in place. Each assumption is tested. If one fails, the
+general code of the unit runs instead, or for steps that of the whole state.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import partial
+
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.tla import shortcuts
+from spectrace.core.engines.native.tla.emitter import Emitter, Rules
+from spectrace.core.engines.native.tla.shapes import Shapes
+from spectrace.core.engines.native.tla.shortcuts import KERNEL_WORK, ShapeWriter
+from spectrace.core.engines.native.tla.units import Emission, Mode, Unit, Units, is_in_state
+from spectrace.core.engines.native.tla.writer import Operand
+from spectrace.core.tla.semantics.terms import NAMES, TRUE, Kind, Term, conjuncts, make
+
+# In instructions:
+LOOKUP_WORK = 16  # of a memo
+KEY_WORK = 4
+MISS_WORK = 80
+CALL_WORK = 60  # of a kernel that is not inlined
+
+MAX_LINES = 6  # of a function, in units of the longest unrolled loop
+MAX_GUARD_LINES = 100  # of a unit of steps that is written in place
+MAX_HOT_LINES = 300  # of one that runs twice as often as its caller
+LINES_PER_WORK = 4  # that code in place of a memo may have
+
+
+@dataclass(frozen=True)
+class Profile:
+    """What the search has shown about the units, each by its number."""
+
+    runs: Sequence[int]
+    hits: Sequence[int]
+    doubted: frozenset[int]
+    """Those that the reference evaluator has had to evaluate."""
+
+
+class FlatEmitter(Emitter, ShapeWriter):
+    """write_body: writes the code of a unit with this emitter."""
+
+    _revocable = (*ShapeWriter._revocable, "unit", "written", "inlined", "called", "_stop_label")
+
+    def __init__(
+        self,
+        units: Units,
+        unit: Unit,
+        rules: Rules,
+        name_kernel: Callable[[str], str],
+        shapes: Shapes,
+        profile: Profile,
+        write_body: Callable[[Emitter, Unit], Operand],
+        max_unrolled_lines: int,
+    ) -> None:
+        super().__init__(units, unit, rules, name_kernel)
+        self.shapes = shapes
+        self.max_unrolled_lines = max_unrolled_lines
+        self.inlined: set[Unit] = set()
+        self.called: set[Unit] = set()
+        self._root = unit
+        self._profile = profile
+        self._write_body = write_body
+        self._too_long: set[Unit] = set()
+        self._open: tuple[Unit, ...] = (unit,)
+        self._overwritten: dict[Term, None] = {}
+        self._stop_label = ""
+
+    def write_function(self, name: str) -> str:
+        return self.finish_with_miss(name, self.write_body(), self._recover)
+
+    def write_body(self) -> Operand:
+        unit = self.unit
+        if not unit.goal or not unit.goal.is_test:
+            return self._write_body(self, unit)
+        with self.until_stopped():
+            self._write_body(self, unit)
+        return h.TRUE
+
+    def read_first_top(self) -> Operand:
+        """The top of the stack at the start of the function."""
+        field = self.compute_once(f"getelementptr i64, ptr %p, i64 {h.STACK}")
+        return self.compute_once(f"load i64, ptr {field}")
+
+    def _recover(self) -> Operand:
+        if self.unit.emits_steps:
+            return self.call("retry_steps", self.unit.number)
+        for name in self._overwritten:
+            self.assign(name, self._read_at_start(name))
+        return self.call("retry", self.unit.number, self.read_first_top())
+
+    def _read_at_start(self, name: Term) -> Operand:
+        with self.at_start(has_tests=False):
+            return self._read(name)
+
+    def _save(self, names: list[Term]) -> dict[Term, Operand]:
+        self._overwritten |= dict.fromkeys(names)
+        return super()._save(names)
+
+    # what is known about operands
+
+    def value(self, term: Term) -> Operand:
+        return self._describe(super().value(term), term)
+
+    def _peek(self, path: Term) -> Operand:
+        return self._describe(super()._peek(path), path)
+
+    def _describe(self, operand: Operand, term: Term) -> Operand:
+        if isinstance(operand, str):
+            self.terms.setdefault(operand, term)
+        return operand
+
+    def _read(self, name: Term) -> Operand:
+        operand = super()._read(name)
+        if name.kind is Kind.VARIABLE and is_in_state(name):
+            self.variables[operand] = name
+        return operand
+
+    def read_variable(self, name: Term) -> Operand:
+        return super()._read(name)
+
+    # kernels
+
+    def call(self, kernel: str, *arguments: Operand) -> Operand:
+        if kernel == "emit" and self.units.emission:
+            return self._emit(self.units.emission)
+        shortcut = shortcuts.VALUES.get(kernel)
+        result = shortcut(self, *arguments) if shortcut else None
+        if result is None and kernel in shortcuts.CACHED:
+            result = self.call_cached(kernel, *arguments)
+        if result is not None:
+            return result
+        result = super().call(kernel, *arguments)
+        self.add_work(KERNEL_WORK if self._name_kernel(kernel).startswith("@") else CALL_WORK)
+        if kernel == "stop":
+            self.leave_unless(0, self._stop_label)
+        return result
+
+    def check(self, kernel: str, *arguments: Operand) -> Operand:
+        if kernel == "has_stopped" and self._is_unrolled:
+            return 0
+        shortcut = shortcuts.TESTS.get(kernel)
+        result = shortcut(self, *arguments) if shortcut else None
+        return super().check(kernel, *arguments) if result is None else result
+
+    def build(self, kernel: str, items: list[Operand], argument: Operand) -> Operand:
+        write = partial(super().build, kernel, items, argument)
+        if len(items) > shortcuts.MAX_BUILT:
+            return write()
+        return self.fold(kernel, items, [argument]) or self.look_up(
+            kernel, [argument, *items], write
+        )
+
+    def map_items(
+        self,
+        name: Term,
+        collection: Operand,
+        size: Operand,
+        image: Term,
+        kernel: str,
+        argument: Operand,
+    ) -> Operand:
+        def evaluate(position: int) -> Operand:
+            with self.repetition(), self.bind({name: self.call("item", collection, position)}):
+                return self.value(image)
+
+        if isinstance(size, int) and size <= shortcuts.MAX_BUILT and self._has_room():
+            return self.build(kernel, list(map(evaluate, range(size))), argument)
+        return super().map_items(name, collection, size, image, kernel, argument)
+
+    @contextmanager
+    def until_stopped(self) -> Iterator[None]:
+        outer = self._stop_label
+        label = self._stop_label = self._new_label()
+        with self.region():
+            yield
+        self._jump(label)
+        self._start(label)
+        self._stop_label = outer
+
+    # steps
+
+    def _emit(self, emission: Emission) -> Operand:
+        """Does what the kernel does for a step within the constraints."""
+        changes = self._list_changes()
+        different: Operand = 0
+        for column, value in changes.items():
+            old = self.value(make(Kind.VARIABLE, data=column.data))
+            different = self.compute(
+                f"or i64 {different}, {self.compute(f'xor i64 {old}, {value}')}"
+            )
+        is_step = self.compare("ne", different, 0)
+        is_cut: Operand = 0
+        if emission.constraint is not TRUE:
+            is_cut = self.all_of(
+                [lambda: is_step, lambda: self.negate(self.test(emission.constraint))]
+            )
+        by_kernel = partial(self.call, "emit_cut")
+        return self.choose(is_cut, by_kernel, partial(self._write_row, changes, is_step))
+
+    def _list_changes(self) -> dict[Term, Operand]:
+        """The values of the columns of the next state that may differ from the current one."""
+        changes = {}
+        for variable in self.units.variables:
+            for column in self.units.partitions.list_columns(make(Kind.NEXT, data=variable)):
+                source = self.variables.get(self.known.get(column, 0))
+                if source is None or source.data is not column.data:
+                    changes[column] = self.value(column)
+        return changes
+
+    def _write_row(self, changes: dict[Term, Operand], is_step: Operand) -> Operand:
+        layout = self.units.layout
+        weight = self.load(self.word(h.WEIGHT))
+        action = self.load(self.word(h.ACTION))
+        fired = self.compute(f"getelementptr i64, ptr {self._read_pointer(h.FIRED)}, i64 {action}")
+        for counter in (self.word(h.GENERATED), fired):
+            self.store(counter, self.compute(f"add i64 {self.load(counter)}, {weight}"))
+        if not changes:
+            return 0
+        rows = self.load(self.word(h.ROWS))
+        self.store(self.word(h.ROWS), self.compute(f"add i64 {rows}, {self.select(is_step, 1, 0)}"))
+        row = f"[{layout.key_words + layout.state_words} x i64], ptr {self._read_pointer(h.OUT)}"
+        state = self.compute(f"getelementptr {row}, i64 {rows}, i64 {layout.key_words}")
+        fits = self.compare("slt", rows, self.load(self.word(h.CAP)))
+        target = self.compute(f"select i1 {fits}, ptr {state}, ptr {self._read_pointer(h.SPARE)}")
+        vector = f"<{layout.state_words} x i64>"
+        source = self.compute(f"load {vector}, ptr {self._read_pointer(h.SOURCE)}, align 8")
+        self.store(f"{target}, align 8", source, vector)
+        for column, value in changes.items():
+            place = self.compute(f"getelementptr i32, ptr {target}, i64 {layout.place_of(column)}")
+            self.store(place, self.compute(f"trunc i64 {value} to i32"), "i32")
+        return 0
+
+    def _read_pointer(self, field: int) -> Operand:
+        return self.compute(f"load ptr, ptr {self.word(field)}")
+
+    # units
+
+    def _has_room(self) -> bool:
+        return len(self._lines) < MAX_LINES * self.max_unrolled_lines
+
+    @contextmanager
+    def repetition(self) -> Iterator[None]:
+        written = set(self.written)
+        with self.scope():
+            yield
+        self.written = written
+
+    def recall(self, unit: Unit) -> Operand:
+        if not unit.term.free and unit.keys is not None:
+            value = self.shapes.recall_constant(unit.number)
+            if value and self.shapes.embed(value):
+                return value
+        if unit.mode in (Mode.VALUE, Mode.WAYS, Mode.FORMULA):
+            work = self._estimate_saving(unit)
+            result = self._inline(unit, min(self.max_unrolled_lines, LINES_PER_WORK * work), work)
+            if result is not None:
+                return result
+        self.called.add(unit)
+        return super().recall(unit)
+
+    def _estimate_saving(self, unit: Unit) -> float:
+        """The most work with which a unit's code is faster than its memo."""
+        if not unit.keys or unit.skips_memo:
+            return float("inf") if unit.term.free else 0
+        paths = [key for key in unit.keys if key.kind not in NAMES]
+        lookup = LOOKUP_WORK + KEY_WORK * (len(unit.keys) + len(paths))
+        runs, hits = self._count(unit)
+        return (lookup * (runs + hits + 1) + MISS_WORK * runs) / (hits + 1)
+
+    def _count(self, unit: Unit) -> tuple[int, int]:
+        if unit.number >= len(self._profile.runs):
+            return 0, 0
+        return self._profile.runs[unit.number], self._profile.hits[unit.number]
+
+    def enter(self, unit: Unit) -> None:
+        assert unit.goal
+        is_guarded = conjuncts(unit.term)[0].free.isdisjoint(unit.goal.missing)
+        share = self._count(unit)[0] / (1 + self._count(self._root)[0])
+        if share > 1 / 4 and (is_guarded or unit.goal.is_test):
+            with self.scope():
+                if (
+                    self._inline(
+                        unit, MAX_HOT_LINES if share > 2 else MAX_GUARD_LINES, float("inf")
+                    )
+                    is not None
+                ):
+                    return
+        self.called.add(unit)
+        super().enter(unit)
+        if unit.goal.is_test:
+            self.leave_unless(
+                self.compare("eq", self.load(self.word(h.STATUS)), 0), self._stop_label
+            )
+
+    def _inline(self, unit: Unit, lines: float, work: float) -> Operand | None:
+        """Writes the code of a unit in place, if it is short enough."""
+
+        def write() -> Operand:
+            outer = self.unit, self.written
+            self.unit, self.written = unit, set()
+            result = self._write_body(self, unit)
+            self.unit, self.written = outer
+            self.inlined.add(unit)
+            return result
+
+        # A doubt in its code would leave far more to the reference evaluator.
+        is_doubtful = unit.number in self._profile.doubted
+        if is_doubtful or unit in self._too_long or unit in self._open or not self._has_room():
+            return None
+        outer = self._open
+        self._open += (unit,)
+        try:
+            result = self.attempt(write, lines, work)
+        finally:
+            self._open = outer
+        if result is None:
+            self._too_long.add(unit)
+        return result

@@ -1,0 +1,468 @@
+"""Flat code that works on the parts of split variables, so that it need not join them.
+
+It does so where it has a rule. Any other operator gets the whole value, as in general code.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Sequence
+from functools import partial, reduce
+from itertools import accumulate
+
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.tla.analysis import SELECTION, operator_of
+from spectrace.core.engines.native.tla.expressions import push_matches
+from spectrace.core.engines.native.tla.flat import FlatEmitter
+from spectrace.core.engines.native.tla.partition import DOMAINS, POINTWISE, Partition
+from spectrace.core.engines.native.tla.rewriting import replace_part
+from spectrace.core.engines.native.tla.units import Mode
+from spectrace.core.engines.native.tla.writer import Code, Operand
+from spectrace.core.tla.semantics.terms import NAMES, Kind, Term, make
+
+Parts = Sequence[Operand]
+"""The ids of the parts of a value that fits."""
+
+
+class PartsEmitter(FlatEmitter):
+    _buffers = 0  # for lists, at the bottom of this function's stack
+
+    def write_body(self) -> Operand:
+        self._hoisted: dict[tuple[Term, str], Parts] = {}
+        self._lists: set[Operand] = set()  # the registers that have one, and no id
+        self._listed_domains: dict[Operand, Term] = {}  # the function of each
+        result = super().write_body()
+        if self._buffers:
+            with self.at_start(has_tests=False):
+                self.store(self.word(h.STACK), self._find_buffer(self._buffers))
+            self.store(self.word(h.STACK), self.read_first_top())
+        return result
+
+    def _find_buffer(self, number: int) -> Operand:
+        above = self.compute(f"add i64 {self.read_first_top()}, {h.LIST_BYTES * number + 15}")
+        return self.compute(f"and i64 {above}, -16")
+
+    def _find(self, term: Term) -> Partition | None:
+        """The partition of a term whose whole value is not at hand."""
+        return None if term in self.known else self.units.partitions.find(term)
+
+    def _keep(self, term: Term, purpose: Hashable, write: Callable[[], Parts], count: int) -> Parts:
+        """Operands that are available wherever the value of a term would be."""
+        aliases = [make(Kind.ACTION, term, data=(purpose, index)) for index in range(count)]
+        if aliases[0] not in self.known:
+            operands = write()
+            self.known.update(zip(aliases, operands, strict=True))
+        return [self.known[alias] for alias in aliases]
+
+    # parts
+
+    def split(self, term: Term, partition: Partition) -> Parts:
+        return self._keep(term, partition, partial(self._split, term, partition), partition.width)
+
+    def _split(self, term: Term, partition: Partition) -> Parts:
+        partitions = self.units.partitions
+        operator = operator_of(term)
+        if partitions.of_name(term) is partition:
+            columns = list(map(self.value, partitions.list_columns(term)))
+            self.require(self.compare("ne", columns[1], h.UNSPLIT))
+            return columns
+        is_filter = operator is Kind.FILTER and partitions.find(term.operands[0]) is partition
+        if term.has_effects or not (
+            is_filter or operator is Kind.FUNCTION or partitions.find(term) is partition
+        ):
+            return self._split_value(self.value(term), partition)
+        if operator is Kind.IF:
+            return self._split_if(term, partition)
+        if operator in POINTWISE:
+            return self._split_pointwise(term, partition)
+        if term.kind is Kind.BUILTIN and operator not in DOMAINS:
+            return self.split(self.expand(term), partition)
+        parts = self.split(term.operands[0], partition)
+        if operator in DOMAINS:
+            self.require(self.has_class(parts[0], h.FUNCTION))
+            return [self.fix_domain(part) or self.read_word(part, h.DOMAIN) for part in parts]
+        if operator is Kind.EXCEPT:
+            return self._split_except(term, parts, partition)
+        return self._split_binder(term, parts, partition)
+
+    def _split_value(self, value: Operand, partition: Partition) -> Parts:
+        pivots = self.units.partitions.pivot_ids[partition]
+        parts = [
+            self.call("take_part", pivots, 2 * index + partition.by_prefix, value)
+            for index in range(partition.width)
+        ]
+        self.require(self.compare("ne", parts[0], h.UNSPLIT))
+        return parts
+
+    def _split_if(self, term: Term, partition: Partition) -> Parts:
+        condition = self.test(term.operands[0])
+        if isinstance(condition, int):
+            return self.split(term.operands[2 - condition], partition)
+        cells = [self.cell(0) for _ in range(partition.width)]
+
+        def fill(branch: Term) -> Operand:
+            for cell, part in zip(cells, self.split(branch, partition), strict=True):
+                self.store(cell, part)
+            return 0
+
+        self.choose(condition, partial(fill, term.operands[1]), partial(fill, term.operands[2]))
+        return list(map(self.load, cells))
+
+    def _split_pointwise(self, term: Term, partition: Partition) -> Parts:
+        kernel = POINTWISE[operator_of(term)]
+        left, right = term.operands
+        for is_first, single, other in ((False, right, left), (True, left, right)):
+            key = _find_only_key(single)
+            if key and self.units.partitions.find(other) is partition:
+                parts = self.split(other, partition)
+                index = self._find_part(self.value(key), partition)
+                part = self._pick(parts, index)
+                if single.kind is Kind.SET and term.kind in (Kind.CUP, Kind.DIFFERENCE):
+                    change = "insert" if term.kind is Kind.CUP else "remove"
+                    if change == "insert" or not is_first:
+                        return self._put(parts, index, self.call(change, part, self.value(key)))
+                elif single.kind is not Kind.SET and kernel == "override":
+                    operands = [part, self.value(single)][:: -1 if is_first else 1]
+                    return self._put(parts, index, self.call(kernel, *operands))
+        pairs = zip(self.split(left, partition), self.split(right, partition), strict=True)
+        if kernel:
+            return [self.call(kernel, *pair) for pair in pairs]
+        names = [self.units.name_for(("part", side)) for side in range(2)]
+        call = make(term.kind, *names, data=term.data)
+        self.units.origins.setdefault(call, term)
+        return [
+            self._write_with(self.value, call, dict(zip(names, pair, strict=True)))
+            for pair in pairs
+        ]
+
+    def _write_with(
+        self, write: Callable[[Term], Operand], term: Term, values: dict[Term, Operand]
+    ) -> Operand:
+        with self.repetition(), self.bind(values):
+            return write(term)
+
+    def _split_except(self, term: Term, parts: Parts, partition: Partition) -> Parts:
+        function, key, value = term.operands
+        slot = self._find_slot(parts, self.value(key), partition)
+        if slot is None:
+            index = self._find_part(self.value(key), partition)
+            part = self._pick(parts, index)
+            self.require(self.compare("ne", self.read_length(part), 0))  # it would be a sequence
+            slot = index, part, self.call("locate", part, self.value(key))
+            self.require(self.compare("sge", slot[2], 0))
+        index, part, position = slot
+        self.known.setdefault(make(Kind.APPLY, function, key), self.call("item", part, position))
+        return self._put(parts, index, self.call("replace", part, position, self.value(value)))
+
+    def _split_binder(self, term: Term, parts: Parts, partition: Partition) -> Parts:
+        """A FILTER or a FUNCTION, with the parts of its set."""
+        name, body = term.data, term.operands[1]
+
+        def build(keys: Operand) -> Operand:
+            with self.repetition():
+                size = self.call("count_elements", keys)
+                if term.kind is Kind.FILTER:
+                    return self.call(
+                        "make_subset", push_matches(self, name, keys, size, body), keys
+                    )
+                return self.map_items(name, keys, size, body, "make_function", keys)
+
+        if all(isinstance(part, int) for part in parts):
+            return list(map(build, parts))
+        first = self.mark()
+        self.loop_plainly(len(parts), lambda index: self._push(build(self._pick(parts, index))))
+        built = [self.call("get_pushed", first, index) for index in range(partition.width)]
+        self.store(self.word(h.STACK), first)
+        return built
+
+    def _push(self, value: Operand) -> None:
+        self.call("push", value)
+
+    def _find_slot(
+        self, parts: Parts, key: Operand, partition: Partition
+    ) -> tuple[Operand, Operand, Operand] | None:
+        """The index, the part and the position for a key, if the domain has never changed."""
+        name = make(Kind.VARIABLE, data=self.units.variables[partition.variable])
+        guessed = map(self.shapes.guess_domain, self.units.partitions.list_columns(name))
+        domains = list(filter(None, guessed))
+        whole = len(domains) == len(parts) and self.fold("join_pushed", [*domains], [len(parts)])
+        if not whole:
+            return None
+        position, is_inside = self.find_key(whole, key)
+        self.require(is_inside)
+        starts = list(accumulate(map(len, map(self.shapes.heap.items, domains)), initial=0))
+        if starts[-1] == len(parts):
+            index, position = position, 0
+        else:
+            index = 0
+            for own, start in enumerate(starts[1:-1], 1):
+                index = self.select(self.compare("uge", position, start), own, index)
+            position = self.compute(f"sub i64 {position}, {self._pick(starts[:-1], index)}")
+        part = self._pick(parts, index)
+        pairs = [(parts[index], domains[index])] if isinstance(index, int) else zip(parts, domains)
+        if not all(own in self.variables and self.fix_domain(own) == keys for own, keys in pairs):
+            self.require_domain(part, self._pick(domains, index))
+        return index, part, position
+
+    def _find_part(self, key: Operand, partition: Partition) -> Operand:
+        pivots = self.units.partitions.pivot_ids[partition]
+        index = self.call("find_part", pivots, int(partition.by_prefix), key)
+        self.require(self.compare("ult", index, partition.width))
+        return index
+
+    def _pick(self, parts: Parts, index: Operand) -> Operand:
+        picked = parts[0]
+        for own, part in enumerate(parts[1:], 1):
+            picked = self.select(self.compare("eq", index, own), part, picked)
+        return picked
+
+    def _put(self, parts: Parts, index: Operand, new: Operand) -> Parts:
+        return [
+            self.select(self.compare("eq", index, own), new, old) for own, old in enumerate(parts)
+        ]
+
+    def _join(self, parts: Parts) -> Operand:
+        return self.build("join_pushed", list(parts), len(parts)) if parts[1:] else parts[0]
+
+    # variables
+
+    def _read(self, name: Term) -> Operand:
+        if not self.units.partitions.of_name(name):
+            return super()._read(name)
+        return self._join(list(map(self.value, self.units.partitions.list_columns(name))))
+
+    def assign(self, name: Term, value: Operand) -> None:
+        super().assign(name, value)
+        for column in self.units.partitions.list_columns(name):
+            if column is not name:
+                self.known.pop(column, None)
+
+    def assign_term(self, name: Term, term: Term) -> None:
+        partitions = self.units.partitions
+        partition = partitions.of_name(name)
+        if not partition or partitions.of_name(term) is partition:
+            super().assign_term(name, term)
+            return
+        parts = self.split(term, partition)
+        for column, part in zip(partitions.list_columns(name), parts, strict=True):
+            self.assign(column, part)
+
+    # reading
+
+    def probe(self, term: Term) -> None:
+        if partition := self._find(term):
+            self.split(term, partition)
+        else:
+            super().probe(term)
+
+    def evaluate(self, term: Term) -> Operand:
+        partition = self._find(term.operands[0]) if term.operands else None
+        if partition and term.kind is Kind.APPLY and not term.has_effects:
+            function, key = term.operands
+            return self._read_entry("apply", function, self.value(key), partition)
+        if partition and operator_of(term) in DOMAINS:
+            return self._join(self.split(term, partition))
+        return super().evaluate(term)
+
+    def _read_entry(
+        self, kernel: str, function: Term, key: Operand, partition: Partition
+    ) -> Operand:
+        parts = self.split(function, partition)
+        if key not in self.partial and (slot := self._find_slot(parts, key, partition)):
+            return self.read_item(*slot[1:])
+        return self.call(kernel, self._pick(parts, self._find_part(key, partition)), key)
+
+    def _peek_anew(self, path: Term) -> Operand:
+        base = path.operands[0]
+        while operator_of(base) == SELECTION:
+            base = base.operands[0]
+        partition = self._find(base)
+        if partition is None:
+            return super()._peek_anew(path)
+        if operator_of(path) == SELECTION:
+            parts = self._select(path, partition)
+            flags = reduce(lambda left, right: self.compute(f"or i64 {left}, {right}"), parts)
+            is_decided = self.has_bits(flags, h.KIND_BITS, h.SET)
+            if not path.operands[2].free:
+                self.require(is_decided)
+                return self._join(parts)
+            return self.choose(
+                is_decided, partial(self._join, parts), partial(super()._peek_anew, path)
+            )
+        if path.kind is Kind.DOMAIN:
+            return self.value(path)
+        return self._read_entry("peek", base, self._peek(path.operands[1]), partition)
+
+    def _select(self, path: Term, partition: Partition) -> Parts:
+        if operator_of(path) != SELECTION:
+            parts = self.split(path, partition)
+            self.require(self.has_class(parts[0], h.SET))
+            return parts
+        return self._hoist(path, "select", partial(self._select_anew, path, partition))
+
+    def _select_anew(self, path: Term, partition: Partition) -> Parts:
+        """Leaves out the parts in which a constant has never been found."""
+        elements, field, wanted = path.operands
+        operands = self._peek(field), self._peek(wanted), int(operator_of(elements) == SELECTION)
+        parts = [self.call("select", part, *operands) for part in self._select(elements, partition)]
+        is_domain = elements.kind is Kind.DOMAIN
+        name = elements.operands[0] if is_domain else elements
+        if wanted.free or not self.units.partitions.of_name(name):
+            return parts
+        empty = self.value(make(Kind.SET))
+        kept = []
+        for part, column in zip(parts, self.units.partitions.list_columns(name), strict=True):
+            own = make(Kind.DOMAIN, column) if is_domain else column
+            if self.shapes.has_found(own, field, wanted):
+                kept.append(part)
+            else:
+                self.require(self.compare("eq", part, empty))
+        return kept or [empty]
+
+    def _hoist(self, term: Term, purpose: str, write: Callable[[], Parts]) -> Parts:
+        """What depends only on the state is computed at the start, if it may be needed often."""
+        if (term, purpose) in self._hoisted:
+            return self._hoisted[term, purpose]
+        is_frequent = self._open_loops or self._root.number == self.shapes.heap.words[h.STEPS]
+        if not (is_frequent and _reads_only_state(term)):
+            return write()
+        with self.at_start(has_tests=True):
+            self._hoisted[term, purpose] = write()
+        return self._hoisted[term, purpose]
+
+    def count_elements(self, term: Term) -> Operand:
+        partition = self._find(term)
+        if partition is None:
+            return super().count_elements(term)
+        sizes = [self.call("count_elements", part) for part in self.split(term, partition)]
+        return reduce(lambda left, right: self.compute(f"add i64 {left}, {right}"), sizes)
+
+    def list_elements(self, term: Term) -> Operand:
+        partition = self._find(term)
+        if partition is None or self._root.mode is Mode.VIEW:  # its result is on the stack
+            return super().list_elements(term)
+        parts = self.split(term, partition)
+        if all(isinstance(part, int) for part in parts):
+            return self._join(parts)
+        elements = self._list(term, partition, h.SET)
+        if operator_of(term) in DOMAINS:
+            self._listed_domains[elements] = term.operands[0]
+        return elements
+
+    def list_entries(self, function: Term) -> tuple[Operand, Operand]:
+        partition = self._find(function)
+        if partition is None or self._root.mode is Mode.VIEW:
+            return super().list_entries(function)
+        values = self._list(function, partition, h.FUNCTION)
+        return values, self.read_length(values)
+
+    def _find_entries(self, collection: Operand, name: Term) -> tuple[Term, Operand] | None:
+        function = self._listed_domains.get(collection)
+        if function is None or name in function.free:
+            return super()._find_entries(collection, name)
+        if make(Kind.APPLY, function, name) not in self.units.uses:
+            return None
+        return function, self.list_entries(function)[0]
+
+    def _list(self, term: Term, partition: Partition, kind: int) -> Operand:
+        def write() -> Parts:
+            parts = self.split(term, partition)
+            self.require(self.has_class(parts[0], kind))
+            buffer = self._find_buffer(self._buffers)
+            self._buffers += 1
+            listed = self.call("list_parts", self.push_all(list(parts)), buffer)
+            self.require(self.compare("ne", listed, 0))
+            self._lists.add(listed)
+            return [listed]
+
+        return self._keep(term, kind, partial(self._hoist, term, f"list {kind}", write), 1)[0]
+
+    def divide(self, binder: Term, write: Callable[[Term], Operand]) -> list[Code]:
+        """Each part has few values, so a memo knows the result for it, unless much else is read."""
+        elements, formula = binder.operands
+        whole = elements.operands[0] if elements.kind is Kind.DOMAIN else elements
+        partition = self._find(whole)
+        if partition is None or whole.kind not in NAMES or binder.has_effects:
+            return []
+        if binder.kind is not Kind.FILTER and self.analysis.narrow(binder) is not elements:
+            return []
+        name = self.units.name_for(("part", partition))
+        entries = [make(Kind.APPLY, function, binder.data) for function in (whole, name)]
+        own = name if elements is whole else make(Kind.DOMAIN, name)
+        divided = make(binder.kind, own, replace_part(formula, *entries), data=binder.data)
+        keys = self.units.list_keys(divided)
+        if name in formula.free or whole in divided.free or keys is None:
+            return []
+        if any(key.kind in (Kind.VARIABLE, Kind.NEXT) for key in keys):
+            return []
+        self.units.origins.setdefault(divided, binder)
+        for key in keys:
+            if name not in key.free:
+                self._peek(key)  # once for all parts
+        parts = self.split(whole, partition)
+        return [partial(self._write_with, write, divided, {name: part}) for part in parts]
+
+    def make_subset(self, first: Operand, whole: Operand) -> Operand:
+        return super().make_subset(first, h.FALSE if whole in self._lists else whole)
+
+    # tests
+
+    def apply_test(self, term: Term) -> Operand:
+        if term.kind not in (Kind.IN, Kind.SUBSETEQ, Kind.EQUAL) or term.has_effects:
+            return super().apply_test(term)
+        left, right = term.operands
+        if term.kind is Kind.IN and (partition := self._find(right)):
+            if not self.analysis.is_lazy(right):
+                return self._test_member(self.value(left), right, partition)
+        elif partition := self._find(left):
+            tests = self._list_tests(term, partition)
+            if tests:
+                return self.all_of(tests)
+        return super().apply_test(term)
+
+    def _test_member(self, element: Operand, elements: Term, partition: Partition) -> Operand:
+        part = self._pick(self.split(elements, partition), self._find_part(element, partition))
+        return self.check("contains", part, element)
+
+    def _list_tests(self, term: Term, partition: Partition) -> list[Code]:
+        """Tests of the parts of its first operand, whose conjunction is the formula; or none."""
+        left, right = term.operands
+        name = self.units.name_for(("part", partition))
+        if term.kind is Kind.IN and right.kind is Kind.FUNCTION_SET:
+            keys, values = right.operands
+            if self.analysis.is_lazy(keys):
+                return []
+            self.count_elements(keys)
+            domain = self.value(make(Kind.DOMAIN, left))
+            self.require(self.compare("eq", domain, self.value(keys)))
+            right = make(Kind.FUNCTION_SET, make(Kind.DOMAIN, name), values)
+        elif not (
+            term.kind is Kind.SUBSETEQ
+            or (term.kind is Kind.IN and right.kind is Kind.POWERSET)
+            or (term.kind is Kind.EQUAL and right.kind in _EMPTY and not right.operands)
+        ):
+            return []
+        if name in term.free:
+            return []
+        formula = make(term.kind, name, right)
+        self.units.origins.setdefault(formula, term)
+
+        parts = self.split(left, partition)
+        return [partial(self._write_with, self.test, formula, {name: part}) for part in parts]
+
+
+_EMPTY = (Kind.SET, Kind.TUPLE)
+
+
+def _reads_only_state(term: Term) -> bool:
+    """Is it a variable, its domain, or a selection of these by constants? These cannot fail."""
+    if operator_of(term) == SELECTION and term.operands[2].free:
+        return False
+    if operator_of(term) == SELECTION or term.kind is Kind.DOMAIN:
+        return _reads_only_state(term.operands[0])
+    return term.kind is Kind.VARIABLE
+
+
+def _find_only_key(term: Term) -> Term | None:
+    """The x of `{x}` or of `x :> y`."""
+    is_single = term.kind is Kind.SET and len(term.operands) == 1
+    return term.operands[0] if is_single or operator_of(term) == "TLC!:>" else None

@@ -1,0 +1,165 @@
+"""Guesses the shapes of the values of terms from a sample of the states.
+
+A guess only chooses the code. That code tests it, so a wrong one costs time, and never a result.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable
+from itertools import islice
+
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.tla.analysis import INTERVAL, is_constant, operator_of
+from spectrace.core.engines.native.tla.heap import Heap, class_of, encode_number
+from spectrace.core.engines.native.tla.units import Mode, Units, is_in_state
+from spectrace.core.tla.semantics.terms import BINDERS, NAMES, Kind, Term
+
+MAX_EXAMPLES = 600  # of a term
+CONSTANT_SHARE = 8  # when the heap is emptied, one part in this many may stay for constants
+
+Examples = frozenset[int]
+"""The ids of values that are like those of a term."""
+
+_LIKE_FIRST_OPERAND = frozenset(
+    {Kind.EXCEPT, Kind.FILTER, Kind.DIFFERENCE, Kind.CAP, Kind.CUP, Kind.ACTION}
+)
+_ITEM_OF_OPERAND = frozenset({Kind.CHOOSE, "Sequences!Head", "SequencesExt!Last"})
+_NUMBERS = frozenset({encode_number(0)})
+
+
+class Shapes:
+    """What flat code may assume about the values of a model.
+
+    recall_constant: gives the id of a constant unit's value, or 0 if it has not been needed yet.
+    fold: calls a kernel, and gives its result; None after a doubt.
+    """
+
+    def __init__(
+        self,
+        heap: Heap,
+        units: Units,
+        recall_constant: Callable[[int], int],
+        fold: Callable[[str, list[int], list[int]], int | None],
+    ) -> None:
+        self.heap = heap
+        self.recall_constant = recall_constant
+        self.fold = fold
+        self.embedded_end = 0
+        """The offset up to which the code needs the objects of the heap."""
+        self._units = units
+        self._states: list[list[int]] = []
+        self._ranges: defaultdict[Term, list[Term]] = defaultdict(list)
+        self._examples: dict[Term, Examples] = {}
+
+    def observe(self, states: list[list[int]]) -> None:
+        """Takes the ids of some states as the sample."""
+        self._states = states
+        self._examples.clear()
+        self._ranges.clear()
+        for term in self._units.uses:
+            if term.kind in BINDERS:
+                self._ranges[term.data].append(term.operands[0])
+
+    def embed(self, value: int) -> bool:
+        """May code hold this id? A late one would keep too much of the heap from being emptied."""
+        end = self.heap.end_of(value)
+        if end >= self.heap.words[h.LIMIT] // CONSTANT_SHARE:
+            return False
+        self.embedded_end = max(self.embedded_end, end)
+        return True
+
+    def guess_class(self, term: Term) -> int | None:
+        """The class of its values, if they have only one."""
+        return _only(map(class_of, self._list_examples(term)))
+
+    def guess_domain(self, term: Term) -> int | None:
+        """The domain of those of its values that are functions, if they have only one."""
+        domain = _only(map(self.heap.domain_of, self._list_functions(term)))
+        return domain if domain and self.heap.items(domain) and self.embed(domain) else None
+
+    def guess_sequence(self, term: Term) -> bool:
+        """Are those of its values that are functions sequences, and not all empty?"""
+        functions = self._list_functions(term)
+        return all(map(self.heap.is_sequence, functions)) and any(map(self.heap.items, functions))
+
+    def guess_size(self, term: Term) -> int | None:
+        """The greatest size of its sets and functions."""
+        sizes = [len(self.heap.items(value)) for value in self._list_objects(term)]
+        return max(sizes, default=None)
+
+    def has_found(self, elements: Term, field: Term, wanted: Term) -> bool:
+        """Has a set had an element with this constant in a field?"""
+        key, value = map(self._units.encode_constant, (field, wanted))
+        records = {item for item in self._list_items(elements) if class_of(item) == h.FUNCTION}
+        return value in self._find_entries(records, key)
+
+    def _list_objects(self, term: Term) -> list[int]:
+        return [value for value in self._list_examples(term) if not value & h.SCALAR_BITS]
+
+    def _list_functions(self, term: Term) -> list[int]:
+        return [value for value in self._list_objects(term) if value & h.FUNCTION]
+
+    def _list_examples(self, term: Term) -> Examples:
+        if term not in self._examples:
+            self._examples[term] = frozenset()  # a name may range over a set that mentions it
+            distinct = dict.fromkeys(self._find_examples(term))
+            self._examples[term] = frozenset(islice(distinct, MAX_EXAMPLES))
+        return self._examples[term]
+
+    def _find_examples(self, term: Term) -> Iterable[int]:
+        operator = operator_of(term)
+        if is_constant(term) and (value := self._find_constant(term)):
+            return [value]
+        if term.kind is Kind.BOUND:
+            return [item for part in self._ranges[term] for item in self._list_items(part)]
+        if term.kind in NAMES and is_in_state(term):
+            places = list(
+                map(self._units.layout.place_of, self._units.partitions.list_columns(term))
+            )
+            return [state[place] for state in self._states for place in places]
+        if operator is Kind.APPLY:
+            return self._list_entries(*term.operands)
+        if operator is Kind.DOMAIN:
+            return map(self.heap.domain_of, self._list_functions(term.operands[0]))
+        if operator is Kind.IF:
+            return [value for part in term.operands[1:] for value in self._list_examples(part)]
+        if operator in _LIKE_FIRST_OPERAND:
+            return self._list_examples(term.operands[0])
+        return self._list_items(term.operands[0]) if operator in _ITEM_OF_OPERAND else []
+
+    def _find_constant(self, term: Term) -> int:
+        unit = self._units.find(Mode.VALUE, term)
+        return (
+            self._units.encode_constant(term) or (unit and self.recall_constant(unit.number)) or 0
+        )
+
+    def _list_items(self, term: Term) -> Iterable[int]:
+        if operator_of(term) == INTERVAL:
+            return _NUMBERS
+        if term.kind is Kind.POWERSET:
+            return self._list_examples(term.operands[0])
+        if term.kind is Kind.SET:
+            return [value for part in term.operands for value in self._list_examples(part)]
+        objects = self._list_objects(term)
+        return [item for value in objects for item in self.heap.items(value)[:MAX_EXAMPLES]]
+
+    def _list_entries(self, function: Term, key: Term) -> Iterable[int]:
+        wanted = self._units.encode_constant(key) if is_constant(key) else 0
+        if not wanted:
+            return self._list_items(function)
+        return self._find_entries(self._list_functions(function), wanted)
+
+    def _find_entries(self, functions: Iterable[int], wanted: int) -> list[int]:
+        items = self.heap.items
+        return [
+            entry
+            for value in functions
+            for own, entry in zip(items(self.heap.domain_of(value))[:MAX_EXAMPLES], items(value))
+            if own == wanted
+        ]
+
+
+def _only(values: Iterable[int]) -> int | None:
+    distinct = set(values)
+    return distinct.pop() if len(distinct) == 1 else None

@@ -1,0 +1,523 @@
+"""What flat code has in place of kernels, for operands whose shapes are known or guessed.
+
+A shortcut gives None where it does not apply. Otherwise it gives the result of its kernel, and
+requires whatever the kernel would doubt.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial, reduce
+
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.tla.heap import class_of, decode_number, encode_number
+from spectrace.core.engines.native.tla.shapes import Shapes
+from spectrace.core.engines.native.tla.speculation import SpeculatingWriter
+from spectrace.core.engines.native.tla.writer import Code, Operand, Writer
+from spectrace.core.tla.semantics.terms import Term
+
+MAX_COMPARED = 6  # elements of a constant set, one by one
+MAX_BUILT = 6  # items of an object that is looked up by them
+MAX_FOLDED = 64  # items of an object from which another is computed at compile time
+KERNEL_WORK = 12  # the instructions of a kernel that is inlined
+SCANNED = 8  # ids that one vector instruction compares
+
+CACHED = (
+    *("replace", "insert", "remove", "union", "intersection", "difference", "is_subset", "search"),
+    *("append", "pair", "singleton", "override", "concatenate", "subsequence", "interval", "image"),
+    *("contains", "check_pair", "count_copies", "select", "find_part", "take_part"),
+)
+"""The kernels whose results flat code keeps."""
+_TAGS = (*CACHED, "select again", "make_set", "make_function", "join_pushed")
+_MULTIPLIERS = (0x9E3779B97F4A7C15, 0xD6E8FEB86659FD93, 0xA0761D6478BD642F, 0xE7037ED1A0B428DB)
+
+
+class ShapeWriter(SpeculatingWriter):
+    """Reads the heap, and tests the shapes of values."""
+
+    shapes: Shapes
+
+    def __init__(self, name_kernel: Callable[[str], str]) -> None:
+        super().__init__(name_kernel)
+        self.terms: dict[Operand, Term] = {}
+        """For some registers, a term with that value."""
+        self.variables: dict[Operand, Term] = {}
+        """The registers that hold a variable of the current state."""
+        self.classes: dict[Operand, int] = {}
+        """The certain class of some registers. NUMBER stands for a small one."""
+        self.positions: dict[tuple[Operand, int], Operand] = {}
+        """For some registers and constant sets, the certain position of the element."""
+        self.conditions: dict[Operand, Operand] = {}
+        """For some registers with a Boolean, the condition that it is TRUE."""
+        self.naturals: set[Operand] = set()
+        """Registers with a plain number that is not negative."""
+        self.partial: set[Operand] = set()
+        """Registers that may have no value, though nothing has failed."""
+        self._tested: set[Term] = set()
+
+    def read_variable(self, name: Term) -> Operand:
+        raise NotImplementedError
+
+    def compare(self, relation: str, left: Operand, right: Operand) -> Operand:
+        if relation == "eq" and right == h.TRUE and left in self.conditions:
+            return self.conditions[left]
+        if relation == "sge" and right == 0 and left in self.naturals:
+            return 1
+        if relation == "ne" and right == 0 and left in self.classes:
+            return 1
+        return super().compare(relation, left, right)
+
+    def select(self, condition: Operand, if_true: Operand, if_false: Operand) -> Operand:
+        result = super().select(condition, if_true, if_false)
+        if (if_true, if_false) == (h.TRUE, h.FALSE):
+            self.conditions[result] = condition
+            self.classes[result] = h.BOOLEAN
+        return result
+
+    # the heap
+
+    def point_to(self, value: Operand, word: Operand) -> Operand:
+        """A pointer to a word of an object."""
+        field = self.compute_once(f"getelementptr i64, ptr %p, i64 {h.HEAP}")
+        heap = self.compute_once(f"load ptr, ptr {field}")
+        start = self.compute(f"getelementptr i16, ptr {heap}, i64 {value}")
+        return self.compute(f"getelementptr i32, ptr {start}, i64 {word}")
+
+    def read_id(self, pointer: Operand) -> Operand:
+        return self.compute(f"zext i32 {self.compute(f'load i32, ptr {pointer}')} to i64")
+
+    def read_word(self, value: Operand, word: Operand) -> Operand:
+        """Objects never change, so each word is read once."""
+        return self.reuse(f"{value}[{word}]", lambda: self.read_id(self.point_to(value, word)))
+
+    def read_item(self, value: Operand, position: Operand) -> Operand:
+        if isinstance(value, int) and isinstance(position, int) and _is_object(value):
+            items = self.shapes.heap.items(value)
+            return items[position] if 0 <= position < len(items) else 0  # in code that never runs
+        return self.read_word(value, self.compute(f"add i64 {position}, {h.ITEMS // h.ID_BYTES}"))
+
+    def read_length(self, value: Operand) -> Operand:
+        if isinstance(value, int):
+            return len(self.shapes.heap.items(value)) if _is_object(value) else 0
+        return self.compute(f"lshr i64 {self.read_word(value, h.HEADER)}, {h.LENGTH_SHIFT}")
+
+    # shapes
+
+    def has_bits(self, value: Operand, mask: int, bits: int) -> Operand:
+        return self.compare("eq", self.compute(f"and i64 {value}, {mask}"), bits)
+
+    def has_class(self, value: Operand, wanted: int) -> Operand:
+        """This is false for a big number."""
+        if value in self.classes:
+            return int(self.classes[value] == wanted)
+        if wanted == h.NUMBER:
+            return self.has_bits(value, h.SMALL_BIT, h.SMALL_BIT)
+        return self.has_bits(value, h.KIND_BITS if _is_object(wanted) else h.CLASS_MASK, wanted)
+
+    def guess_class(self, value: Operand) -> int | None:
+        if isinstance(value, int):
+            return class_of(value)
+        if value in self.classes:
+            return self.classes[value]
+        return self.shapes.guess_class(self.terms[value]) if value in self.terms else None
+
+    def require_numbers(self, *values: Operand) -> None:
+        for value in values:
+            self.require(self.has_class(value, h.NUMBER))
+
+    def require_comparable(self, value: Operand, other_class: int) -> None:
+        """Requires that a value can be compared with the scalars of a class."""
+        if other_class == h.MODEL_VALUE:
+            return
+        is_same = self.has_class(value, other_class)
+        if self.guess_class(value) != other_class:
+            is_same = self.either(is_same, self.has_class(value, h.MODEL_VALUE))
+        self.require(is_same)
+
+    def require_sequence(self, value: Operand) -> None:
+        self.require(self.has_class(value, h.FUNCTION))
+        if not isinstance(value, int):
+            self.require(self.has_bits(self.read_word(value, h.HEADER), h.SEQUENCE, h.SEQUENCE))
+        elif _is_object(value):
+            self.require(int(self.shapes.heap.is_sequence(value)))
+
+    def guess_sequence(self, value: Operand) -> bool:
+        return value in self.terms and self.shapes.guess_sequence(self.terms[value])
+
+    def fix_domain(self, function: Operand) -> int | None:
+        """The domain that a function has always had, which is required from here on."""
+        if isinstance(function, int):
+            is_function = class_of(function) == h.FUNCTION
+            return self.shapes.heap.domain_of(function) if is_function else None
+        name = self.variables.get(function)
+        term = name or self.terms.get(function)
+        domain = self.shapes.guess_domain(term) if term else None
+        if domain and not name:
+            self.require_domain(function, domain)
+        elif domain and name and name not in self._tested:
+            self._tested.add(name)
+            with self.at_start(has_tests=True):
+                self.require_domain(self.read_variable(name), domain)
+        return domain
+
+    def require_domain(self, function: Operand, domain: Operand) -> None:
+        self.require(self.has_class(function, h.FUNCTION))
+        self.require(self.compare("eq", self.read_word(function, h.DOMAIN), domain))
+
+    def find_key(self, domain: int, key: Operand) -> tuple[Operand, Operand]:
+        """The position of a value in a constant set, and the condition that it has one."""
+        keys = self.shapes.heap.items(domain)
+        if (key, domain) in self.positions:
+            return self.positions[key, domain], 1
+        step = keys[1] - keys[0] if len(keys) > 1 else 2
+        position: Operand = len(keys)
+        if isinstance(key, int):
+            position = [*keys, key].index(key)
+        elif _is_progression(keys, step):
+            position = self.count_steps(key, keys[0], step)
+        elif len(keys) <= MAX_COMPARED:
+            for index, own in enumerate(keys):
+                position = self.select(self.compare("eq", key, own), index, position)
+        else:
+            position = self.call_cached("search", domain, key)
+        return position, self.compare("ult", position, len(keys))
+
+    def count_steps(self, value: Operand, first: int, step: int) -> Operand:
+        """(value - first) / step for a power of 2. A remainder makes it huge, as a sign does."""
+        distance = self.compute(f"sub i64 {value}, {first}")
+        if isinstance(distance, int):
+            return h.ID_MASK if distance % step else min(distance // step, h.ID_MASK)
+        rotation = f"i64 {distance}, i64 {distance}, i64 {step.bit_length() - 1}"
+        instruction = f"call i64 @llvm.fshr.i64({rotation})"
+        return self.reuse(instruction, partial(self.compute, instruction))
+
+    # the cache
+
+    def fold(self, kernel: str, items: list[Operand], arguments: list[Operand]) -> int | None:
+        """The result of a kernel on small constants, which may build an object from items."""
+        pushed = [item for item in items if isinstance(item, int)]
+        constants = [argument for argument in arguments if isinstance(argument, int)]
+        if len(pushed) < len(items) or len(constants) < len(arguments):
+            return None
+        return self.shapes.fold(kernel, pushed, constants)
+
+    def call_cached(self, kernel: str, *arguments: Operand) -> Operand:
+        if self._is_quick(kernel, arguments):
+            folded = self.fold(kernel, [], list(arguments))
+            if folded is not None:
+                return folded
+        call = partial(Writer.call, self, kernel, *arguments)
+        if kernel == "select":
+            return self.look_up("select again" if arguments[3] else kernel, arguments[:3], call)
+        return self.look_up(kernel, arguments, call)
+
+    def _is_quick(self, kernel: str, arguments: Sequence[Operand]) -> bool:
+        if kernel != "interval":
+            return kernel != "select"
+        low, high = arguments
+        is_known = isinstance(low, int) and isinstance(high, int) and low & high & h.SMALL_BIT
+        return bool(is_known) and decode_number(int(high)) - decode_number(int(low)) < MAX_FOLDED
+
+    def look_up(self, tag: str, operands: Sequence[Operand], compute: Code) -> Operand:
+        """The result of an operator from the cache of flat code, which `compute` fills.
+
+        An entry has three or seven operands, and the result. The tag is added to its index, so two
+        operators never have the same entry for the same operands.
+        """
+        write = partial(self._look_up_entry, _TAGS.index(tag), operands, compute)
+        return self.reuse(f"{tag} {operands}", write)
+
+    def _look_up_entry(self, tag: int, operands: Sequence[Operand], compute: Code) -> Operand:
+        is_wide = len(operands) > 3
+        padded = [*operands, *[0] * ((7 if is_wide else 3) - len(operands))]
+        last = padded.pop()
+        words = [
+            self.compute(f"or i64 {lower}, {self.compute(f'shl i64 {upper}, {h.ID_BITS}')}")
+            for lower, upper in zip(padded[::2], padded[1::2], strict=True)
+        ]
+        hashed: Operand = 0
+        for word, multiplier in zip([*words, last], _MULTIPLIERS):
+            hashed = self.compute(
+                f"add i64 {hashed}, {self.compute(f'mul i64 {word}, {multiplier}')}"
+            )
+        bits = h.WIDE_RESULT_BITS if is_wide else h.RESULT_BITS
+        size = len(words) + 1
+        table = self.word((h.WIDE_RESULTS if is_wide else h.RESULTS) // 8 + size * tag)
+        index = self.compute(f"lshr i64 {hashed}, {64 - bits}")
+        entry = self.compute(f"getelementptr [{size} x i64], ptr {table}, i64 {index}")
+        places = [self.compute(f"getelementptr i64, ptr {entry}, i64 {n}") for n in range(size)]
+        result = self.compute(f"getelementptr i32, ptr {places[-1]}, i64 1")
+        different = self.compute(f"xor i64 {self.read_id(places[-1])}, {last}")
+        for place, word in zip(places, words):
+            own = self.compute(f"xor i64 {self.load(place)}, {word}")
+            different = self.compute(f"or i64 {different}, {own}")
+
+        def fill() -> Operand:
+            value = compute()
+            self.require(self.compare("eq", self.load(self.word(h.STATUS)), 0))
+            for place, word in zip(places, [*words, last], strict=True):
+                self.store(place, word)
+            self.store(result, self.compute(f"trunc i64 {value} to i32"), "i32")
+            return value
+
+        return self.rarely(self.compare("eq", different, 0), self.read_id(result), fill)
+
+
+def _is_object(value: int) -> bool:
+    return not value & h.SCALAR_BITS
+
+
+def _is_progression(keys: Sequence[int], step: int) -> bool:
+    """Do they ascend in equal steps that are a power of 2, as numbers and model values often do?"""
+    if not keys or step <= 0 or step & step - 1:
+        return False
+    return list(keys) == list(range(keys[0], keys[0] + step * len(keys), step))
+
+
+def _is_scalar(guessed: int | None) -> bool:
+    return guessed is not None and not _is_object(guessed)
+
+
+# comparisons
+
+
+def _test_truth(code: ShapeWriter, value: Operand) -> Operand:
+    code.require(code.has_class(value, h.BOOLEAN))
+    return code.compare("eq", value, h.TRUE)
+
+
+def _test_equal(code: ShapeWriter, left: Operand, right: Operand) -> Operand | None:
+    if left == right:
+        return 1
+    sides = [(left, right), (right, left)]
+    for known, other in sorted(sides, key=lambda side: not isinstance(side[0], int)):
+        guessed = code.guess_class(known)
+        if guessed is not None and _is_scalar(guessed):
+            code.require(code.has_class(known, guessed))
+            code.require_comparable(other, guessed)
+            return code.compare("eq", left, right)
+    is_equal = code.compare("eq", left, right)
+    if code.guess_class(left) is None and code.guess_class(right) is None:
+        return None
+    code.choose(is_equal, lambda: 0, partial(code.call_cached, "check_pair", left, right))
+    return is_equal
+
+
+def _test_empty(code: ShapeWriter, value: Operand, empty: Operand) -> Operand | None:
+    if not isinstance(empty, int):
+        return None
+    code.require_comparable(value, class_of(empty))
+    return code.compare("eq", value, empty)
+
+
+def _test_class(code: ShapeWriter, value: Operand, wanted: int) -> Operand | None:
+    if code.guess_class(value) != wanted:
+        return None
+    code.require(code.has_class(value, wanted))
+    return 1
+
+
+# numbers
+
+
+def _narrow(code: ShapeWriter, value: Operand) -> Operand:
+    """The id of a small number as an i32, whose order is that of the numbers."""
+    code.require_numbers(value)
+    return code.compute(f"trunc i64 {value} to i32")
+
+
+def _test_order(relation: str, code: ShapeWriter, left: Operand, right: Operand) -> Operand:
+    if isinstance(left, int) and isinstance(right, int) and left & right & h.SMALL_BIT:
+        return int(decode_number(left) < decode_number(right) + (relation == "sle"))
+    return code.compute(f"icmp {relation} i32 {_narrow(code, left)}, {_narrow(code, right)}")
+
+
+def _test_between(code: ShapeWriter, value: Operand, low: Operand, high: Operand) -> Operand | None:
+    if code.guess_class(value) != h.NUMBER:
+        return None
+    tests = _test_order("sle", code, low, value), _test_order("sle", code, value, high)
+    return code.compute(f"and i1 {tests[0]}, {tests[1]}")
+
+
+def _test_natural(code: ShapeWriter, value: Operand) -> Operand | None:
+    is_number = code.guess_class(value) == h.NUMBER
+    return _test_order("sle", code, encode_number(0), value) if is_number else None
+
+
+def _calculate(operation: int, code: ShapeWriter, left: Operand, right: Operand) -> Operand | None:
+    operation &= ~h.INTERMEDIATE
+    if isinstance(left, int) and isinstance(right, int):
+        return code.fold("calculate", [], [operation, left, right])
+    if operation not in (h.ADD, h.SUBTRACT):
+        return None
+    first, second = (
+        code.compute(f"sext i32 {_narrow(code, value)} to i64") for value in (left, right)
+    )
+    # An id is twice the number, plus 1.
+    doubled = code.compute(f"sub i64 {second}, 1")
+    wide = code.compute(f"{'add' if operation == h.ADD else 'sub'} i64 {first}, {doubled}")
+    narrow = code.compute(f"trunc i64 {wide} to i32")
+    code.require(code.compare("eq", code.compute(f"sext i32 {narrow} to i64"), wide))
+    result = code.compute(f"zext i32 {narrow} to i64")
+    code.classes[result] = h.NUMBER
+    return result
+
+
+# sets
+
+
+def _count_elements(code: ShapeWriter, elements: Operand) -> Operand:
+    code.require(code.has_class(elements, h.SET))
+    return code.read_length(elements)
+
+
+def _item(code: ShapeWriter, collection: Operand, position: Operand) -> Operand:
+    item = code.read_item(collection, position)
+    if isinstance(collection, int) and isinstance(item, str) and class_of(collection) == h.SET:
+        code.positions[item, collection] = position
+        items = code.shapes.heap.items(collection)
+        classes = {own & h.CLASS_MASK if own & 3 == h.ATOM_BIT else class_of(own) for own in items}
+        if len(classes) == 1 and h.BIG_NUMBER not in classes:
+            code.classes[item] = classes.pop()
+    return item
+
+
+def _test_contains(code: ShapeWriter, elements: Operand, value: Operand) -> Operand | None:
+    guessed = code.guess_class(value)
+    if isinstance(elements, int):
+        return _test_listed(code, elements, value)
+    size = code.shapes.guess_size(code.terms[elements]) if elements in code.terms else None
+    if guessed is None or not _is_scalar(guessed) or size is None or size > SCANNED:
+        return None
+    code.require(code.has_class(value, guessed))
+    length = _count_elements(code, elements)
+    code.require(code.compare("ule", length, SCANNED))
+    if guessed != h.MODEL_VALUE:
+        common = code.read_word(elements, h.ELEMENT_CLASS)
+        classes = [code.compare("eq", common, own) for own in (guessed, h.MODEL_VALUE)]
+        code.require(code.either(*classes))
+    vector = f"<{SCANNED} x i32>"
+    pointer = code.point_to(elements, h.ITEMS // h.ID_BYTES)
+    items = code.compute(f"load {vector}, ptr {pointer}, align 4")
+    narrow = code.compute(f"trunc i64 {value} to i32")
+    first = code.compute(f"insertelement {vector} poison, i32 {narrow}, i64 0")
+    copies = code.compute(
+        f"shufflevector {vector} {first}, {vector} poison, {vector} zeroinitializer"
+    )
+    matches = code.compute(f"icmp eq {vector} {items}, {copies}")
+    mask = code.compute(f"bitcast <{SCANNED} x i1> {matches} to i{SCANNED}")
+    beyond = code.compute(f"shl i64 -1, {length}")
+    wide = code.compute(f"zext i{SCANNED} {mask} to i64")
+    return code.compare("ne", code.compute(f"or i64 {wide}, {beyond}"), beyond)
+
+
+def _test_listed(code: ShapeWriter, elements: int, value: Operand) -> Operand | None:
+    """Is a value in a constant set of scalars?"""
+    items = code.shapes.heap.items(elements) if class_of(elements) == h.SET else [0]
+    classes = set(map(class_of, items[:MAX_FOLDED])) - {h.MODEL_VALUE}
+    if len(items) > MAX_FOLDED or len(classes) > 1 or not all(map(_is_scalar, classes)):
+        return None
+    code.require_comparable(value, classes.pop() if classes else h.MODEL_VALUE)
+    if len(items) > MAX_COMPARED:
+        return code.find_key(elements, value)[1]
+    return reduce(code.either, [0, *[code.compare("eq", value, item) for item in items]])
+
+
+# functions
+
+
+def _find_entry(
+    code: ShapeWriter, function: Operand, key: Operand
+) -> tuple[Operand, Operand] | None:
+    """The position of a key, and the condition that the function has it."""
+    if domain := code.fix_domain(function):
+        return code.find_key(domain, key)
+    if not code.guess_sequence(function):
+        return None
+    code.require_sequence(function)
+    position = code.count_steps(key, encode_number(1), 2)
+    return position, code.compare("ult", position, code.read_length(function))
+
+
+def _locate(code: ShapeWriter, function: Operand, key: Operand) -> Operand | None:
+    entry = _find_entry(code, function, key)
+    if entry is None:
+        return None
+    code.require(entry[1])
+    code.naturals.add(entry[0])
+    return entry[0]
+
+
+def _apply(code: ShapeWriter, function: Operand, key: Operand) -> Operand | None:
+    position = _locate(code, function, key)
+    return None if position is None else code.read_item(function, position)
+
+
+def _peek(code: ShapeWriter, function: Operand, key: Operand) -> Operand:
+    is_function = function not in code.partial and code.guess_class(function) == h.FUNCTION
+    entry = _find_entry(code, function, key) if is_function else None
+    if entry is None:
+        result: Operand = Writer.call(code, "peek", function, key)
+        code.add_work(KERNEL_WORK)
+    elif entry[1] == 1:
+        return code.read_item(function, entry[0])
+    else:
+        item = code.read_item(function, code.select(entry[1], entry[0], 0))
+        result = code.select(entry[1], item, 0)
+    code.partial.add(result)
+    return result
+
+
+def _count_values(code: ShapeWriter, function: Operand) -> Operand | None:
+    domain = code.fix_domain(function)
+    return code.read_length(domain) if domain else None
+
+
+def _count_entries(code: ShapeWriter, sequence: Operand) -> Operand:
+    code.require_sequence(sequence)
+    return code.read_length(sequence)
+
+
+def _length(code: ShapeWriter, value: Operand) -> Operand | None:
+    if code.guess_class(value) != h.FUNCTION:
+        return None
+    length = code.to_id(_count_entries(code, value))
+    code.classes[length] = h.NUMBER
+    return length
+
+
+def _test_domain(code: ShapeWriter, value: Operand, keys: Operand) -> Operand | None:
+    is_function = code.guess_class(value) == h.FUNCTION
+    return 1 if is_function and code.fix_domain(value) == keys else None
+
+
+Shortcut = Callable[..., Operand | None]
+
+TESTS: dict[str, Shortcut] = {
+    "truth": _test_truth,
+    "equal": _test_equal,
+    "equal_atom": _test_equal,
+    "equal_empty": _test_empty,
+    "has_class": _test_class,
+    "less": partial(_test_order, "slt"),
+    "at_most": partial(_test_order, "sle"),
+    "is_between": _test_between,
+    "is_natural": _test_natural,
+    "contains": _test_contains,
+    "has_domain": _test_domain,
+}
+
+VALUES: dict[str, Shortcut] = {
+    "calculate": lambda code, operation, *operands: _calculate(operation, code, *operands),
+    "add": partial(_calculate, h.ADD),
+    "subtract": partial(_calculate, h.SUBTRACT),
+    "count_elements": _count_elements,
+    "item": _item,
+    "locate": _locate,
+    "apply": _apply,
+    "peek": _peek,
+    "domain": ShapeWriter.fix_domain,
+    "count_values": _count_values,
+    "count_entries": _count_entries,
+    "length": _length,
+}

@@ -1,0 +1,243 @@
+"""Writes code that assumes things, and leaves the function where an assumption turns out false.
+
+It computes and tests nothing twice on one path, folds constants, and can take code back.
+"""
+
+from __future__ import annotations
+
+import operator
+import re
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from copy import copy
+from dataclasses import dataclass
+from math import inf
+
+from spectrace.core.engines.native.tla.writer import Code, Operand, Writer
+
+MAX_UNROLLED = 16  # times
+LOOP_WEIGHT = 8  # a guess of how often a loop runs, which BRANCH_SHARE then reduces
+BRANCH_SHARE = 0.4  # and of how often a branch is taken
+
+_FREE = ("getelementptr", "zext", "trunc")
+_PURE = (*_FREE, "add", "sub", "mul", "and", "or", "xor", "shl", "lshr", "icmp", "select", "sext")
+_ON_CONSTANTS = re.compile(r"(add|sub|mul|and|or|shl|lshr) i64 (\d+), (\d+)")
+_OPERATIONS = {
+    "add": operator.add,
+    "sub": operator.sub,
+    "mul": operator.mul,
+    "and": operator.and_,
+    "or": operator.or_,
+    "shl": operator.lshift,
+    "lshr": operator.rshift,
+}
+_RELATIONS = {name: getattr(operator, name) for name in ("eq", "ne", "lt", "le", "gt", "ge")}
+_LIKELY = ', !prof !{!"branch_weights", i32 2000, i32 1}'
+
+
+@dataclass(frozen=True, eq=False)
+class _Limit:
+    """How far the function may grow in an attempt."""
+
+    lines: float
+    work: float
+
+
+class _TooLong(Exception):
+    """Its argument is the limit."""
+
+
+class SpeculatingWriter(Writer):
+    """Its function has a block `miss`, which gets control when a test of `require` fails."""
+
+    max_unrolled_lines = 0
+    _revocable: tuple[str, ...] = (
+        "known",
+        "_available",
+        "_block",
+        "_limits",
+        "_is_unrolled",
+        "work",
+        "_open_loops",
+        "_frequency",
+    )
+    """The attributes that an attempt restores."""
+
+    def __init__(self, name_kernel: Callable[[str], str]) -> None:
+        super().__init__(name_kernel)
+        self.work = 0.0
+        """About how many instructions a run of the code so far takes."""
+        self._frequency = 1.0  # a guess of how often the code at this point runs
+        self._available: dict[str, Operand] = {}  # instructions whose results are at hand
+        self._limits: tuple[_Limit, ...] = ()
+        self._is_unrolled = False  # the innermost loop
+        self._prologue = ["br label %prologue", "prologue:"]
+        self._prologue_end: tuple[str, dict[str, Operand]] = "prologue", {}
+        self._block = "body"
+
+    def finish_with_miss(self, name: str, result: Operand, recover: Code) -> str:
+        """`recover` writes the block `miss`."""
+        self._lines.append(f"ret i64 {result}")
+        self._available = {}
+        self._start("miss")
+        recovered = recover()
+        self._lines = [*self._prologue, "br label %body", "body:", *self._lines]
+        return self.finish(name, recovered)
+
+    # instructions
+
+    def compute(self, instruction: str) -> Operand:
+        if instruction.partition(" ")[0] not in _PURE:
+            return self._append(instruction)
+        if match := _ON_CONSTANTS.fullmatch(instruction):
+            return int(_OPERATIONS[match[1]](int(match[2]), int(match[3]))) % 2**64
+        return self.reuse(instruction, lambda: self._append(instruction))
+
+    def reuse(self, key: str, write: Code) -> Operand:
+        """The result of code that gives the same each time, and so is written once for a path."""
+        if key not in self._available:
+            result = write()
+            self._available[key] = result
+        return self._available[key]
+
+    def add_work(self, instructions: int) -> None:
+        self.work += instructions * self._frequency
+
+    def _append(self, instruction: str) -> Operand:
+        self.add_work(not instruction.startswith(_FREE))
+        for limit in self._limits:
+            if len(self._lines) > limit.lines or self.work > limit.work:
+                raise _TooLong(limit)
+        return super().compute(instruction)
+
+    def compare(self, relation: str, left: Operand, right: Operand) -> Operand:
+        if isinstance(left, int) and isinstance(right, int) and 0 <= left | right < 2**63:
+            return int(_RELATIONS[relation[-2:]](left, right))
+        return super().compare(relation, left, right)
+
+    def select(self, condition: Operand, if_true: Operand, if_false: Operand) -> Operand:
+        if isinstance(condition, int):
+            return if_true if condition else if_false
+        return super().select(condition, if_true, if_false)
+
+    def either(self, left: Operand, right: Operand) -> Operand:
+        """The disjunction of two conditions, without a branch."""
+        if isinstance(left, int):
+            return 1 if left else right
+        return self.compute(f"or i1 {left}, {right}")
+
+    # assumptions
+
+    def require(self, condition: Operand) -> None:
+        def test() -> Operand:
+            self.leave_unless(condition, "miss")
+            return 1
+
+        if condition != 1:
+            self.reuse(f"require {condition}", test)
+
+    def leave_unless(self, condition: Operand, target: str) -> None:
+        following = self._new_label()
+        self._lines.append(f"br i1 {condition}, label %{following}, label %{target}{_LIKELY}")
+        self._start(following)
+
+    def rarely(self, is_usual: Operand, usual: Operand, write_rare: Code) -> Operand:
+        """A value that is at hand, or else the result of code whose work does not count."""
+        before, rare, after = self._block, self._new_label(), self._new_label()
+        self._lines.append(f"br i1 {is_usual}, label %{after}, label %{rare}{_LIKELY}")
+        self._start(rare)
+        work, limits, self._limits = self.work, self._limits, ()
+        with self.region():
+            result = f"[{write_rare()}, %{self._block}]"
+        self.work, self._limits = work, limits
+        self._jump(after)
+        self._start(after)
+        return self.compute(f"phi i64 [{usual}, %{before}], {result}")
+
+    @contextmanager
+    def at_start(self, has_tests: bool) -> Iterator[None]:
+        """A block for code that runs once, before all else. That with tests comes second."""
+        if self._lines is self._prologue:
+            yield
+            return
+        outer = self._lines, self._block, self._available, self.known, self._limits, self.work
+        self._limits, self.known = (), {}
+        self._lines, self._available = self._head, {}
+        if has_tests:
+            self._lines, (self._block, self._available) = self._prologue, self._prologue_end
+        yield
+        if has_tests:
+            self._prologue_end = self._block, self._available
+        self._lines, self._block, self._available, self.known, self._limits, self.work = outer
+
+    # control
+
+    @contextmanager
+    def region(self) -> Iterator[None]:
+        outer = self._available, self._frequency
+        self._available = dict(self._available)
+        self._frequency *= BRANCH_SHARE
+        with self.scope():
+            yield
+        self._available, self._frequency = outer
+
+    def attempt(self, write: Code, lines: float, work: float = inf) -> Operand | None:
+        """Writes some code. If it exceeds a limit, it is taken back, and the result is None."""
+        before = {name: copy(getattr(self, name)) for name in self._revocable}
+        start = len(self._lines)
+        limit = _Limit(start + lines, self.work + work * self._frequency)
+        self._limits += (limit,)
+        try:
+            result = write()
+        except _TooLong as error:
+            if error.args[0] is not limit:
+                raise
+            del self._lines[start:]
+            vars(self).update(before)
+            return None
+        self._limits = self._limits[:-1]
+        return result
+
+    def loop(self, times: Operand, body: Callable[[Operand], Operand | None]) -> Operand:
+        outer = self._is_unrolled
+        if isinstance(times, int) and times <= MAX_UNROLLED:
+            self._is_unrolled = True
+            lines = self.max_unrolled_lines if times > 1 else inf
+            index = self.attempt(lambda: self._unroll(times, body), lines)
+            self._is_unrolled = outer
+            if index is not None:
+                return index
+        return self.loop_plainly(times, body)
+
+    def loop_plainly(self, times: Operand, body: Callable[[Operand], Operand | None]) -> Operand:
+        outer, self._is_unrolled = self._is_unrolled, False
+        work = self.work
+        index = super().loop(times, body)
+        self.work += (self.work - work) * (2 * times if isinstance(times, int) else LOOP_WEIGHT)
+        self._is_unrolled = outer
+        return index
+
+    def _unroll(self, times: int, body: Callable[[Operand], Operand | None]) -> Operand:
+        after = self._new_label()
+        exits: list[str] = []
+        available: dict[str, Operand] = {}  # at the first exit
+        last = times
+        for index in range(times):
+            with self.repetition():
+                is_done = body(index)
+            if is_done == 1:
+                last = index
+                break
+            if is_done:
+                available = available if exits else dict(self._available)
+                exits.append(f"[{index}, %{self._block}]")
+                following = self._new_label()
+                self._branch(is_done, after, following)
+                self._start(following)
+        if not exits:
+            return last
+        exits.append(f"[{last}, %{self._block}]")
+        self._jump(after)
+        self._start(after)
+        self._available = available
+        return self.compute(f"phi i64 {', '.join(exits)}")

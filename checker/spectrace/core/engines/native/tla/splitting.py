@@ -1,0 +1,124 @@
+"""Chooses the variables to split, and where, from the first states of a search."""
+
+from __future__ import annotations
+
+from random import Random
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.searching.worker import Rows
+from spectrace.core.engines.native.tla.heap import PARTS, Context, Heap, class_of
+from spectrace.core.engines.native.tla.machine import Machine
+from spectrace.core.engines.native.tla.partition import Partition
+
+# A variable with more states for each of its values is better left whole.
+STATES_PER_COLLECTION = 3
+STATES_PER_FUNCTION = 5  # whose domain is constant, so that its parts cost little
+PATIENCE = 3  # a long search allows so many times as many of these
+MAX_PARTS = 6
+MAX_SAMPLED = 1500  # values of a variable
+MAX_ITEMS = 200  # of a value, on average
+MAX_KEYS = 3000  # of all these values
+MAX_CUTS = 16  # that are tried in each part
+MIN_GAIN = 1.25  # the values of the whole, for each of its most varied part
+ENOUGH_VALUES = 60  # a part with no more in the sample is not cut again
+
+Hashes = NDArray[np.uint64]
+"""For each value and each n, a hash of its entries for the first n keys."""
+
+
+def choose_partitions(machine: Machine, rows: Rows, is_long: bool) -> list[Partition]:
+    """The rows must have no split variable."""
+    ids = np.ascontiguousarray(rows[:, machine.key_words :]).view(np.uint32)
+    partitions = []
+    with machine.borrow() as context:
+        for index, place in enumerate(machine.layout.places):
+            values = sorted(set(ids[:, place].tolist()))
+            most = STATES_PER_FUNCTION * (PATIENCE if is_long else 1)
+            sample = values[:: 1 + len(values) // MAX_SAMPLED]
+            if len(values) * most < len(rows) or any(value & h.SCALAR_BITS for value in sample):
+                continue
+            is_constant = len({_keys_of(machine.heap, value) for value in sample}) == 1
+            if is_constant or len(values) * STATES_PER_COLLECTION >= len(rows):
+                partitions.append(_choose_partition(machine, context, index, sample))
+    return list(filter(None, partitions))
+
+
+def _choose_partition(
+    machine: Machine, context: Context, index: int, values: list[int]
+) -> Partition | None:
+    heap = machine.heap
+    domains = [_keys_of(heap, value) for value in values]
+    is_growing_sequence = len(set(domains)) > 1 and all(map(heap.is_sequence, values))
+    if is_growing_sequence or sum(map(len, map(heap.items, values))) > MAX_ITEMS * len(values):
+        return None
+    distinct = {key for domain in set(domains) for key in heap.items(domain)}
+    if len(distinct) > MAX_KEYS:
+        return None
+    keys = list(heap.items(context.intern("make_set", list(distinct), True)))
+    # Under symmetry, no permutation may move a key to another part.
+    is_symmetric = bool(machine.canonicalizer.permutations)
+    by_prefix = is_symmetric and all(_has_fields(heap, key) for key in keys)
+
+    def may_cut(position: int) -> bool:
+        if not by_prefix:
+            return not is_symmetric or class_of(keys[position]) in (h.NUMBER, h.STRING)
+        pivot = context.intern("make_set", [keys[position]])
+        return PARTS.find_part(context.address, pivot, True, keys[position - 1]) == 0
+
+    cuts = list(filter(may_cut, range(1, len(keys))))
+    chosen = _choose_cuts(_hash_prefixes(heap, values, domains, keys), cuts)
+    if not chosen:
+        return None
+    pivots = context.intern("make_set", [keys[position] for position in chosen], True)
+    if any(PARTS.find_part(context.address, pivots, by_prefix, key) < 0 for key in keys):
+        return None
+    return Partition(index, heap.decode(pivots), by_prefix)
+
+
+def _keys_of(heap: Heap, value: int) -> int:
+    return heap.domain_of(value) if value & h.FUNCTION else value
+
+
+def _has_fields(heap: Heap, value: int) -> bool:
+    """Is it a record or a tuple?"""
+    if class_of(value) != h.FUNCTION:
+        return False
+    keys = heap.items(heap.domain_of(value))
+    return heap.is_sequence(value) or all(class_of(key) == h.STRING for key in keys)
+
+
+def _hash_prefixes(heap: Heap, values: list[int], domains: list[int], keys: list[int]) -> Hashes:
+    columns = {key: column for column, key in enumerate(keys, 1)}
+    entries = np.zeros((len(values), len(keys) + 1), np.uint64)
+    for row, value, domain in zip(entries, values, domains, strict=True):
+        row[[columns[key] for key in heap.items(domain)]] = heap.items(value)
+    generator = Random(0)
+    factors = np.array([generator.getrandbits(64) for _ in range(len(keys) + 1)], np.uint64)
+    return np.cumsum(entries * factors, axis=1, dtype=np.uint64)
+
+
+def _choose_cuts(hashes: Hashes, cuts: list[int]) -> list[int]:
+    """Cuts the part with the most values in two, again and again. Without a gain there are none."""
+
+    def count_values(start: int, end: int) -> int:
+        return 1 + int(np.count_nonzero(np.diff(np.sort(hashes[:, end] - hashes[:, start]))))
+
+    def weigh(start: int, cut: int, end: int) -> int:
+        return count_values(start, cut) + count_values(cut, end)
+
+    parts = {(0, hashes.shape[1] - 1): len(hashes)}
+    while len(parts) < MAX_PARTS:
+        inside = {(start, end): [cut for cut in cuts if start < cut < end] for start, end in parts}
+        divisible = [part for part in parts if inside[part] and parts[part] > ENOUGH_VALUES]
+        if not divisible:
+            break
+        start, end = part = max(divisible, key=parts.__getitem__)
+        tried = inside[part][:: 1 + len(inside[part]) // MAX_CUTS]
+        _, cut = min((weigh(start, cut, end), cut) for cut in tried)
+        del parts[part]
+        parts |= {half: count_values(*half) for half in ((start, cut), (cut, end))}
+    is_gain = MIN_GAIN * max(parts.values()) <= len(hashes)
+    return sorted(start for start, _ in parts if start and is_gain)

@@ -1,0 +1,190 @@
+"""Flat code and split variables change no result, whatever shapes the values take later."""
+
+from __future__ import annotations
+
+import json
+import random
+from collections import Counter
+from pathlib import Path
+
+import pytest
+import test_tla_disk
+from fuzz.thresholds import THREADS, lowered
+from random_networks import draw_network
+from random_tla import RandomTla
+from test_tla_machine_code import compare, explore
+from tiers import chunks
+from tla_text import evaluator_for, module_text
+
+import spectrace
+from spectrace.core.base.limits import Limits
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.searching import search as searching
+from spectrace.core.engines.native.tla import linker, run, search, splitting
+from spectrace.core.engines.native.tla.machine import Tuning
+from spectrace.core.engines.native.tla.partition import Partition
+from spectrace.core.engines.native.tla.run import TlaExploration
+from spectrace.core.engines.python import tla as reference
+from spectrace.core.tla.semantics.evaluator import EvaluatorOptions
+from spectrace.core.tla.semantics.values import FALSE, Function, ModelValue
+
+EAGER = Tuning(busy_runs=1, split_after=10)
+
+
+@pytest.fixture(autouse=True)
+def eager(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Tiny searches split whatever can be split, and get flat code from a few states."""
+    monkeypatch.setattr(searching, "FIRST_SLICE", 4)
+    monkeypatch.setattr(searching.MemorySearch, "_adapt_slice", lambda *_: None)
+    monkeypatch.setattr(search, "MIN_REMAINING", 0)
+    for module in (search, run):
+        monkeypatch.setattr(module, "TRIAL_SECONDS", 1e6)
+    monkeypatch.setattr(linker, "MIN_RETRIES", 20)
+    monkeypatch.setattr(run, "Tuning", lambda: EAGER)
+    for name in ("STATES_PER_COLLECTION", "STATES_PER_FUNCTION"):
+        monkeypatch.setattr(splitting, name, 1000)
+    for name in ("ENOUGH_VALUES", "MIN_GAIN"):
+        monkeypatch.setattr(splitting, name, 1)
+
+
+def count_retries(exploration: TlaExploration) -> int:
+    units = len(exploration.machine.units.by_number)
+    contexts = exploration.machine.fallback.contexts.values()
+    return sum(int(context.records[: units + 1, h.RETRIES].sum()) for context in contexts)
+
+
+def compare_networks(seeds: range) -> Counter[str]:
+    """Returns how many specs have had what."""
+    seen: Counter[str] = Counter()
+    for seed in seeds:
+        rng = random.Random(seed)
+        texts = draw_network(rng, is_odd=seed % 2 == 1)
+        tuning = Tuning(
+            memos=rng.random() < 0.8, busy_runs=1, split_after=rng.choice([5, 30, 30, None])
+        )
+        exploration = compare(*texts, Tuning(flat=False) if seed % 10 == 9 else tuning)
+        if exploration:
+            seen["parts"] += bool(exploration.machine.partitions.listed)
+            seen["flat"] += exploration.machine.heap.words[h.HAS_FLAT_STEPS]
+            seen["retries"] += count_retries(exploration) > 0
+    return seen
+
+
+def test_some_networks() -> None:
+    assert compare_networks(range(2))["flat"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(20))
+def test_networks(chunk: int) -> None:
+    seen = compare_networks(range(2 + 40 * chunk, 42 + 40 * chunk))
+    assert min(seen["parts"], seen["flat"]) > 10 and seen["retries"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(20))
+def test_random_specs(chunk: int) -> None:
+    for seed in range(40 * chunk, 40 * chunk + 40):
+        module, config = RandomTla(random.Random(seed), mistakes=0.03 * (seed % 2)).spec()
+        compare(module, config + "CHECK_DEADLOCK FALSE\n", Tuning(busy_runs=1, split_after=3))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(10))
+def test_networks_on_disk(chunk: int, tmp_path: Path) -> None:
+    compared = 0
+    for seed in range(12 * chunk, 12 * chunk + 12):
+        rng = random.Random(seed)
+        texts = draw_network(rng, is_odd=seed % 2 == 1)
+        compared += test_tla_disk.compare(*texts, rng, tmp_path / str(seed))
+    assert compared > 6
+
+
+POST = module_text(r"""
+CONSTANT Node
+VARIABLES post, seen
+Init == post = {} /\ seen = [k \in 1..3 |-> 0]
+Send == \E n \in Node, k \in 1..3 : post' = post \cup {[k |-> k, to |-> n]} /\ UNCHANGED seen
+Read == \E m \in post : seen[m.k] = 0 /\ seen' = [seen EXCEPT ![m.k] = 1] /\ UNCHANGED post
+Grow == /\ Cardinality(post) = 5 /\ Len(seen) = 3 /\ seen[1] = 1
+        /\ seen' = Append(seen, 0) /\ UNCHANGED post
+Next == Send \/ Read \/ Grow
+Spec == Init /\ [][Next]_<<post, seen>> /\ WF_post(Send) /\ WF_seen(Read)
+Swaps == Permutations(Node)
+Short == Len(seen) = 3 \/ Cardinality(post) < 6
+Reads == <>(\A k \in 1..3 : seen[k] = 1)
+Grows == <>(Len(seen) = 4)
+""")
+CONFIG = "CONSTANT Node = {n1, n2} SPECIFICATION Spec CHECK_DEADLOCK FALSE\n"
+
+
+def write_post(folder: Path, settings: str = "") -> Path:
+    (folder / "Test.cfg").write_text(CONFIG + settings)
+    (folder / "Test.tla").write_text(POST)
+    return folder / "Test.tla"
+
+
+def test_a_domain_that_grows_late_is_left_to_general_code() -> None:
+    exploration = compare(POST, CONFIG + "SYMMETRY Swaps", EAGER)
+    assert exploration and len(exploration.machine.partitions.listed) == 2
+    assert count_retries(exploration) and not exploration.machine.fallback.expansions
+
+
+@pytest.mark.slow
+def test_late_output_is_printed_once() -> None:
+    module = POST.replace("seen[1] = 1", "seen[1] = 1 /\\ PrintT(<<post, seen>>)")
+    lines: dict[bool, list[str]] = {False: [], True: []}
+    for is_native, printed in lines.items():
+        options = EvaluatorOptions(print=printed.append)
+        evaluator = evaluator_for(module, CONFIG, options)
+        if is_native:
+            exploration = TlaExploration(evaluator.model, evaluator, deadlock=False)
+            exploration.run()
+            exploration.close()
+        else:
+            reference.search(evaluator, reference.TlaSearchOptions())
+    assert lines[True] == lines[False] != []
+    assert exploration.machine.heap.words[h.HAS_FLAT_STEPS]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("settings", ["", "SYMMETRY Swaps", "INVARIANT Short"])
+def test_threads(settings: str) -> None:
+    with lowered(THREADS):
+        exploration = compare(POST, CONFIG + settings, EAGER, threads=3)
+    assert exploration and exploration.machine.partitions.listed
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["Reads", "Grows"])
+def test_liveness(tmp_path: Path, name: str) -> None:
+    path = write_post(tmp_path, f"PROPERTY {name}")
+    expected = spectrace.check(path, engine="python", early_liveness=False)
+    found = spectrace.check(path, engine="compiled", early_liveness=False, audit="full")
+    assert (found.verdict, found.distinct_states) == (expected.verdict, expected.distinct_states)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("settings", ["", "SYMMETRY Swaps"])
+def test_a_saved_search_keeps_its_parts(tmp_path: Path, settings: str) -> None:
+    path, folder = write_post(tmp_path, settings), tmp_path / "saved"
+    expected = spectrace.check(path, engine="python")
+    assert spectrace.check(path, save=folder, max_depth=5).stopped_by == "depth"
+    assert json.loads((folder / "checkpoint.json").read_text())["search"]["values"]["partitions"]
+    found = spectrace.check(path, resume=folder, audit="full")
+    assert found.verdict == expected.verdict
+    assert found.distinct_states == expected.distinct_states
+    assert found.generated_states == expected.generated_states
+
+
+def test_pivots_survive_json() -> None:
+    record = Function({"to": ModelValue("n1"), "log": (1, "a", FALSE), "seen": frozenset({()})})
+    partition = Partition(2, frozenset({record, -3}), True)
+    assert Partition.from_json(partition.to_json()) == partition
+
+
+def test_the_bytes_of_a_state_include_its_values() -> None:
+    module = module_text("VARIABLE x\nInit == x = {}\nNext == x' = x \\cup {Cardinality(x)}")
+    limits = Limits(max_states=400)
+    with explore(module, "INIT Init NEXT Next", Tuning(flat=False), limits) as (_, outcome):
+        assert outcome.search.bytes_per_state > 4 * 200
