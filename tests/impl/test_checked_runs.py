@@ -2,6 +2,8 @@
 
 import json
 import random
+import shutil
+from pathlib import Path
 
 import pytest
 from fuzz.focus import draw_focus
@@ -11,7 +13,7 @@ from tiers import chunks
 
 import spectrace
 from spectrace.cli import run
-from spectrace_impl.runtime.cluster import Supervisor
+from spectrace_impl.runtime.cluster import ClusterOptions, Supervisor, run_cluster
 from spectrace_impl.runtime.plan import make_plan
 
 DRAWN = """protocol drawn
@@ -40,6 +42,11 @@ process Node
     on Token
         has := true
 invariant One: not (has[0] and has[1])
+"""
+LOCAL_READS = """object = "counter"
+requests.add = { action = "Add" }
+requests.read = { reply = { value = "total()" } }
+timers.Gossip = "1000s"
 """
 
 
@@ -157,3 +164,27 @@ def test_frequent_changes_of_the_leader_are_summed_up(tmp_path):
         supervisor._handle_next_report(None)
     supervisor._end_period(0.0)
     assert lines[10:] == ["after 490 more such changes, Node-1 leads"]
+
+
+@pytest.mark.slow
+def test_the_history_of_a_real_run_is_checked(tmp_path):
+    spec = Path(shutil.copy(Path(__file__).parent / "own" / "tally.spec", tmp_path))
+    spec.with_suffix(".run.toml").write_text(LOCAL_READS)
+    options = ClusterOptions(spec=str(spec), data=tmp_path / "data", check=True)
+    up = []
+
+    def call_when_up(line):
+        up.append(line)
+        if len(up) == 2:
+            with spectrace.Client(options.data, node="Replica1", timeout=60) as client:
+                client.call("add", 1)
+            with spectrace.Client(options.data, node="Replica2", timeout=60) as client:
+                assert client.call("read") == 0
+            raise KeyboardInterrupt
+
+    plan = make_plan(spectrace.load(spec), None, None)
+    summary = run_cluster(plan, options, call_when_up)
+    assert (summary.exit, summary.check.property) == (12, "Linearizable")
+    assert [step.action for step in summary.check.trace.steps] == ["Add"]
+    validated = spectrace.validate(spec, sorted(options.data.glob("*.ndjson")))
+    assert validated.data()["diagnosis"]["line"]["event"] == "return"

@@ -409,7 +409,7 @@ def _check_run(cluster: Supervisor, options: ClusterOptions, seconds: float | No
         return skip_check(plan, "the nodes keep no records", "leave out --no-record")
     if len(cluster.names) < len(plan.addresses):
         return skip_check(plan, "other nodes keep their records elsewhere", VALIDATE)
-    if not cluster.started or cluster.listening != set(cluster.names):
+    if cluster.listening != set(cluster.names):
         return skip_check(plan, "not every node was up", VALIDATE)
     files = [cluster.folder / f"{name}.ndjson" for name in cluster.names]
     return check_records(plan, files, seconds, cluster.tell)
