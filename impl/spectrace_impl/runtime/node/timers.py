@@ -102,7 +102,7 @@ class Timers:
         if name in self.handles:
             self.handles[name].cancel()
         delay = self.core.rng.uniform(timer.low, timer.high)
-        if timer.unless and name in self.protocol.replaces_leader:
+        if timer.unless:  # a detector; what it starts or asks for takes longer with more data
             delay *= self.status.compute_patience()
         self.handles[name] = asyncio.get_running_loop().call_later(delay, self._expire, name)
 
