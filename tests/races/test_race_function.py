@@ -12,6 +12,7 @@ import sys
 import threading
 import time
 import uuid
+from collections import UserDict
 from contextlib import closing
 from functools import partial
 
@@ -101,18 +102,28 @@ def refuse(shop):
 
 GLOBAL_SHOP = Shop()
 TICKETS = itertools.count()
+ONE_TICKET, ONE_ZERO = iter([1]), iter([0])
 MISTAKES = {
     "timestamp": ((Shop.buy, lambda _: time.time()), {}, r"`time.time\(\)` gives .* leave out"),
     "random": ((Shop.buy, lambda _: random.random()), {}, "in the next"),
     "id": ((Shop.buy, Shop.buy), {"observe": lambda _: uuid.uuid4()}, "`observe` gives"),
     "not reset": ((Shop.buy, lambda _: next(TICKETS)), {}, "let `setup` reset"),
+    "used up": ((Shop.buy, lambda _: next(ONE_TICKET, 0)), {}, "gives 1 in one run and 0"),
+    "fails once": ((Shop.count, lambda _: 1 / next(ONE_ZERO, 1)), {"invariant": bool}, "first run"),
+    "rare": ((Shop.count, lambda _: random.random() < 0.2), {}, "in the next"),
+    "method": (
+        (Shop.count, lambda shop: shop.buy),
+        {"invariant": bool},
+        "`shop.buy` is not called",
+    ),
+    "pair": ((Shop.count, Shop.count), {"invariant": lambda _: (False, "why")}, "True or False"),
     "misspelt": ((Shop.buy, lambda shop: shop.by()), {}, "in every order, .* AttributeError"),
     "identity": ((Shop.buy, Shop.buy), {"observe": lambda _: GLOBAL_SHOP}, "cannot be compared"),
     "generator": ((Shop.buy, lambda _: (x for x in "a")), {}, "would never run"),
     "one call": ((Shop.buy,), {}, "needs 2 to"),
     "no parameter": ((Shop.buy, lambda: 1), {}, "call 2 must take one argument"),
     "no return": ((Shop.count, Shop.count), {"invariant": lambda _: None}, "returns None"),
-    "not called": ((Shop.count, Shop.count), {"invariant": lambda x: x.count}, "True or False"),
+    "not called": ((Shop.count, Shop.count), {"invariant": lambda _: len}, "True or False"),
     "many": (tuple(partial(Shop.buy) for _ in range(7)), {}, "5,040 orders"),
     "module": ((Shop.buy_locked,) * 2, {"switch_in": ["shopp"]}, "no imported module"),
     "endless": ((Shop.buy, lambda _: threading.Event().wait()), {}, "one stays waiting"),
@@ -135,11 +146,25 @@ def test_what_was_not_compared_is_listed():
         return [entry.subject for entry in result.not_checked]
 
     assert list_subjects(Shop, Shop.buy_later, Shop.buy_later) == ["state"]
+    assert list_subjects(Shop, Shop.count, lambda _: 200) == ["state"]
+    cache = {}
+
+    def fill(_):
+        if not cache:
+            cache[1] = object()
+
+    assert list_subjects(Shop, fill, fill, invariant=bool) == ["first_use"]
     assert "plain_calls" in list_subjects(Shop, Shop.buy_later, Shop.count, invariant=bool)
     declared = race(Shop, Shop.buy_later, Shop.buy_later, strict=True, not_checked=["state"])
     assert declared.exit == 0
     aborted = race(Shop, Shop.count, refuse, invariant=bool, aborts=(SoldOutError,))
     assert (aborted.verdict, aborted.reason) == ("inconclusive", "has never seen `refuse` return")
+
+
+@pytest.mark.slow
+def test_threads_switch_in_standard_containers():
+    result = race(UserDict, lambda d: d.setdefault(0, "a"), lambda d: d.setdefault(0, "b"))
+    assert result.verdict == "reject"
 
 
 @pytest.mark.slow

@@ -67,7 +67,7 @@ class Findings:
         self.modules: set[str] = set()
         """Those of the project of which a call has run a function."""
         self.libraries: set[str] = set()
-        """The same for installed ones, apart from frameworks."""
+        """The same for installed ones apart from frameworks, and for standard containers."""
         self.server_clock: str | None = None
         """A statement that depends on a server's clock."""
         self.has_server_timeout = False

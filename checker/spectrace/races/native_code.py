@@ -37,6 +37,11 @@ NATIVE_CLIENTS = {
     *("duckdb", "lmdb", "pycurl", "_pylibmc", "cimpl", "pysqlite3", "sqlcipher3", "_gdbm", "_dbm"),
 }
 CYTHON_CLIENTS = {"grpc", "zmq", "oracledb"}  # the profiler sees the Python around them
+# The parts of the standard library that hold a program's state in Python, without a lock.
+STANDARD_CONTAINERS = {
+    *("collections", "collections.abc", "functools", "weakref", "_weakrefset"),
+    *("shelve", "dbm.dumb", "configparser"),
+}
 
 
 def start_profiling(findings: Findings) -> None:
@@ -61,6 +66,12 @@ def _profile(findings: Findings, frame: FrameType, event: str, function: Any) ->
     elif event == "call":
         if (package := find_package(frame.f_code.co_filename)) in CYTHON_CLIENTS:
             _note_call(findings, frame, package)
+        module, caller = frame.f_globals.get("__name__"), frame.f_back or frame
+        if (
+            module in STANDARD_CONTAINERS
+            and classify_file(caller.f_code.co_filename) != "framework"
+        ):
+            findings.libraries.add(str(module))
     elif event == "return" and frame.f_code not in findings.inspected:
         findings.inspected.add(frame.f_code)
         _inspect(findings, frame)

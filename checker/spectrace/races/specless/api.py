@@ -8,6 +8,7 @@ from types import ModuleType
 from typing import Any
 
 from spectrace.core.interface.errors import arguments, require_posix
+from spectrace.core.interface.reports import Unchecked
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.api import keeping_random_state
@@ -18,15 +19,13 @@ from spectrace.drivers.models.opening import open_driven
 from spectrace.drivers.player import Player
 from spectrace.drivers.runner import DriveOptions
 from spectrace.drivers.saved import DEFAULT_FOLDER, FailureStore
-from spectrace.races.events import classify_file
-from spectrace.races.schedules import Kind
 from spectrace.races.specless.driver import AsyncCallsDriver, CallsDriver, NeedsLoop, Subject
 from spectrace.races.specless.orders import OrderSearcher
+from spectrace.races.specless.rehearsal import list_project_packages, rehearse
 from spectrace.races.specless.runner import RaceResult, RaceRunner
 from spectrace.races.specless.values import name_function
 
 SPEC = Path(__file__).with_name("calls.spec")
-TEST_TOOLS = {"_pytest", "pytest", "pluggy", "coverage"}
 
 
 @arguments.validate_arguments
@@ -87,7 +86,8 @@ def race(
     _check_functions(subject)
     spec = open_driven(SPEC, sizes={"count": len(calls)}, native=False)
     spec.title = f"race of {', '.join(names)}"
-    members = {"subject": subject, "aborts": tuple(aborts), "clients": clients, "switch_in": ()}
+    members = {"subject": subject, "aborts": tuple(aborts), "clients": clients}
+    members["switch_in"] = list_project_packages(calls) if switch_in is None else switch_in
     members |= {"__module__": getattr(setup, "__module__", ""), "__qualname__": spec.title}
 
     def make_searcher(base: type[CallsDriver]) -> OrderSearcher:
@@ -97,12 +97,16 @@ def race(
     with keeping_random_state():
         base = CallsDriver
         try:
-            modules = _find_modules(make_searcher(base))
+            modules, unrepeated = rehearse(make_searcher(base))
         except NeedsLoop:
             base = AsyncCallsDriver
-            modules = _find_modules(make_searcher(base))
+            modules, unrepeated = rehearse(make_searcher(base))
         members["switch_in"] = modules if switch_in is None else switch_in
         searcher = make_searcher(base)
+        if unrepeated:
+            reason = f"{unrepeated[0]} has run only once, so races at the first use were not tested"
+            remedy = "let `setup` reset what it prepares, or prepare that before `race`"
+            searcher.findings.omit(Unchecked.ORDER, "first_use", reason, remedy)
         if switch_in is None and searcher.tracer:
             searcher.tracer.unused.clear()  # the user has named none
         store = None
@@ -138,28 +142,3 @@ def _check_function(role: str, function: Callable[..., Any], count: int) -> None
         raise DriverError(f"{role} must take {('no', 'one')[count]} argument", hint) from None
     except ValueError:  # a built-in function may not tell
         pass
-
-
-def _find_modules(searcher: OrderSearcher) -> list[str]:
-    """The packages of the project that the calls run, and libraries if they are under test.
-
-    Next to SQL statements and requests, the lines of libraries would only thin out the schedules.
-    """
-    calls = searcher.subject.calls
-    positions = range(len(calls))
-    with searcher.patching():
-        runs = [searcher.play_order(positions)]
-        if not runs[0].is_hanging:
-            runs.append(searcher.play_order(positions[::-1]))
-    modules = set(searcher.findings.modules)
-    codes = [(x, getattr(x, "__code__", None)) for x in calls]
-    modules |= {x.__module__ for x, code in codes if code and _is_typed_in(code.co_filename)}
-    kinds = {event.kind for run in runs for event in run.schedule.events}
-    if kinds.isdisjoint([Kind.STATEMENT, Kind.REQUEST]):
-        modules |= searcher.findings.libraries
-    return sorted({str(name).partition(".")[0] for name in modules} - TEST_TOOLS)
-
-
-def _is_typed_in(file: str) -> bool:
-    """Is it code of the user, perhaps from `python -c`?"""
-    return file == "<string>" or classify_file(file) == "project"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import dis
 import inspect
 import traceback
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Any, ClassVar
@@ -16,7 +16,7 @@ from spectrace.drivers.aio.runtime import refuse_generator
 from spectrace.drivers.driver import Driver, Input
 from spectrace.drivers.errors import DriverError, Mismatch, describe_exception
 from spectrace.races.playing import is_caused_by
-from spectrace.races.specless.values import Raised, freeze
+from spectrace.races.specless.values import Raised, freeze, name_function
 
 NO_LOOP = ("no running event loop", "There is no current event loop")
 
@@ -82,12 +82,20 @@ class CallsDriver(Driver):
         return None
 
     def _apply(self, function: Any, arguments: Sequence[Any], then: Callable[[Any], Any]) -> Any:
+        """Only what is async runs in a task: Django's ORM, for one, refuses to."""
         try:
-            return then(_refuse_awaitable(function(*arguments)))
+            value = function(*arguments)
         except RuntimeError as error:
-            if str(error).startswith(NO_LOOP):
+            if self._needs_loop(error):
                 raise NeedsLoop("it needs an event loop") from error
             raise
+        _refuse_uncalled(function, value)
+        if inspect.iscoroutine(value) and isinstance(self, AsyncCallsDriver):
+            return _continue(value, then)
+        return then(_refuse_awaitable(value))
+
+    def _needs_loop(self, error: Exception) -> bool:
+        return str(error).startswith(NO_LOOP) and not isinstance(self, AsyncCallsDriver)
 
     def _keep(self, made: Any) -> None:
         if inspect.isgenerator(made) or inspect.isasyncgen(made):
@@ -101,7 +109,7 @@ class CallsDriver(Driver):
         try:
             yield position
         except Exception as error:
-            if str(error).startswith(NO_LOOP) and not isinstance(self, AsyncCallsDriver):
+            if self._needs_loop(error):
                 raise NeedsLoop("it needs an event loop") from error
             is_failure = self.subject.invariant or isinstance(error, AssertionError | Error)
             if is_failure or is_caused_by(error, self.aborts):
@@ -111,6 +119,7 @@ class CallsDriver(Driver):
 
     def _record(self, position: int, result: Any) -> None:
         refuse_generator(result)
+        _refuse_uncalled(self.subject.calls[position], result)
         if not self.subject.invariant:
             result = freeze(result, self.subject.names[position])
         self.subject.outcome.results[position] = result
@@ -127,7 +136,8 @@ class CallsDriver(Driver):
     def _require(self, holds: Any, state: Any) -> dict[str, Any]:
         refuse_generator(holds)
         is_blank = holds is None and not _has_assertion(self.subject.invariant)
-        if is_blank or callable(holds) or inspect.isawaitable(holds):
+        is_always_true = holds and (callable(holds) or isinstance(holds, Awaitable | Iterable))
+        if is_blank or is_always_true:  # as is `(False, "a message")`
             text = f"`invariant` returns {show_plain(holds)}"
             raise DriverError(text, "return True or False, or use `assert`")
         if holds is not None and not holds:
@@ -146,11 +156,6 @@ class AsyncCallsDriver(CallsDriver):
                 self.subject.unawaited.add(position)
             self._record(position, result)
 
-    def _apply(self, function: Any, arguments: Sequence[Any], then: Callable[[Any], Any]) -> Any:
-        """Only what is async runs in a task: Django's ORM, for one, refuses to."""
-        value = function(*arguments)
-        return _continue(value, then) if inspect.iscoroutine(value) else then(value)
-
 
 async def _continue(coroutine: Any, then: Callable[[Any], Any]) -> Any:
     value = then(await coroutine)
@@ -166,6 +171,13 @@ def _refuse_awaitable(value: Any) -> Any:
         value.close()
         raise NeedsLoop(f"`{value.__name__}` is async, but the first calls were not")
     return value
+
+
+def _refuse_uncalled(function: Any, value: Any) -> None:
+    """As in `lambda shop: shop.buy`, which would pass without doing anything."""
+    name = name_function(function) if inspect.isroutine(value) else None
+    if name and name.endswith(f".{value.__name__}"):
+        raise DriverError(f"`{name}` is not called", f"write `{name}()`")
 
 
 def _has_assertion(function: Any) -> bool:

@@ -6,6 +6,7 @@ import math
 import random
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
 
 from spectrace.core.interface.machine import show_plain
 from spectrace.drivers.errors import DriverError, Mismatch
@@ -145,13 +146,22 @@ class OrderSearcher(Searcher):
                 self._require_returns(list(self.outcomes[key].values()))
         return list(self.outcomes[key].values())
 
+    def _list_results(self, kind: int) -> list[Any]:
+        """What a function has given in all orders of all calls."""
+        outcomes = self._list_outcomes(range(len(self._kinds)))
+        return [x for y in outcomes for i, x in y.results.items() if self._kinds[i] == kind]
+
+    def has_varying_results(self) -> bool:
+        """If not, as with the status 200, they hardly say anything about the state."""
+        return any(x != own[0] for own in map(self._list_results, self._kinds) for x in own)
+
     def _require_returns(self, outcomes: list[Outcome]) -> None:
         """A misspelt name fails in the same way in every schedule, and must not pass for that."""
         if not outcomes:
             text = "in every order of the calls, one stays waiting"
             raise DriverError(text, "if they have to overlap, pass an `invariant`")
         for kind in set(self._kinds):
-            own = [x for y in outcomes for i, x in y.results.items() if self._kinds[i] == kind]
+            own = self._list_results(kind)
             if own and all(isinstance(result, Raised) for result in own):
                 place = describe_failure(own[0].error, None).place
                 where = f" (at {shorten_path(place)})" if place else ""
@@ -162,18 +172,20 @@ class OrderSearcher(Searcher):
 
     def _require_same_again(self, key: Order, seed: int) -> None:
         for order, first in self.outcomes[key].items():
-            second = self._find_outcome(order, seed) or Outcome()
-            pairs = [
-                (self.subject.names[i], first.results.get(i), second.results.get(i)) for i in order
-            ]
-            for name, one, other in (*pairs, ("observe", first.state, second.state)):
-                if one != other:
-                    raise DriverError(
-                        f"`{name}` gives {show_plain(one)} in one run and {show_plain(other)} in "
-                        "the next, although the calls are made one at a time, in the same order",
-                        "leave out what changes, such as a timestamp or an id: let it return only "
-                        "the other fields, or None. Or let `setup` reset what the calls have left",
-                    )
+            self.require_same(first, self._find_outcome(order, seed) or Outcome())
+
+    def require_same(self, first: Outcome, second: Outcome) -> None:
+        """Both are outcomes of one order."""
+        names = enumerate(self.subject.names)
+        pairs = [(name, first.results.get(i), second.results.get(i)) for i, name in names]
+        for name, one, other in (*pairs, ("observe", first.state, second.state)):
+            if one != other:
+                raise DriverError(
+                    f"`{name}` gives {show_plain(one)} in one run and {show_plain(other)} in "
+                    "the next, although the calls are made one at a time, in the same order",
+                    "leave out what changes, such as a timestamp or an id: let it return only "
+                    "the other fields, or None. Or let `setup` reset what the calls have left",
+                )
 
     # the comparison
 
@@ -182,9 +194,9 @@ class OrderSearcher(Searcher):
         similar = [x for x in outcomes if self._has_same_results(x, actual)]
         if any(x.state == actual.state for x in similar):
             return None
-        if not self._is_confirmed:  # a clock may have moved on since then
+        if not self._is_confirmed:  # a clock may have moved on, or `random` give a rare value
             for key in list(self.outcomes):
-                self._require_same_again(key, seed & ~1)
+                self._require_same_again(key, seed)
             self._is_confirmed = True
         if similar:
             expected = join_choices([show_plain(x.state) for x in similar])

@@ -67,13 +67,16 @@ class RaceRunner(ConcurrentRunner):
         result.result_count = result.steps - result.aborted_calls
         if any(outcome.state is not None for outcome in outcomes):
             result.compared = ["the state"]
-        elif subject.observe or all(x is None for x in results):
-            blank = "`observe` returns None" if subject.observe else "all calls return None"
+        elif subject.observe or not self.searcher.has_varying_results():
+            blank = "`observe` returns None" if subject.observe else "each call has one result only"
             remedy = "pass `observe`, a function that returns what the calls change"
-            self._omit(Unchecked.VARIABLE, "state", f"{blank}, so no state was compared", remedy)
+            self._omit(Unchecked.VARIABLE, "state", f"{blank}, and no state was compared", remedy)
 
     def _describe_no_overlap(self) -> DriverError:
         error = super()._describe_no_overlap()
         if self.searcher.is_async:
-            error.hint = "such calls cannot race on one event loop; for threads, pass plain ones"
+            error.hint = (
+                "one of the functions is async, so all run on one event loop; for threads, pass "
+                "only plain ones, or make the calls with `asyncio.to_thread`"
+            )
         return error
