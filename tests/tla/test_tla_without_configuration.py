@@ -60,6 +60,31 @@ def test_a_draft_says_what_still_fails(module, old, new, problem):
     assert problem in spectrace.new(module).data()["to_correct"][0]
 
 
+COUNTER = "CONSTANT N\nVARIABLE x\nInit == x = 0\nNext == x < N /\\ x' = x + 1\n"
+
+
+@pytest.mark.parametrize(
+    ("body", "line"),
+    [
+        (COUNTER, "To correct: no INVARIANT or PROPERTY is in force"),
+        ("One == 1", "To correct: there is no variable"),
+        (COUNTER.replace("x < N", "x > N"), "To correct: no step leaves the initial state"),
+        (COUNTER.replace("x < N", "N > 3"), "With N = 3: no step leaves"),
+        (COUNTER.replace("x < N", 'x < N /\\ Assert(x < 2, "bug")'), "\n    N = 3"),
+        (COUNTER + "FiniteInv == x < 9", "\nINVARIANT FiniteInv"),
+        (COUNTER + "ConstraintsHold == x < 9", "\nINVARIANT ConstraintsHold"),
+        (COUNTER + "Grows == [][x' > x]_x", "\nPROPERTY Grows"),
+        (COUNTER + "StepSpec == [][x' > x]_x", "\nNEXT Next"),
+        (COUNTER + "Back == x' = 0", "NEXT does not use Back"),
+        (COUNTER.replace("Init ==", "TypeOK == x < 9\nInit == TypeOK /\\"), "\nINVARIANT TypeOK"),
+    ],
+)
+@pytest.mark.mostly_slow(every=6)
+def test_a_draft_drops_nothing_in_silence(module, body, line):
+    module.write_text(f"---- MODULE Ballots ----\nEXTENDS Naturals, TLC\n{body}\n====\n")
+    assert line in spectrace.new(module).text
+
+
 def test_the_outline_needs_no_configuration(module):
     outline = spectrace.show(module)
     assert outline.data()["config"] is None

@@ -22,7 +22,7 @@ from spectrace.core.tla.language.config import parse_config
 from spectrace.core.tla.language.load import LoadedSpec
 from spectrace.core.tla.language.text import make_source
 from spectrace.core.tla.semantics.context import EvaluatorOptions
-from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.errors import AssertionFailed, EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.terms import Kind, Level
 from spectrace.core.tla.semantics.values import FALSE, TRUE
@@ -44,7 +44,9 @@ PARTS = {
 }
 ELEMENTS = {"Nat": "number", "Int": "number", "..": "number", "BOOLEAN": "boolean", "SUBSET": "set"}
 INVARIANT_NAME = re.compile("type|inv|safe|correct", re.I)
-CONSTRAINT_NAME = re.compile("constr", re.I)
+CONSTRAINT_NAME = re.compile(r"constr(aint)?\d*$", re.I)
+INIT_NAME = re.compile(r"(^i|I)nit(ial)?(?![a-z])")
+FAIRNESS = (Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS)
 
 
 class Trial(NamedTuple):
@@ -68,10 +70,12 @@ class ConfigDraft:
         }
         self._behaviour = self._choose_behaviour()
         self._fixed = [f"{keyword} {name}" for keyword, name in self._behaviour.items()]
-        constraints = filter(CONSTRAINT_NAME.search, self._list_unused(Level.STATE))
-        self._constraints = list(constraints)
         self._initial_values: dict[str, object] = {}
-        self._candidates = self._list_unused(Level.STATE)
+        self._unused = self._list_unused(Level.STATE)
+        self._candidates = [
+            x for x in self._list_at(Level.STATE) if x in self._unused or INVARIANT_NAME.search(x)
+        ]
+        self._remarks: list[str] = []
 
     # ── definitions ──
 
@@ -88,8 +92,14 @@ class ConfigDraft:
                     pending.append(symbol)
         return nodes
 
-    def _has(self, name: str, *kinds: Kind) -> bool:
-        return any(getattr(node, "kind", None) in kinds for node in self._list_reached(name))
+    def _has(self, name: str, *forms: Kind | str) -> bool:
+        """forms: constructs, or the names of operators."""
+        nodes = self._list_reached(name)
+        return any(getattr(x, "kind", getattr(x, "name", None)) in forms for x in nodes)
+
+    def _is_always(self, name: str) -> bool:
+        body = getattr(syntax.original_of(self._definitions[name]), "body", None)
+        return getattr(body, "name", None) == "[]"
 
     def _list_at(self, level: Level) -> list[str]:
         return [n for n, x in self._definitions.items() if self._resolved.get_level(x) is level]
@@ -105,7 +115,11 @@ class ConfigDraft:
             similar = [name for name in names if usual.lower() in name.lower()]
             return usual if usual in names else next(iter(similar), None)
 
-        specs = [x for x in self._list_at(Level.TEMPORAL) if self._has(x, Kind.STEP_OR_STUTTER)]
+        specs = [
+            name
+            for name in self._list_at(Level.TEMPORAL)
+            if self._has(name, Kind.STEP_OR_STUTTER) and not self._is_always(name)
+        ]
         init = choose(self._list_at(Level.STATE), "Init")
         step = choose(self._list_at(Level.ACTION), "Next")
         if spec := choose(specs, "Spec") or (specs and not (init and step) and specs[0]):
@@ -199,19 +213,24 @@ class ConfigDraft:
         done = 0
         try:
             with Meter(TRIAL_UNITS).running():
-                states = list(islice(evaluator.initial_states(), 1))
+                initial = iter(evaluator.initial_states())
+                states = list(islice(initial, 1))
                 if not states:
                     return 0, "there is no initial state"
                 for name in self._candidates:
                     with suppress(Error, EvaluationError):
                         term = loaded.expand(self._definitions[name]).term
                         self._initial_values[name] = evaluator.evaluate(term, states[0])
-                for done, state in enumerate(islice(states, TRIAL_STATES), 1):  # noqa: B007
+                is_only_start = next(initial, None) is None
+                for state in islice(states, TRIAL_STATES):
+                    done += 1
                     evaluator.visit_successors(state, lambda step: states.append(step.state))
+                if is_only_start and all(state == states[0] for state in states):
+                    return 1, "no step leaves the initial state"
+        except (WorkLimitExceeded, AssertionFailed):  # other values would only hide a bug
+            pass
         except EvaluationError as error:
             return done, f"{error.place}: {error.text}"
-        except WorkLimitExceeded:
-            pass
         return TRIAL_STATES + 1, ""
 
     def _choose_values(self) -> tuple[dict[str, str], Trial]:
@@ -224,6 +243,8 @@ class ConfigDraft:
             if not best.problem:
                 break
             if value != values[name] and (new := self._try(values | {name: value}))[:2] > best[:2]:
+                if new.assumptions == best.assumptions and (values[name] + value).isdigit():
+                    self._remarks.append(f"With {name} = {values[name]}: {best.problem}")  # a bug?
                 values[name], best = value, new
         return values, self._try(values)
 
@@ -235,17 +256,20 @@ class ConfigDraft:
         named = {getattr(node, "name", "") for x in definitions.values() for node in _list_parts(x)}
         for name in self._candidates:
             value = self._initial_values.get(name)
-            is_meant = INVARIANT_NAME.search(name) or (value is TRUE and name not in named)
-            if name in self._constraints:
+            is_meant = bool(INVARIANT_NAME.search(name)) or (value is TRUE and name not in named)
+            if name not in self._unused:  # the behaviour uses it, perhaps as a guard
+                is_meant = name.startswith("Type")
+            if CONSTRAINT_NAME.search(name):
                 yield f"CONSTRAINT {name}"
             elif value is TRUE or value is FALSE or (value is None and is_meant):
-                yield _comment_unless(is_meant and "init" not in name.lower(), f"INVARIANT {name}")
+                yield _comment_unless(is_meant and not INIT_NAME.search(name), f"INVARIANT {name}")
         spec = self._behaviour.get("SPECIFICATION")
-        fairness = (Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS)
-        is_fair = spec and self._has(spec, *fairness)
+        is_fair = spec and self._has(spec, *FAIRNESS)
         for name in self._list_unused(Level.TEMPORAL):
-            if not (self._has(name, *fairness) or "spec" in name.lower()):
-                yield _comment_unless(is_fair and name not in named, f"PROPERTY {name}")
+            if not self._has(name, *FAIRNESS):
+                can_hold = is_fair or not self._has(name, "<>", "~>")
+                is_part = name in named or "spec" in name.lower()
+                yield _comment_unless(can_hold and not is_part, f"PROPERTY {name}")
 
     @with_deep_stack
     def write(self) -> tuple[str, list[str]]:
@@ -254,14 +278,22 @@ class ConfigDraft:
         values, trial = self._choose_values()
         problems = [f"define an operator for `{x.name}`, and name it here" for x in operators]
         problems = problems or [trial.problem] * bool(trial.problem)
+        properties = list(self._list_properties())
+        if self._behaviour and not any(x.startswith(("INVARIANT", "PROPERTY")) for x in properties):
+            problems.append("no INVARIANT or PROPERTY is in force, so a pass would say little")
+        elif not self._behaviour and trial.assumptions == 0:
+            problems = problems or ["there is no variable and no ASSUME, so nothing is checked"]
+        if "NEXT" in self._behaviour and (actions := self._list_unused(Level.ACTION)):
+            self._remarks.append(f"NEXT does not use {', '.join(actions)}.")
         constants = [f"    {name} = {value}" for name, value in values.items()]
         constants += [f"    \\* {x.name} <- MC{x.name}" for x in operators]
         sections = [
             [f"\\* A draft for {self._root.name}. Check the sizes and the list of properties."],
             [f"\\* To correct: {' '.join(text.split())}" for text in problems],
+            [f"\\* {' '.join(text.split())}" for text in self._remarks],
             self._fixed,
             ["CONSTANTS", *constants] * bool(constants),
-            list(self._list_properties()),
+            properties,
         ]
         return "\n\n".join("\n".join(lines) for lines in sections if lines) + "\n", problems
 
