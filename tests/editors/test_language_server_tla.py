@@ -62,6 +62,21 @@ def test_errors_while_typing(open_module, ending):
     assert clock.ask("hover", "ho|ur") is None
 
 
+def test_names_keep_their_places_during_a_syntax_error(open_module):
+    clock = open_module("Clock.tla", MODULE)
+    clock.change(MODULE.replace("VARIABLE", "Begun == (\n\nVARIABLE"))
+    names = [clock.text_at(x["selectionRange"]) for x in clock.ask("documentSymbol")]
+    assert (names[0], names[2:]) == ("hour", ["Init", "Next", "Spec"])
+    assert clock.ask("definition", "== In|it")["range"]["start"] == clock.at("|Init ==")
+
+
+def test_neither_proofs_nor_constants_hide_errors(open_module):
+    proved = MODULE.replace("Naturals", "Naturals, TLAPS").replace("[Next]", "[Nxt]")
+    assert list_problems(open_module("Clock.tla", proved)) == [("E203", "Nxt")]
+    sized = ALGORITHM.replace("Naturals", "Naturals CONSTANT N").replace("total * 2", "totl")
+    assert list_problems(open_module("Count.tla", sized)) == [("E203", "totl")]
+
+
 def test_an_open_module_counts_instead_of_its_file(open_module):
     clock = open_module("Clock.tla", MODULE)
     assert clock.problems() == []
@@ -101,6 +116,7 @@ def test_pluscal(open_module, is_translated):
     assert count.problems() == []
     lines = {x["name"]: x["selectionRange"]["start"]["line"] for x in count.ask("documentSymbol")}
     assert (lines["total"], lines["first"], lines["second"]) == (3, 6, 7)
+    assert not is_translated or text.splitlines()[lines["Next"]].startswith("Next ==")
     assert count.ask("definition", ":= to|tal * 2")["range"]["start"]["line"] == 3
     assert count.ask("definition", "first: a|dd")["range"]["start"]["line"] == 4
     count.change(text.replace(":= total * 2", ":= totl * 2"))

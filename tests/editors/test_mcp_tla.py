@@ -84,6 +84,9 @@ def test_from_a_text_to_the_states_of_its_counterexample(tmp_path):
             assert error["message"] == "no state follows this one"
             error = await agent.fail("evaluate", trace=trace, expression="count[3]")
             assert "domain" in error["message"]
+            error = await agent.fail("evaluate", trace=trace, expression="count +")
+            assert error["diagnostics"][0]["message"] == "this expression is not complete"
+            assert "no module" in (await agent.fail("parse", spec="VARIABLE x\n"))["message"]
             assert (
                 "no trace" in (await agent.fail("evaluate", trace="x", expression="1"))["message"]
             )

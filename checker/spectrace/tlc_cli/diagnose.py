@@ -16,6 +16,7 @@ from tree_sitter import Node
 from spectrace.core.base.errors import Diagnostic, SpecErrors
 from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import Source, Span
+from spectrace.core.tla.algorithms.resolving import list_unknown_names
 from spectrace.core.tla.language import errors, syntax, text
 from spectrace.core.tla.language.grammar import parse_tree
 from spectrace.core.tla.language.levels import Estimate, LevelChecker
@@ -25,16 +26,6 @@ from spectrace.core.tla.semantics.terms import Kind, Level, Location
 
 _SYNTAX_CODES = (errors.SYNTAX, errors.PRECEDENCE, errors.TOO_DEEP, errors.UNKNOWN_MODULE)
 _IMPORT = compile_on_use(rf"{text.STRING}|\b(INSTANCE|MODULE)\s+(\w+)")
-# What the libraries of the proof system define or import, apart from theorems.
-_PROOF_OPERATORS = compile_on_use(
-    r"""\w+InductiveDef(Hypothesis|Conclusion) | WF(DefOn|InductiveDefines|InductiveUnique)
-    | Is(TransitivelyClosed|WellFounded)On | TransitiveClosureOn | SetLessThan | OpDefinesFcn
-    | OpToRel | PreImage | (LexPair|LexProduct|StrictSubset)Ordering | FiniteSubsetsOf
-    | Scaling | SeqToBag | (Enabled|Cdot)Wrapper | Strict(Pre|Suf)fixesDetermineDef
-    | Cardinality | IsFiniteSet | PTL
-    | (All)?(SMT|Isa|Provers)M?T? | (CVC[34]|Yices|veriT|Zipper|Z3|Spass|LS4|Zenon)T?""",
-    re.VERBOSE,
-)
 # Parts of a proof whose words need not be names in scope
 _OPAQUE = ("except_update_record_field", "module_ref", "prefixed_op", "subexpression")
 
@@ -102,9 +93,7 @@ class _SemanticLoader(ModuleLoader):
             module.unknown += _list_unknown_in_proofs(module)
         except SpecErrors as error:
             found = error.diagnostics
-        for symbol in module.unknown:
-            if not (module.uses_proof_library and _PROOF_OPERATORS.fullmatch(symbol.name)):
-                found += symbol.error.diagnostics
+        found += list_unknown_names(module)
         if found:
             raise SpecErrors(found)
 

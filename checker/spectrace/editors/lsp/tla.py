@@ -96,9 +96,10 @@ class TlaDocument:
     def list_symbols(self) -> list[lsp.DocumentSymbol]:
         symbols = []
         for symbol, kind in self._resolved.list_symbols() if self._resolved else ():
-            if symbol.location and symbol.location.source.name == self.path:
-                span = self._locate(symbol).span
-                body = symbol.body.location.span if isinstance(symbol, syntax.Definition) else span
+            if (location := self._locate(symbol)) and location.source.name == self.path:
+                body = span = location.span
+                if isinstance(symbol, syntax.Definition) and location is symbol.location:
+                    body = symbol.body.location.span
                 is_below = (body.end_line, body.end_column) > (span.end_line, span.end_column)
                 extent = to_range(self, span.to(body) if is_below else span)
                 shown = SYMBOL_KINDS.get(kind, lsp.SymbolKind.Function)
@@ -128,23 +129,35 @@ class TlaDocument:
                 start = (last.location.span.line, last.location.span.column)
                 with suppress(AttributeError):  # an error has come before it
                     if (last.name, start) == (word, (line, column)):
-                        is_known = node.symbol.location and type(node.symbol) is not syntax.Unknown
-                        yield self._locate(node.symbol) if is_known else None
+                        yield self._locate(node.symbol)
         own = {symbol.name: symbol for symbol, _ in resolved.list_symbols()}
-        found = resolved.root.symbols.get(word) or own.get(word)
-        if found and found.location:
+        if found := resolved.root.symbols.get(word) or own.get(word):
             yield self._locate(found)
         yield getattr(resolved.loader.modules.get(word), "location", None)
         yield _search(self.source, rf"\b(?:macro|procedure)\s+({re.escape(word)})\b", 1)
 
-    def _locate(self, symbol: syntax.Symbol) -> Location:
-        """A translation does not say where its variables are declared in the algorithm."""
+    def _locate(self, symbol: syntax.Symbol) -> Location | None:
         location = symbol.location
-        assert location
+        if location is None or isinstance(symbol, syntax.Unknown):
+            return None
+        source, span = location.source, location.span
+        name, written = re.escape(symbol.name), source.line(span.line)[span.column - 1 :]
         if location.generated and isinstance(symbol, syntax.Declaration):
-            pattern = rf"^(?:(?!\\\*).)*?\b({re.escape(symbol.name)})\b"  # outside a comment
-            return _search(location.source, pattern, location.span.line) or location
-        return location
+            # A translation does not say where the algorithm declares a variable.
+            location = _search(source, rf"^(?:(?!\\\*).)*?\b({name})\b", span.line) or location
+        elif location.generated and not written.startswith(symbol.name):  # such as `Next`
+            location = _search(source, rf"^({name})(\(.*\))? ==", span.line) or location
+        is_outdated = source.name == self.path and source.text != self.source.text
+        return self._move(location) if is_outdated else location
+
+    def _move(self, old: Location) -> Location | None:
+        """From an earlier text to the nearest line of this one that begins in the same way."""
+        span = old.span
+        end = span.end_column if span.end_line == span.line else span.column + 1
+        beginning = old.source.line(span.line)[: end - 1]
+        numbers = [n for n, x in enumerate(self.source.lines, 1) if x.startswith(beginning)]
+        line = min(numbers, key=lambda n: abs(n - span.line), default=None)
+        return Location(self.source, Span(line, span.column, line, end)) if line else None
 
 
 def _search(source: Source, pattern: str, first_line: int) -> Location | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -29,6 +30,9 @@ class Inputs:
         self.spec = spec
         if spec_files.find_module_name(spec):
             self.spec = str(self._write_module(spec))
+        elif re.match(r"\s*(EXTENDS|CONSTANTS?|VARIABLES?)\s", spec):
+            hint = "begin it with `---- MODULE Name ----`, and end it with `====`"
+            raise UsageError("this text is TLA+, but no module", hint)
         elif "\n" in spec:
             self.spec, self.stdin = "-", spec.encode()
         elif spec == "-":

@@ -152,6 +152,7 @@ class StateInspector:
         arguments = dict(zip(action.parameters, values))
         steps = self._describe(state, machine.steps(state, action, arguments, step + 1), step)
         why = [] if steps else presenter.explain_disabled(state, action, arguments)
+        why = [line.replace(" in the log", " in this call") for line in why]
         return {"enabled": bool(steps), "steps": steps, "why": why}
 
     def _describe(self, state: State, steps: Any, number: int) -> list[dict[str, Any]]:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
 from spectrace.core.base.errors import Diagnostic, SpecErrors
+from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import Source
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.tla.algorithms.loading import AlgorithmReader
@@ -23,6 +25,16 @@ DEFINITION_KINDS = {
     Level.ACTION: "action",
     Level.TEMPORAL: "temporal formula",
 }
+# What the libraries of the proof system define or import, apart from theorems.
+PROOF_OPERATORS = compile_on_use(
+    r"""\w+InductiveDef(Hypothesis|Conclusion) | WF(DefOn|InductiveDefines|InductiveUnique)
+    | Is(TransitivelyClosed|WellFounded)On | TransitiveClosureOn | SetLessThan | OpDefinesFcn
+    | OpToRel | PreImage | (LexPair|LexProduct|StrictSubset)Ordering | FiniteSubsetsOf
+    | Scaling | SeqToBag | (Enabled|Cdot)Wrapper | Strict(Pre|Suf)fixesDetermineDef
+    | Cardinality | IsFiniteSet | PTL
+    | (All)?(SMT|Isa|Provers)M?T? | (CVC[34]|Yices|veriT|Zipper|Z3|Spass|LS4|Zenon)T?""",
+    re.VERBOSE,
+)
 
 
 @dataclass
@@ -72,7 +84,6 @@ def resolve_module(
     texts: those that an editor has in place of some files, by their absolute paths.
     """
     reader = AlgorithmReader(("missing",) if translates is None else translates)
-    unknown: list[syntax.Unknown] = []
 
     def read(other: Source, start: int) -> syntax.Module:
         if other is not source and (text := (texts or {}).get(str(Path(other.name).resolve()))):
@@ -81,7 +92,7 @@ def resolve_module(
         module = reader.read(other, start)
         if other is source and resolved.root is None:
             resolved.root = module
-            module.unknown = unknown  # so that all of them are reported
+            module.unknown = []  # so that all of them are reported
         return module
 
     resolved = ResolvedModule(ModuleLoader(source, folders, read), reader.algorithms, [])
@@ -90,13 +101,19 @@ def resolve_module(
             resolved.loader.load_root()
     except SpecErrors as error:
         resolved.errors += error.diagnostics
-    if resolved.root and not resolved.root.uses_proof_library:
-        found = {x.span: x for name in unknown for x in name.error.diagnostics}
-        resolved.errors[:0] = found.values()
+    if resolved.root:
+        resolved.errors[:0] = {x.span: x for x in list_unknown_names(resolved.root)}.values()
     if resolved.errors and translates is None and "--" in source.text:
         plain = resolve_module(source, folders, (), texts)  # its algorithm may be a mere comment
-        return plain if not plain.errors and plain.require_root().declarations else resolved
+        if not plain.errors and any(x.is_variable for x in plain.require_root().declarations):
+            return plain
     return resolved
+
+
+def list_unknown_names(module: syntax.Module) -> Iterator[Diagnostic]:
+    for symbol in module.unknown or ():
+        if not (module.uses_proof_library and PROOF_OPERATORS.fullmatch(symbol.name)):
+            yield from symbol.error.diagnostics
 
 
 def walk_syntax(*nodes: object) -> Iterator[object]:

@@ -148,7 +148,8 @@ def _explain(code: Code, root: Node) -> SpecErrors:
             node = _first_unfinished(node)
         written = code.data[node.start_byte : node.end_byte].decode(errors="replace")
         word = written.split("\n")[0].strip()[:40]
-        message = f"syntax error at `{word}`"
+        is_added = node.start_point[0] < code.added_rows
+        message = "this expression is not complete" if is_added else f"syntax error at `{word}`"
     if node.start_byte >= len(code.data) - 1:
         location = locate_offset(code.source, len(code.source.text) - 1, len(code.source.text))
     else:

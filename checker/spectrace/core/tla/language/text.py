@@ -154,7 +154,7 @@ class Code:
     def __init__(self, source: Source, text: str, before: str = "", after: str = "") -> None:
         """`before` and `after` are whole lines that complete the text to a module."""
         self.source = source
-        self._added_rows = before.count("\n")
+        self.added_rows = before.count("\n")
         self.text = text
         self._columns: dict[int, list[int]] = {}
         """For lines with tabs or Unicode: the column in the source of each byte."""
@@ -197,7 +197,7 @@ class Code:
         return Span(*self._find_position(*start), *self._find_position(*end))
 
     def _find_position(self, row: int, column: int) -> tuple[int, int]:
-        row = max(0, row - self._added_rows)
+        row = max(0, row - self.added_rows)
         if self._origins:
             row, shift = self._origins[min(row, len(self._origins) - 1)]
             column += shift
