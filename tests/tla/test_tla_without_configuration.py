@@ -75,6 +75,8 @@ COUNTER = "CONSTANT N\nVARIABLE x\nInit == x = 0\nNext == x < N /\\ x' = x + 1\n
         (COUNTER + "ConstraintsHold == x < 9", "\nINVARIANT ConstraintsHold"),
         (COUNTER + "Grows == [][x' > x]_x", "\nPROPERTY Grows"),
         (COUNTER + "StepSpec == [][x' > x]_x", "\nNEXT Next"),
+        (COUNTER + "THEOREM Safe == [](x < 9)", "no INVARIANT or PROPERTY"),
+        (COUNTER + "Spec == Init /\\ [][Next]_x\nOk == Spec => [](x < 9)", "\\* PROPERTY Ok"),
         (COUNTER + "Back == x' = 0", "NEXT does not use Back"),
         (COUNTER.replace("Init ==", "TypeOK == x < 9\nInit == TypeOK /\\"), "\nINVARIANT TypeOK"),
     ],

@@ -63,10 +63,13 @@ class ConfigDraft:
     def __init__(self, resolved: ResolvedModule) -> None:
         self._resolved = resolved
         self._root = root = resolved.require_root()
+        units = (unit for module in resolved.loader.modules.values() for unit in module.units)
+        theorems = {x.definition for x in units if isinstance(x, syntax.Statement)}
         self._definitions = {
             name: symbol
             for name, symbol in root.symbols.items()
             if isinstance(syntax.original_of(symbol), syntax.Definition) and not symbol.arities
+            if syntax.original_of(symbol) not in theorems
         }
         self._behaviour = self._choose_behaviour()
         self._fixed = [f"{keyword} {name}" for keyword, name in self._behaviour.items()]
@@ -268,8 +271,10 @@ class ConfigDraft:
         for name in self._list_unused(Level.TEMPORAL):
             if not self._has(name, *FAIRNESS):
                 can_hold = is_fair or not self._has(name, "<>", "~>")
-                is_part = name in named or "spec" in name.lower()
-                yield _comment_unless(can_hold and not is_part, f"PROPERTY {name}")
+                is_doubtful = (
+                    name in named or "spec" in name.lower() or (spec and self._has(name, spec))
+                )
+                yield _comment_unless(can_hold and not is_doubtful, f"PROPERTY {name}")
 
     @with_deep_stack
     def write(self) -> tuple[str, list[str]]:
