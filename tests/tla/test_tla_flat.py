@@ -43,7 +43,7 @@ def eager(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(run, "Tuning", lambda: EAGER)
     for name in ("STATES_PER_COLLECTION", "STATES_PER_FUNCTION"):
         monkeypatch.setattr(splitting, name, 1000)
-    for name in ("ENOUGH_VALUES", "MIN_GAIN"):
+    for name in ("ENOUGH_VALUES", "MIN_GAIN", "MIN_HEAP_BYTES"):
         monkeypatch.setattr(splitting, name, 1)
 
 

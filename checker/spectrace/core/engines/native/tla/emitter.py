@@ -61,6 +61,8 @@ class Emitter(Writer):
         """The terms whose code is a part of this unit."""
         self.domains: dict[Operand, tuple[Term, Operand]] = {}
         """For each register with the domain of a function: that function's term and value."""
+        self.joins = False
+        """Does the code join or split a variable?"""
         self._rules = rules
 
     # terms
@@ -294,6 +296,7 @@ class Emitter(Writer):
         if not is_in_state(name):
             return self.load(self.word(self.units.word_of(name)))
         if partition := self.units.partitions.of_name(name):
+            self.joins = True
             return self.call("join", self._locate(name), partition.width)
         stored = self.compute(f"load i32, ptr {self._slot(name)}")
         return self.compute(f"zext i32 {stored} to i64")
@@ -319,6 +322,7 @@ class Emitter(Writer):
     def assign(self, name: Term, value: Operand) -> None:
         if partition := self.units.partitions.of_name(name):
             pivots = self.units.partitions.pivot_ids[partition]
+            self.joins = True
             self.call("split", pivots, int(partition.by_prefix), value, self._locate(name))
         elif is_in_state(name):
             self.store(self._slot(name), self.compute(f"trunc i64 {value} to i32"), "i32")

@@ -81,7 +81,7 @@ class Fallback:
         """Is called before and after each evaluation, to exchange facts with the search."""
         self._lines = 0
         self._culprit = units.word_of(CULPRIT)
-        self._heap = heap
+        self.heap = heap
         self._units = units
         self._level = level
         self.lock = threading.RLock()
@@ -132,7 +132,7 @@ class Fallback:
         return 0
 
     def _measure(self, context: Context, work: Callable[[], int], started: float) -> int:
-        culprit = context.words[self._culprit] or self._heap.words[h.STEPS]
+        culprit = context.words[self._culprit] or self.heap.words[h.STEPS]
         self.synchronise()
         result = work()
         self.synchronise()
@@ -158,7 +158,7 @@ class Fallback:
         except Unrepresentable:
             self.halt(NotCompilable("a state holds a set that is infinite or too large to list"))
         except BaseException as error:
-            if not self._heap.words[h.FULL]:
+            if not self.heap.words[h.FULL]:
                 self.halt(error)
         context.words[h.STATUS] = h.FAILED
         return 0
@@ -166,15 +166,15 @@ class Fallback:
     def halt(self, error: BaseException) -> None:
         """Ends the search, since an exception cannot pass through machine code."""
         self.error = self.error or error
-        self._heap.words[h.HALT] = 1
-        ctypes.c_int64.from_address(self._heap.words[h.SEARCH_HALT]).value = 1
+        self.heap.words[h.HALT] = 1
+        ctypes.c_int64.from_address(self.heap.words[h.SEARCH_HALT]).value = 1
 
     def _evaluate_unit(self, context: Context, unit: Unit) -> int:
         self.evaluations += 1
         is_final = unit.mode is Mode.FORMULA
         try:
             value = self.evaluator.evaluate(unit.term, bound=self._read_names(context, unit.term))
-            result = self._heap.encode(value, context)
+            result = self.heap.encode(value, context)
         except (EvaluationError, Unrepresentable) as error:
             if is_final and isinstance(error, Unrepresentable):
                 raise
@@ -200,7 +200,7 @@ class Fallback:
                 ids = [context.words[self._units.word_of(name)]]
             values[name] = self._partitions.decode(ids)
         if self._level:
-            level = self._heap.decode(states[Kind.VARIABLE][-1])
+            level = self.heap.decode(states[Kind.VARIABLE][-1])
             self.evaluator.level = values[self._level] = level
         return values
 
@@ -237,7 +237,7 @@ class Fallback:
     def _emit_successors(self, context: Context) -> None:
         evaluator = self.evaluator
         if self._level:
-            evaluator.level = self._heap.decode(
+            evaluator.level = self.heap.decode(
                 context.read_ids(h.SOURCE, self._layout.size + 1)[-1]
             )
         level = evaluator.level

@@ -11,13 +11,14 @@ from itertools import accumulate
 
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.tla.analysis import SELECTION, operator_of
+from spectrace.core.engines.native.tla.emitter import Emitter
 from spectrace.core.engines.native.tla.expressions import push_matches
 from spectrace.core.engines.native.tla.flat import FlatEmitter
 from spectrace.core.engines.native.tla.partition import DOMAINS, POINTWISE, Partition
 from spectrace.core.engines.native.tla.rewriting import replace_part
 from spectrace.core.engines.native.tla.units import Mode
 from spectrace.core.engines.native.tla.writer import Code, Operand
-from spectrace.core.tla.semantics.terms import NAMES, Kind, Term, make
+from spectrace.core.tla.semantics.terms import NAMES, Kind, Term, make, sort_terms
 
 Parts = Sequence[Operand]
 """The ids of the parts of a value that fits."""
@@ -272,9 +273,7 @@ class PartsEmitter(FlatEmitter):
         return self.call(kernel, self._pick(parts, self._find_part(key, partition)), key)
 
     def _peek_anew(self, path: Term) -> Operand:
-        base = path.operands[0]
-        while operator_of(base) == SELECTION:
-            base = base.operands[0]
+        base = _find_base(path.operands[0])
         partition = self._find(base)
         if partition is None:
             return super()._peek_anew(path)
@@ -328,6 +327,19 @@ class PartsEmitter(FlatEmitter):
         with self.at_start(has_tests=True):
             self._hoisted[term, purpose] = write()
         return self._hoisted[term, purpose]
+
+    def list_candidates(
+        self,
+        binder: Term,
+        missing: frozenset[Term] = frozenset(),
+        passes: Callable[[Emitter, Term], Operand] | None = None,
+    ) -> tuple[Operand, Operand]:
+        """A selection takes a lookup for each part, so those that a formula reads precede its loop."""
+        candidates = super().list_candidates(binder, missing, passes)
+        for path in () if missing else sort_terms(self.analysis.reads(binder)):
+            if operator_of(path) == SELECTION and self._find(_find_base(path)):
+                self._peek(path)
+        return candidates
 
     def count_elements(self, term: Term) -> Operand:
         partition = self._find(term)
@@ -451,6 +463,11 @@ class PartsEmitter(FlatEmitter):
 
 
 _EMPTY = (Kind.SET, Kind.TUPLE)
+
+
+def _find_base(path: Term) -> Term:
+    """The set from which any number of selections are made."""
+    return _find_base(path.operands[0]) if operator_of(path) == SELECTION else path
 
 
 def _reads_only_state(term: Term) -> bool:

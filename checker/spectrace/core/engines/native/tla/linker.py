@@ -64,16 +64,19 @@ WALKS = get_kernels("walks/tla_walks")
 # Optimising a unit takes about as long as it saves in this many runs, whatever its length.
 BUSY_RUNS = 200_000
 LOOP_FACTORS = (1, 8, 20)  # a run counts as so many, by the depth of the unit's loops
-JOIN_FACTOR = 3  # and as so many more if it may join a split variable
+JOIN_FACTORS = {
+    False: 10,
+    True: 40,
+}  # and if it joins a variable, by whether it may add to the heap
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
-LEVEL_FACTOR = 30  # so many times these runs pay for the second level of flat code
+LEVEL_FACTOR = 200  # so many times these runs pay for the second level of flat code
 RUNS_PER_RETRY = 50  # flat code with more retries is written again
 MIN_RETRIES = 1000
 DOUBT_RETRIES = 20  # a doubt counts as so many
 MAX_FAILURES = 3  # after these, a unit gets general code
 
 # For each level. Flat code is short and straight, so a careful choice of instructions gains only a
-# quarter, and takes six times as long.
+# tenth, and takes twice as long.
 _EFFORTS = {1: Effort.QUICK, 2: Effort.LIGHT}
 _UNROLLED_LINES = {1: 1000, 2: 2500}  # of the longest loop that is unrolled
 
@@ -88,6 +91,8 @@ class _Tier:
     """0 if it is not optimised; else 1 or 2."""
     failures: int = 0
     """How often its flat code has had to be replaced."""
+    joins: bool = False
+    """Does its general code join or split a variable?"""
     runs: int = 0
     retries: int = 0
     doubts: int = 0
@@ -120,6 +125,7 @@ class Linker:
         self._tiers: dict[Unit, _Tier] = {}
         self._shapes = shapes
         self._fallback = fallback
+        self._heap = fallback.heap
 
     def compile_pending(self) -> None:
         """Compiles the units that have no code yet, and those that they need."""
@@ -129,9 +135,8 @@ class Linker:
         if pending:
             module = _Module(Effort.NONE)
             for unit in pending:  # the list grows meanwhile
-                self._write_general(module, unit)
+                self._tiers[unit] = _Tier(joins=self._write_general(module, unit).joins)
             self._install(module)
-            self._tiers |= {unit: _Tier() for unit in pending}
             self._units.pending = []
 
     def is_due(self, records: NDArray[np.int64], busy_runs: int) -> bool:
@@ -148,11 +153,12 @@ class Linker:
         retries = records[:, h.RETRIES].tolist()
 
         def is_busy(unit: Unit, tier: _Tier) -> bool:
-            weight = (runs[unit.number] - tier.runs) * LOOP_FACTORS[: unit.loop_depth + 1][-1]
+            new_runs = runs[unit.number] - tier.runs
+            weight = new_runs * LOOP_FACTORS[: unit.loop_depth + 1][-1]
             if tier.level == 0:
-                if any(map(self._units.partitions.of_name, unit.term.free)):
-                    weight *= JOIN_FACTOR
-                return weight >= busy_runs
+                return (
+                    max(weight, new_runs * JOIN_FACTORS[unit.emits_steps] * tier.joins) >= busy_runs
+                )
             if not self._may_flatten(unit):
                 return False
             is_due = tier.level + 1 in _EFFORTS and weight >= LEVEL_FACTOR * busy_runs
@@ -168,8 +174,8 @@ class Linker:
 
     def _count_doubts(self, unit: Unit) -> int:
         """Those in steps show only at the first unit."""
-        units = self._tiers if unit.emits_steps else [unit]
-        return sum(self._fallback.doubts[own.number] for own in units if own.mode is unit.mode)
+        number = self._heap.words[h.STEPS] if unit.emits_steps else unit.number
+        return self._fallback.doubts[number]
 
     def _may_flatten(self, unit: Unit) -> bool:
         if not self._shapes or self._tiers[unit].failures >= MAX_FAILURES:
@@ -232,12 +238,13 @@ class Linker:
                 self.general[unit.number] = address
             self.functions[unit.number] = address
 
-    def _write_general(self, module: _Module, unit: Unit) -> None:
+    def _write_general(self, module: _Module, unit: Unit) -> Emitter:
         code = Emitter(self._units, unit, self._rules, module.name_kernel)
         with registers.savepoint(code):
             result = _write_body(code, unit)
         module.functions[unit] = code.finish(f"unit{unit.number}", result)
         unit.loop_depth = code.loop_depth
+        return code
 
     def _write_flat(self, module: _Module, unit: Unit, profile: Profile) -> FlatEmitter:
         assert self._shapes
@@ -246,7 +253,7 @@ class Linker:
         code = emitter(self._units, unit, self._rules, module.name_kernel, *settings)
         module.functions[unit] = code.write_function(f"unit{unit.number}")
         module.flat.add(unit)
-        self._shapes.heap.words[h.HAS_FLAT_STEPS] |= unit.emits_steps
+        self._heap.words[h.HAS_FLAT_STEPS] |= unit.emits_steps
         return code
 
 
@@ -275,7 +282,7 @@ def _compile(ir: str, effort: Effort) -> Any:
 
     Inlining and register allocation give the speed; LLVM's usual passes would triple the time.
     """
-    target = create_target_machine(opt=int(effort is Effort.LIGHT))
+    target = create_target_machine(opt=int(effort is not Effort.NONE))
     module = llvm.parse_assembly(ir)
     module.verify()
     if effort is not Effort.NONE:
@@ -287,6 +294,11 @@ def _compile(ir: str, effort: Effort) -> Any:
         passes.add_simplify_cfg_pass()
         options = llvm.create_pipeline_tuning_options(speed_level=1)
         passes.run(module, llvm.create_pass_builder(target, options))
+    if effort is Effort.QUICK:  # selects instructions quickly, but allocates registers with care
+        for function in module.functions:
+            if not function.is_declaration:
+                function.add_function_attribute("noinline")
+                function.add_function_attribute("optnone")
     return create_engine(bytes(target.emit_object(module)))
 
 

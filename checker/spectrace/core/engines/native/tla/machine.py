@@ -68,7 +68,7 @@ from spectrace.core.tla.semantics.terms import (
 from spectrace.core.tla.semantics.values import Function, LazySet, State, Value
 
 FORMAT_VERSION = 3  # of ids, objects and rows; saved searches are valid only under the same one
-SPLIT_AFTER = 10_000
+SPLIT_AFTER = 20_000
 ADDRESS_SHARE = 10  # under `ulimit -v`; the heap reserves three times what it may use
 MEMO_SHARE = 16  # the memos of all threads get one part in this many of the memory
 MANY_INITIAL_STATES = 1 << 20

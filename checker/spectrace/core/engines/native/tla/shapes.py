@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable
+from functools import cache
 from itertools import islice
 
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
@@ -51,10 +52,18 @@ class Shapes:
         self._states: list[list[int]] = []
         self._ranges: defaultdict[Term, list[Term]] = defaultdict(list)
         self._examples: dict[Term, Examples] = {}
+        self.guess_class = cache(self._guess_class)
+        self.guess_domain = cache(self._guess_domain)
+        self.guess_sequence = cache(self._guess_sequence)
+        self.guess_size = cache(self._guess_size)
+        self.has_found = cache(self._has_found)
 
     def observe(self, states: list[list[int]]) -> None:
         """Takes the ids of some states as the sample."""
         self._states = states
+        for guess in (self.guess_class, self.guess_domain, self.guess_sequence, self.guess_size):
+            guess.cache_clear()
+        self.has_found.cache_clear()
         self._examples.clear()
         self._ranges.clear()
         for term in self._units.uses:
@@ -69,26 +78,26 @@ class Shapes:
         self.embedded_end = max(self.embedded_end, end)
         return True
 
-    def guess_class(self, term: Term) -> int | None:
+    def _guess_class(self, term: Term) -> int | None:
         """The class of its values, if they have only one."""
         return _only(map(class_of, self._list_examples(term)))
 
-    def guess_domain(self, term: Term) -> int | None:
+    def _guess_domain(self, term: Term) -> int | None:
         """The domain of those of its values that are functions, if they have only one."""
         domain = _only(map(self.heap.domain_of, self._list_functions(term)))
         return domain if domain and self.heap.items(domain) and self.embed(domain) else None
 
-    def guess_sequence(self, term: Term) -> bool:
+    def _guess_sequence(self, term: Term) -> bool:
         """Are those of its values that are functions sequences, and not all empty?"""
         functions = self._list_functions(term)
         return all(map(self.heap.is_sequence, functions)) and any(map(self.heap.items, functions))
 
-    def guess_size(self, term: Term) -> int | None:
+    def _guess_size(self, term: Term) -> int | None:
         """The greatest size of its sets and functions."""
         sizes = [len(self.heap.items(value)) for value in self._list_objects(term)]
         return max(sizes, default=None)
 
-    def has_found(self, elements: Term, field: Term, wanted: Term) -> bool:
+    def _has_found(self, elements: Term, field: Term, wanted: Term) -> bool:
         """Has a set had an element with this constant in a field?"""
         key, value = map(self._units.encode_constant, (field, wanted))
         records = {item for item in self._list_items(elements) if class_of(item) == h.FUNCTION}

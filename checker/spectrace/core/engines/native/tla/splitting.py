@@ -17,6 +17,7 @@ from spectrace.core.engines.native.tla.partition import Partition
 STATES_PER_COLLECTION = 3
 STATES_PER_FUNCTION = 5  # whose domain is constant, so that its parts cost little
 PATIENCE = 3  # a long search allows so many times as many of these
+MIN_HEAP_BYTES = 30  # for each state; with less, a collection is not split
 MAX_PARTS = 6
 MAX_SAMPLED = 1500  # values of a variable
 MAX_ITEMS = 200  # of a value, on average
@@ -32,18 +33,25 @@ Hashes = NDArray[np.uint64]
 def choose_partitions(machine: Machine, rows: Rows, is_long: bool) -> list[Partition]:
     """The rows must have no split variable."""
     ids = np.ascontiguousarray(rows[:, machine.key_words :]).view(np.uint32)
+    is_filling = machine.heap.words[h.TOP] >= MIN_HEAP_BYTES * len(rows)
+    most = STATES_PER_FUNCTION * (PATIENCE if is_long else 1)
+    found: dict[int, Partition | None] = {}  # by the number of values
     partitions = []
     with machine.borrow() as context:
         for index, place in enumerate(machine.layout.places):
             values = sorted(set(ids[:, place].tolist()))
-            most = STATES_PER_FUNCTION * (PATIENCE if is_long else 1)
             sample = values[:: 1 + len(values) // MAX_SAMPLED]
             if len(values) * most < len(rows) or any(value & h.SCALAR_BITS for value in sample):
                 continue
             is_constant = len({_keys_of(machine.heap, value) for value in sample}) == 1
-            if is_constant or len(values) * STATES_PER_COLLECTION >= len(rows):
-                partitions.append(_choose_partition(machine, context, index, sample))
-    return list(filter(None, partitions))
+            is_varied = is_filling and len(values) * STATES_PER_COLLECTION >= len(rows)
+            partition = None
+            if is_constant or is_varied:
+                partition = _choose_partition(machine, context, index, sample)
+            found[len(values)] = partition
+            partitions += [partition] if partition else []
+    # Little is gained while the variable with the most values stays whole.
+    return partitions if found and found[max(found)] else []
 
 
 def _choose_partition(
