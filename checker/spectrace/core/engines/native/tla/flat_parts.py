@@ -189,6 +189,8 @@ class PartsEmitter(FlatEmitter):
         if not whole:
             return None
         position, is_inside = self.find_key(whole, key)
+        if is_inside == 0:
+            return None
         self.require(is_inside)
         starts = list(accumulate(map(len, map(self.shapes.heap.items, domains)), initial=0))
         if starts[-1] == len(parts):
@@ -334,7 +336,7 @@ class PartsEmitter(FlatEmitter):
         missing: frozenset[Term] = frozenset(),
         passes: Callable[[Emitter, Term], Operand] | None = None,
     ) -> tuple[Operand, Operand]:
-        """A selection takes a lookup for each part, so those that a formula reads precede its loop."""
+        """A selection takes a lookup for each part, so those of a formula precede its loop."""
         candidates = super().list_candidates(binder, missing, passes)
         for path in () if missing else sort_terms(self.analysis.reads(binder)):
             if operator_of(path) == SELECTION and self._find(_find_base(path)):

@@ -299,6 +299,11 @@ class Heap:
         return self._texts.used_bytes + self._big_numbers.used_bytes
 
     @property
+    def has_room(self) -> bool:
+        """May values be added that the search does not need?"""
+        return 2 * self.used_bytes < self.words[h.LIMIT] and not self.words[h.FULL]
+
+    @property
     def has_too_many_atoms(self) -> bool:
         return self.atom_bytes > self._max_atom_bytes
 

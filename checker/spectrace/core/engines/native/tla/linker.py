@@ -68,6 +68,7 @@ JOIN_FACTORS = {
     False: 10,
     True: 40,
 }  # and if it joins a variable, by whether it may add to the heap
+FLAT_FACTOR = 3  # and at least as so many for flat code, which gains more and compiles faster
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
 LEVEL_FACTOR = 200  # so many times these runs pay for the second level of flat code
 RUNS_PER_RETRY = 50  # flat code with more retries is written again
@@ -156,6 +157,7 @@ class Linker:
             new_runs = runs[unit.number] - tier.runs
             weight = new_runs * LOOP_FACTORS[: unit.loop_depth + 1][-1]
             if tier.level == 0:
+                weight = max(weight, new_runs * FLAT_FACTOR * self._may_flatten(unit))
                 return (
                     max(weight, new_runs * JOIN_FACTORS[unit.emits_steps] * tier.joins) >= busy_runs
                 )

@@ -406,6 +406,8 @@ class Machine:
 
     def _fold(self, kernel: str, pushed: list[int], arguments: list[int]) -> int | None:
         """The result of a kernel that is called now, if code may hold it in place of the call."""
+        if not self.heap.has_room:
+            return None
         with self.borrow() as context:
             words = context.words
             first = words[h.STACK] = words[h.STACK_START]

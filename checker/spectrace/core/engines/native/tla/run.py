@@ -113,7 +113,7 @@ class TlaExploration(SearchRunner):
         self.disk_folder: SearchFolder | None = None  # once the search has run there
         self._split_after: int | None = None  # while the layout may still change
         self._is_trial = False
-        self._reported = 0  # states
+        self._reported = 0  # states, before the search has started again
         self._peak_bytes = 0  # before the search moved to disk
 
     @with_deep_stack
@@ -221,11 +221,12 @@ class TlaExploration(SearchRunner):
             return saved if saved and found is folder else FolderWithHeap.of(found, machine)
 
         def report(snapshot: Progress) -> None:
-            if not isinstance(self.search, TlaMemorySearch) or self.is_sequential:
+            if not isinstance(self.search, TlaMemorySearch) or self.search.may_optimise:
                 machine.optimise()
             if snapshot.distinct < self._reported:  # the search has started again
                 return
-            self._reported = snapshot.distinct
+            if self._split_after is not None:
+                self._reported = snapshot.distinct
             if self.on_actions:
                 on_disk = self._serialised
                 self.on_actions(on_disk.count_actions() if on_disk else tally.update(self.search))

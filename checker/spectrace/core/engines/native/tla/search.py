@@ -22,6 +22,7 @@ from spectrace.core.engines.profiles import ActionCounts
 from spectrace.core.system.clocks import perf_counter
 
 EXIT_SECONDS = 1.0  # for finishing the level in which the spec evaluates `TLCSet("exit", TRUE)`
+OPTIMISING_GROWTH = 1.2  # of a search between two reports, after which busy code is looked for
 UNOPTIMISED_SECONDS = 0.2
 TRIAL_SECONDS = 1.0  # a search that has taken longer does not start again to split variables
 LATE_FACTOR = 5  # nor one with so many times `split_after` states
@@ -37,6 +38,7 @@ class TlaMemorySearch(MemorySearch):
         self._machine = machine
         self._context = machine.fallback.evaluator.context
         self._exit_time: float | None = None
+        self._optimised_at = 0  # expanded states
         self.split_after: int | None = None
         """If it is set, the search stops after so many states to split variables, if any."""
         self.is_trial = False
@@ -54,6 +56,7 @@ class TlaMemorySearch(MemorySearch):
             return super().run()
         finally:
             fallback.synchronise = outer
+            self.split_after = None
 
     def _resume(self, saved: SavedLevels) -> str | None:
         if self._machine.bank is not None:  # the initial predicate has been evaluated again
@@ -97,16 +100,22 @@ class TlaMemorySearch(MemorySearch):
         is_early = self._distinct < LATE_FACTOR * max(self.split_after, FIRST_SLICE)
         is_early &= self._measure_spent() < TRIAL_SECONDS
         remaining = self._guess_remaining_share()
-        if is_early and remaining >= MIN_REMAINING and not self._machine.fallback.has_had_effects:
+        may_restart = self._machine.heap.has_room and not self._machine.fallback.has_had_effects
+        if is_early and may_restart and remaining >= MIN_REMAINING:
             rows = np.concatenate([*self.states()])
             self.partitions = choose_partitions(self._machine, rows, remaining >= MUCH_REMAINING)
         self.split_after = None
         return bool(self.partitions) or self.is_trial
 
     def _upgrade_if_due(self) -> None:
-        """Code is not optimised while it may soon be discarded."""
-        if self.split_after is None or self._measure_spent() > UNOPTIMISED_SECONDS:
+        if self.partition.source >= OPTIMISING_GROWTH * self._optimised_at and self.may_optimise:
+            self._optimised_at = self.partition.source
             self._machine.optimise()
+
+    @property
+    def may_optimise(self) -> bool:
+        """Not while the code may soon be discarded."""
+        return self.split_after is None or self._measure_spent() > UNOPTIMISED_SECONDS
 
     def _run_round(self) -> int | None:
         """The counts end at the first error, so one thread repeats a round that has gone beyond."""

@@ -18,7 +18,7 @@ from spectrace.core.tla.semantics.terms import Term
 
 MAX_COMPARED = 6  # elements of a constant set, one by one
 MAX_BUILT = 6  # items of an object that is looked up by them
-MAX_FOLDED = 64  # items of an object from which another is computed at compile time
+MAX_FOLDED = 64  # items of a constant set that is built or read at compile time
 KERNEL_WORK = 12  # the instructions of a kernel that is inlined
 SCANNED = 8  # ids that one vector instruction compares
 
@@ -202,7 +202,7 @@ class ShapeWriter(SpeculatingWriter):
         return self.shapes.fold(kernel, pushed, constants)
 
     def call_cached(self, kernel: str, *arguments: Operand) -> Operand:
-        if self._is_quick(kernel, arguments):
+        if self._may_fold(kernel, arguments):
             folded = self.fold(kernel, [], list(arguments))
             if folded is not None:
                 return folded
@@ -211,9 +211,10 @@ class ShapeWriter(SpeculatingWriter):
             return self.look_up("select again" if arguments[3] else kernel, arguments[:3], call)
         return self.look_up(kernel, arguments, call)
 
-    def _is_quick(self, kernel: str, arguments: Sequence[Operand]) -> bool:
+    def _may_fold(self, kernel: str, arguments: Sequence[Operand]) -> bool:
         if kernel != "interval":
-            return kernel != "select"
+            # A new string would take a rank, and so change the order of later ones.
+            return kernel not in ("select", "concatenate", "subsequence")
         low, high = arguments
         is_known = isinstance(low, int) and isinstance(high, int) and low & high & h.SMALL_BIT
         return bool(is_known) and decode_number(int(high)) - decode_number(int(low)) < MAX_FOLDED
