@@ -176,6 +176,58 @@ def test_lines_that_take_no_step(network, steps, verdict, tmp_path):
     assert validate_queue(tmp_path, network, steps).verdict == verdict
 
 
+ECHO = """protocol echo
+network set
+sort Peer
+message Item()
+message Ack()
+process Peer
+    var is_open: bool = false
+    var has_item: bool = false
+    action Make
+        send Item()
+    action Toggle
+        is_open := not is_open
+    on Item()
+        require is_open
+        has_item := true
+        send Ack()
+    on Ack()
+        is_open := false
+"""
+ECHO_RULES = """
+sizes = { Peer = ["a", "b"] }
+names = { self = "Peer = node" }
+receive = { when = "ev in ['Item', 'Ack']", message = "{ 'type': ev }" }
+after = { "has_item[self]" = "has_item" }
+event = [{ when = "ev == 'make'", do = "Make" }, { when = "ev == 'toggle'", do = "Toggle" }]
+"""
+
+
+@pytest.mark.mostly_slow(every=3)
+@pytest.mark.parametrize(
+    "steps, by, verdict",
+    [
+        ("a make, b Item, b toggle, a Ack", "file", "accept"),  # only another node shows it
+        ("a make, b Item, b toggle, b toggle, b make !", "file", "accept"),  # b is closed again
+        ("a make, b Item, a Ack", "file", "reject"),
+        ("a make, b Item, a Ack, b toggle !", "file", "reject"),
+        ("a make, b Item, a Ack, b toggle !", "clock", "accept"),
+        ("a make, b Item, a Ack, a make, b make, b toggle", "clock", "accept"),
+    ],
+)
+def test_a_kept_message_is_noticed_later(steps, by, verdict, tmp_path):
+    """`!`: the line says that the node has the item."""
+    spec = tmp_path / "echo.spec"
+    spec.write_text(ECHO)
+    (tmp_path / "binding.toml").write_text(ECHO_RULES + f'order = {{ by = "{by}", node = "node" }}')
+    lines = []
+    for node, ev, *marks in map(str.split, steps.split(", ")):
+        clock = {"a": 1, node: 1 + sum(line["node"] == node for line in lines)}
+        lines.append({"node": node, "ev": ev, "vc": clock} | ({"has_item": True} if marks else {}))
+    assert validate(spec, lines).verdict == verdict
+
+
 def test_a_rule_that_demands_a_step_gets_a_hint(tmp_path):
     result = validate_queue(tmp_path, "set", "make 1, get 1 -> 0", do="receive")
     assert result.verdict == "reject" and "`receive?`" in str(result)

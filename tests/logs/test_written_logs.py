@@ -9,6 +9,7 @@ import pytest
 import spectrace
 from spectrace.cli import run
 from spectrace.core.base.errors import UsageError
+from spectrace.logs.validation.search import LogSearch
 
 SHOP = r"""---- MODULE Shop ----
 EXTENDS Integers, Sequences
@@ -106,6 +107,14 @@ def test_independent_events_are_tried_in_one_order(count, last, why):
     assert result.diagnosis.about == why
 
 
+def test_nodes_that_share_nothing_need_no_second_search(monkeypatch):
+    lines = list_sales(3)
+    lines[6]["sold"] = 7
+    monkeypatch.setattr(LogSearch, "defer_events", lambda *_: pytest.fail("a second search"))
+    result = validate(lines, "order = { by = 'clock' }")
+    assert (result.verdict, result.place) == ("reject", "log:7")
+
+
 @BOTH
 def test_an_unread_variable_does_not_multiply_the_candidates(spec, rules):
     binding = f"states = 3\n{rules}[[silent]]\ndo = 'Tick'\nrun = 3"
@@ -152,6 +161,7 @@ def test_a_step_that_next_lacks_is_listed():
 
 def test_a_line_may_name_a_definition_of_the_binding():
     binding = """definitions = '''
+    Apply(F(_), x) == F(x)
     Shut(t) == t \\in open /\\ \\E k \\in 0..3 : clock' = k /\\ open' = {}
                /\\ UNCHANGED <<sold, line, last>>'''"""
     shut = {"ev": "Shut", "node": "a", "k": 2, "clock": 2}
@@ -174,6 +184,19 @@ def test_a_line_may_name_a_definition_of_the_binding():
 def test_the_notations_of_a_set(spec, rules, lines, right, wrong):
     for value, verdict in [(right, "accept"), (wrong, "reject")]:
         assert validate([*lines[:-1], lines[-1] | {"open": value}], rules, spec).verdict == verdict
+
+
+def test_a_named_range_has_its_own_notations():
+    Path("dial.spec").write_text(
+        "protocol dial\ntype Level = 0..3\nvar level: Level = 0\nvar turns: 0..3 = 0\n"
+        "action Turn(to: Level)\n    level := to\n    turns += 1\n"
+    )
+    binding = """after = { level = "level", turns = "turns" }
+    values = { Level = { high = "3", 1 = "0" } }
+    event = [{ do = "Turn(to = to)" }]"""
+    lines = [{"to": 1, "level": 0, "turns": 1}, {"to": 3, "level": "high"}]
+    assert validate(lines, binding, "dial.spec").verdict == "accept"
+    assert validate([{"to": 2, "level": "high"}], binding, "dial.spec").verdict == "reject"
 
 
 def test_values_in_tla_syntax():

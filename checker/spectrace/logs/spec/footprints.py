@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
@@ -29,7 +30,9 @@ from spectrace.logs.validation.footprints import (
     Footprint,
     Footprints,
     Mode,
+    Refusal,
     Refusals,
+    RefusedMessage,
 )
 from spectrace.logs.validation.plans import ActionCall, PlanItem
 from spectrace.logs.validation.rules import DecodedEvent, calls_in
@@ -74,13 +77,17 @@ class SpecFootprints(Footprints):
         ]
         self.observed = variables_in(rules.instance, (p.expr for p in properties))
         self.observes_steps = any(p.kind == "step" for p in properties)
-        # A kept message may be handled in any event. The node's own variables are in order anyway.
-        shared = {
-            v.name for v in self.instance.vars.values() if not (v.process or v.hidden or v.ghost)
-        }
-        handlers = [action for action in self.instance.actions if action.receive]
-        accesses = (x for a in handlers for x in _instantiate(self._action_template(a), {}))
-        self.of_kept_messages = {x for x in accesses if x.target in shared}
+        self.of_kept_messages: dict[Any, set[Access]] = defaultdict(set)  # by node
+        for node, receiver, name in (x for x in refusals if isinstance(x, RefusedMessage)):
+            arguments = {} if receiver is None else {"self": receiver}
+            for action in self.instance.actions:
+                if action.receive and action.receive.message == name:
+                    template = self._action_template(action)
+                    self.of_kept_messages[node].update(_instantiate(template, arguments))
+
+    def is_outdated(self, refusals: Refusals) -> bool:
+        has_new_message = any(isinstance(x, RefusedMessage) for x in refusals - self.refusals)
+        return has_new_message or super().is_outdated(refusals)
 
     def list_flows(self) -> Iterator[Flow]:
         instance = self.instance
@@ -91,7 +98,7 @@ class SpecFootprints(Footprints):
                 target = s.var if isinstance(s, ir.Assign) else None
                 yield from (Flow(x, target) for x in variables_in(instance, expressions_of(s)))
 
-    def list_observed(self, names: Iterable[str | None]) -> set[Any]:
+    def list_observed(self, names: Iterable[Refusal]) -> set[Any]:
         properties = self.instance.properties
         return variables_in(self.instance, (p.expr for p in properties if p.name in names))
 
@@ -109,7 +116,7 @@ class SpecFootprints(Footprints):
 
     def of_event(self, decoded: DecodedEvent) -> Footprint:
         accesses = set(self._of_plans(decoded.kind.plans, decoded, decoded.received))
-        accesses |= self.of_kept_messages
+        accesses |= self.of_kept_messages[decoded.env.get("self")]
         silent_plans = [
             rule.plan for rule in self.rules.silent_rules if rule.when(decoded.event.data)
         ]

@@ -28,7 +28,7 @@ from spectrace.logs.validation.configs import (
     KilledProcess,
     TriedCall,
 )
-from spectrace.logs.validation.footprints import Footprints
+from spectrace.logs.validation.footprints import Footprints, RefusedMessage
 from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.plans import IF_ENABLED, ActionCall, PlanItem
 from spectrace.logs.validation.rules import DecodedEvent
@@ -85,15 +85,18 @@ class SpecSearch(LogSearch):
                 if call.action.origin.receive and self.rules.handles(call, attempt.decoded):
                     args = self._read_arguments(attempt.decoded, call, 0)
                     runs += self.refused.ignore(attempt, progress, call, args.get("self"))
+        kept = (x for run in runs for x in run.kept)
+        self.refusals.update(RefusedMessage(x.node, x.receiver, x.name) for x in kept)
         return runs
 
     def run_event(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
-        """Kept messages are tried only if nothing else fits, since most of them are stale."""
+        """At first, kept messages are tried only if nothing else fits, since most are stale."""
         if not config.in_flight.list_kept(decoded.env.get("self")):
             return super().run_event(config, decoded)
-        return iter(
-            list(super().run_event(config, decoded)) or self._run_with_kept(config, decoded)
-        )
+        successors = list(super().run_event(config, decoded))
+        if not successors or decoded.event.seq >= self.kept_from:
+            successors += self._run_with_kept(config, decoded)
+        return iter(successors)
 
     def _run_with_kept(self, config: Config, decoded: DecodedEvent) -> list[Config]:
         """The node handles kept messages during the event, or has done so without a trace."""
@@ -104,7 +107,7 @@ class SpecSearch(LogSearch):
         successors: list[Config] = []
         for run in self._handle_kept(hidden, EventProgress(config.state)):
             successors += super().run_event(self._after_hidden_step(config, run), decoded)
-            if successors:
+            if successors and decoded.event.seq < self.kept_from:
                 break
         self._handles_kept = False
         self.notes = notes

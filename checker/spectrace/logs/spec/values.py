@@ -90,7 +90,7 @@ class Decoder(PlainReader, FieldDecoder):
         convert = super().of(t)
         if self.reads_logs and not isinstance(t, types.Int | types.Option):
             convert = _with_notations(t, convert)
-        written = self.written.get(_type_name(t) or "")
+        written = self._find_notations(t)
         if not written:
             return convert
 
@@ -99,6 +99,11 @@ class Decoder(PlainReader, FieldDecoder):
             return convert(given) if spelling is None else self._literal(t, written[spelling])
 
         return translate
+
+    def _find_notations(self, t: types.Type) -> dict[str, str] | None:
+        element = t.elem if isinstance(t, types.Option) else t
+        declared = element.declared if isinstance(element, types.Int) else None
+        return self.written.get(declared or "") or self.written.get(_type_name(t) or "")
 
     def _literal(self, t: types.Type, text: str) -> Value:
         if isinstance(t, types.Option):
@@ -113,7 +118,7 @@ class Decoder(PlainReader, FieldDecoder):
     def field_reader(self, t: types.Type, text: str) -> FieldReader:
         """`field` for one field, as a faster function of the event and the JSON value."""
         cache: dict[Any, Value] = {}
-        is_number = isinstance(t, types.Int) and _type_name(t) not in self.written
+        is_number = isinstance(t, types.Int) and not self._find_notations(t)
         key = (text, _type_name(t))
 
         def read_field(event: Any, encoded: Any) -> Value:

@@ -38,6 +38,7 @@ from spectrace.logs.validation.footprints import (
     Footprint,
     Footprints,
     Mode,
+    Refusal,
     Refusals,
 )
 from spectrace.logs.validation.plans import ActionCall
@@ -127,7 +128,7 @@ class TlaFootprints(Footprints):
                 domains[name] = domain
         return domains
 
-    def list_observed(self, names: Iterable[str | None]) -> set[str]:
+    def list_observed(self, names: Iterable[Refusal]) -> set[str]:
         return list_variables(x.origin.term for x in self._machine.properties if x.name in names)
 
     def is_outdated(self, refusals: Refusals) -> bool:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Hashable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from functools import lru_cache
 from itertools import chain
 from typing import Any
@@ -182,8 +183,12 @@ class DefaultRules(TlaRules):
         machine = self.machine
         definitions = self.binding.definitions
         names = machine.opened.module.list_definitions(definitions, with_module=False)
-        added = (machine.add_action(name, self.binding.names, definitions) for name in names)
-        return {action.name: [action] for action in added if action}
+        added = {}
+        for name in names:
+            with suppress(SpecErrors):  # its parameters are operators, so no line can give them
+                if action := machine.add_action(name, self.binding.names, definitions):
+                    added[name] = [action]
+        return added
 
     def complete(self, events: Iterable[LogEvent]) -> None:
         for e in events:

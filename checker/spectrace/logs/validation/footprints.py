@@ -51,8 +51,17 @@ class Flow(NamedTuple):
     target: Hashable | None = None
 
 
+class RefusedMessage(NamedTuple):
+    """A node may have kept a message with this name, and handle it in any of its events."""
+
+    node: Any
+    receiver: Any
+    name: str
+
+
 Footprint = frozenset[Access]
-Refusals = AbstractSet[str | None]  # the properties that have refused a step; None for an error
+Refusal = str | RefusedMessage | None  # a property that has refused a step; None for an error
+Refusals = AbstractSet[Refusal]
 Conflicts = dict[Mode, tuple[Mode, ...]]
 
 # For each mode, those in front of which it cannot be moved. A send can always happen earlier.
@@ -113,7 +122,7 @@ class Footprints:
         """Those of all steps and expressions of the binding."""
         return map(Flow, self.rules.machine.variables)
 
-    def list_observed(self, names: Iterable[str | None]) -> set[Any]:
+    def list_observed(self, names: Iterable[Refusal]) -> set[Any]:
         """The variables that the properties with these names read."""
         return set()
 

@@ -166,6 +166,16 @@ class Lookahead:
             return max(horizon, last)
         return horizon
 
+    def has_conflicts(self) -> bool:
+        """May any event depend on one of another chain?"""
+        ends = {name: chain[-1].seq for name, chain in self.chains.items()}
+        return any(
+            self._find_last(ends | {chain: -1}, Access(target, key, mode)) >= 0
+            for (target, mode), by_key in self.index.items()
+            for key in by_key.keys() - {ALL_CELLS}
+            for chain in by_key[key]
+        )
+
     def is_checked(self, position: int) -> bool:
         return self.checked_from is not None and position >= self.checked_from
 

@@ -25,6 +25,7 @@ from spectrace.logs.validation.configs import (
     SearchStatistics,
     TriedCall,
 )
+from spectrace.logs.validation.footprints import Refusal
 from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.plans import IF_ENABLED, ActionCall, PlanItem
 from spectrace.logs.validation.rules import (
@@ -56,7 +57,7 @@ class PlanRunner:
         self.lookahead: Lookahead | None = None
         # where something that footprints leave out first refused a step
         self.first_order_sensitive: int | None = None
-        self.refusals: set[str | None] = set()  # see `Refusals`
+        self.refusals: set[Refusal] = set()
 
     def run_event(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
         """The configurations that the steps of an event lead to."""

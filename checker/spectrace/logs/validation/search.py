@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator
 from functools import partial
+from math import inf
 from operator import le
 from typing import Any, NamedTuple
 
@@ -75,6 +76,7 @@ class LogSearch(PlanRunner):
         self.checks_hidden_steps = False  # their properties, even without `checks_properties`
         self.can_start_again = False  # if this search fails, a complete one follows
         self.survey: FieldSurvey | None = None  # is told of each event
+        self.kept_from = inf  # from here on, kept messages are tried even if an event needs none
         self.merges_unread = False  # states that differ only in unread variables are one candidate
         self._read_variables: tuple[Hashable, list[str]] = None, []  # with what they are for
         self.greedy_order = GreedyOrder(self)
@@ -145,6 +147,7 @@ class LogSearch(PlanRunner):
         return (
             len(frontier) == 1
             and not self.thorough  # it also keeps what hidden steps and other orders lead to
+            and self.position < self.kept_from
             and not frontier[0].is_wrong_start  # `happen` has to check the state before the event
             and self.notes is None  # a diagnosis needs a note from each step that does not match
             and not frontier[0].waiting  # these may have to precede the event, or can follow it

@@ -27,6 +27,7 @@ from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log, LogLine, MemoryLog, no_lines_error
 from spectrace.logs.validation.configs import Config
+from spectrace.logs.validation.footprints import Refusal, RefusedMessage
 from spectrace.logs.validation.growth import describe_growth
 from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.reasons import Reasons
@@ -39,6 +40,7 @@ if TYPE_CHECKING:
 
 DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis
+KEPT_EVENTS = 100  # before a rejected one, in which kept messages are tried in every way
 FEW_STEPS = 1000  # of a search that is cheap to repeat
 MANY_CANDIDATES = 200  # for a line of progress; each further one needs ten times as many
 
@@ -114,7 +116,8 @@ class Validation(ABC):
         self.last_line: int | None = None  # the search stops after the line with this number
         self.progress: Callable[[str], object] | None = None
         self.reported_candidates = 0
-        self.refusals: set[str | None] = set()  # of all searches so far
+        self.refusals: set[Refusal] = set()  # of all searches so far
+        self.kept_from = inf  # see `LogSearch`
         self.needs_all_states = False  # also those that differ only in unread variables
         self.outside = True  # may messages be kept outside of the states?
 
@@ -184,6 +187,7 @@ class Validation(ABC):
         """A validation of other lines, one list for each log, in the same instance."""
         other = copy(self)
         other.refusals = set()
+        other.kept_from = inf
         other.logs = [MemoryLog(log, lines) for log, lines in zip(self.logs, files, strict=True)]
         return other
 
@@ -200,6 +204,9 @@ class Validation(ABC):
         self.following = follow
         started = perf_counter()
         result = self._confirm(self._search(False))
+        if result.stopped and any(isinstance(x, RefusedMessage) for x in self.refusals):
+            self.kept_from = result.stopped.event.seq - KEPT_EVENTS
+            result = self._confirm(self._search(False))
         result.seconds = perf_counter() - started
         return result
 
@@ -251,6 +258,8 @@ class Validation(ABC):
         """
         if not first.search.reorders or lookahead.restarts or self.needs_all_states:
             return None
+        if _needs_no_other_order(first, lookahead):
+            return replace(first, thorough=True)
         has_properties = bool(first.search.machine.properties)
         skips_checks = has_properties and not self.refusals and not first.search.order.misordered
         checked_from = first.search.failures.first_open if skips_checks else 0
@@ -304,6 +313,7 @@ class Validation(ABC):
         """With `deferred`, events are deferred, and properties checked from this position on."""
         search = self.search(thorough)
         search.can_start_again = True
+        search.kept_from = self.kept_from
         search.refusals = self.refusals
         has_hidden_steps = bool(search.rules.silent_rules)
         search.merges_unread = not self.needs_all_states and bool(lookahead or has_hidden_steps)
@@ -419,6 +429,16 @@ class Validation(ABC):
                 yield e, kind
         if not result.lines:
             raise no_lines_error(self.logs)
+
+
+def _needs_no_other_order(first: LogResult, lookahead: Lookahead) -> bool:
+    """Has the cheap search rejected a log whose nodes do not affect one another?"""
+    search = first.search
+    has_hidden_steps = first.rules.silent_rules or first.rules.unlogged
+    is_misread = search.order.misordered or search.order.gave_up_waiting
+    has_doubts = search.refusals or search.first_order_sensitive is not None
+    is_certain = first.verdict == "reject" and not (has_hidden_steps or is_misread or has_doubts)
+    return is_certain and not lookahead.has_conflicts()
 
 
 def _have_same_cause(a: LogResult, b: LogResult) -> bool:

@@ -91,7 +91,7 @@ class Binder:
                 if low is not None and high is not None and low > high:
                     named = f"{types.show(t)} " if name else ""
                     raise BindError(f"the range {named}{low}..{high} is empty")
-                return types.Int(low, high)
+                return types.Int(low, high, declared=name or t.declared)
             case types.Sort(name, _):
                 return self.sorts.get(name) or types.Sort(name, self.sizes[name])
             case types.Set(e, cap):

@@ -10,6 +10,7 @@ from __future__ import annotations
 import math
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import field
 from functools import cache
 from itertools import combinations_with_replacement, product, repeat
 from operator import itemgetter
@@ -46,6 +47,8 @@ class Int(Type):
     lo: Bound = None
     hi: Bound = None
     name: str | None = None  # the declared name, for messages
+    # In an instance, equal ranges are one type. Only a binding asks which one was declared.
+    declared: str | None = field(default=None, compare=False, repr=False)
 
 
 @dataclass(frozen=True)
