@@ -46,6 +46,8 @@ class RefusedMessages:
         if not arriving and self._is_queued(attempt, progress.state, wanted):
             states = [progress.state]
         known = tuple(wanted.patterns[0].known.items())
+        if len(arriving) == 1:  # then it can be looked up, and no later one passes for it
+            known = tuple(enumerate(arriving[0][0].values))
         node = attempt.decoded.env.get("self")
         kept = KeptMessage(node, receiver, wanted.kind.name, known, line.id, line.open)
         # To remember a line that also fits an accepted message would double the configurations.

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator
 from contextlib import suppress
+from math import inf
 
 from spectrace.core.interface.machine import Step
 from spectrace.core.interface.runtime import replace
@@ -107,7 +108,8 @@ class SpecSearch(LogSearch):
         successors: list[Config] = []
         for run in self._handle_kept(hidden, EventProgress(config.state)):
             successors += super().run_event(self._after_hidden_step(config, run), decoded)
-            if successors and decoded.event.seq < self.kept_from:
+            is_enough = successors and decoded.event.seq < self.kept_from
+            if is_enough or self._late_runs > MAX_LATE_RUNS:
                 break
         self._handles_kept = False
         self.notes = notes
@@ -142,6 +144,7 @@ class SpecSearch(LogSearch):
             self._late_runs += len(longer)
             if self._late_runs > MAX_LATE_RUNS:
                 self.statistics.cut = "too many ways to handle the messages that a node has kept"
+                self.kept_from = inf  # only an acceptance counts now
                 break
         return runs
 

@@ -40,7 +40,7 @@ if TYPE_CHECKING:
 
 DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis
-KEPT_EVENTS = 100  # before a rejected one, in which kept messages are tried in every way
+KEPT_EVENTS = 32  # before a rejected one, in which kept messages are tried in every way
 FEW_STEPS = 1000  # of a search that is cheap to repeat
 MANY_CANDIDATES = 200  # for a line of progress; each further one needs ten times as many
 
@@ -207,6 +207,7 @@ class Validation(ABC):
         if result.stopped and any(isinstance(x, RefusedMessage) for x in self.refusals):
             self.kept_from = result.stopped.event.seq - KEPT_EVENTS
             result = self._confirm(self._search(False))
+            self.kept_from = result.search.kept_from = inf  # it would slow down a diagnosis
         result.seconds = perf_counter() - started
         return result
 
