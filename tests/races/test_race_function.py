@@ -15,6 +15,7 @@ import uuid
 from collections import UserDict
 from contextlib import closing
 from functools import partial
+from types import SimpleNamespace
 
 import pytest
 from called import REPO
@@ -136,6 +137,19 @@ def test_a_mistake_is_explained(name):
     calls, options, message = MISTAKES[name]
     with pytest.raises(DriverError, match=re.compile(message, re.S)):
         race(Shop, *calls, **options)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("options", [{"observe": Shop.count}, {"invariant": bool}])
+@pytest.mark.parametrize("status", [200, 404, 500])
+def test_a_request_that_always_fails_is_listed(status, options):
+    def post(shop):
+        shop.count()
+        return SimpleNamespace(status_code=status, content=b"")
+
+    result = race(Shop, post, post, strict=True, **options)
+    assert result.verdict == "accept"
+    assert ("error_status" in [x.subject for x in result.not_checked]) == (status != 200)
 
 
 @pytest.mark.slow

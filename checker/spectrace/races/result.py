@@ -5,6 +5,7 @@ from __future__ import annotations
 import linecache
 import os
 import re
+import sys
 import textwrap
 import threading
 from collections.abc import Callable, Iterator, Sequence
@@ -119,6 +120,8 @@ def _make_entry(thread: str, event: Event) -> LaneEntry:
             frames[2:-1] = ["…"]
         return LaneEntry(thread, kind, text, " → ".join(frames) or None)
     file, line = event.place
+    if file.startswith("<frozen "):  # a standard module, whose code does not name its file
+        file = getattr(sys.modules.get(file.removeprefix("<frozen ")[:-1]), "__file__", file)
     source = f"{os.path.basename(file)}:{line}  {linecache.getline(file, line).strip()}"
     return LaneEntry(thread, kind, f"{source}  ({text})" if text else source)
 

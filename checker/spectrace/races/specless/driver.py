@@ -48,6 +48,8 @@ class Subject:
     """That of the latest schedule."""
     returned: set[str] = field(default_factory=set)
     """The names of the calls that have returned in any schedule."""
+    statuses: dict[int, int] = field(default_factory=dict)
+    """For each call that returns a response, the lowest HTTP status in any schedule."""
     unawaited: set[int] = field(default_factory=set)
     """The calls that have run on the event loop, but are plain functions."""
 
@@ -120,6 +122,9 @@ class CallsDriver(Driver):
     def _record(self, position: int, result: Any) -> None:
         refuse_generator(result)
         _refuse_uncalled(self.subject.calls[position], result)
+        if isinstance(status := getattr(result, "status_code", None), int):
+            first = self.subject.calls.index(self.subject.calls[position])  # of equal calls
+            self.subject.statuses[first] = min(status, self.subject.statuses.get(first, status))
         if not self.subject.invariant:
             result = freeze(result, self.subject.names[position])
         self.subject.outcome.results[position] = result

@@ -12,6 +12,8 @@ from spectrace.races.runner import ConcurrentRunner
 from spectrace.races.specless.orders import OrderSearcher
 from spectrace.races.specless.values import Raised
 
+FIRST_ERROR_STATUS = 400
+
 
 @dataclass(repr=False)
 class RaceResult(ConcurrentResult):
@@ -55,6 +57,12 @@ class RaceRunner(ConcurrentRunner):
             reason = f"`{names[0]}` is not async, so it runs on the event loop without a switch"
             remedy = "if it has a thread in production, call it with `asyncio.to_thread`"
             self._omit(Unchecked.SWITCH, "plain_calls", reason, remedy)
+        for position, status in subject.statuses.items():
+            if status >= FIRST_ERROR_STATUS:
+                reason = f"`{subject.names[position]}` always gets an error response: {status}"
+                remedy = "correct the request, or if that is intended, return its `status_code`"
+                self._omit(Unchecked.RESULT, "error_status", reason, remedy)
+                break
         for name in sorted(set(subject.names) - subject.returned):
             result.verdict = "inconclusive"
             result.reason = f"has never seen `{name}` return"
