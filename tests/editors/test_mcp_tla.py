@@ -69,6 +69,8 @@ def test_from_a_text_to_the_states_of_its_counterexample(tmp_path):
             assert {"name": "Vote", "kind": "action", "arity": 1, "line": 6} in outline[
                 "definitions"
             ]
+            error = await agent.fail("check", spec=MODULE, modules=[LIMITS])
+            assert error["hint"] == "pass one as `config`; `parse` drafts one"
             drafted = await agent.ask("check", **TEXTS | {"config": outline["draft_config"]})
             assert "Votes.tla:11: violated: SomeoneIsLeft" in drafted["lines"]
 

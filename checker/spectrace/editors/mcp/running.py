@@ -25,6 +25,8 @@ STATES_FILE = "states.pickle"
 STATES = "from spectrace.editors.mcp import states; "
 COMMAND = f"{STATES}states.keep(sys.argv.pop(1)); from spectrace.cli import main; main()"
 QUESTION = f"{STATES}states.answer()"
+DRAFT_HINT = re.compile(r"`spectrace new [^`]+\.tla` drafts one")  # an agent may have no shell
+DRAFT_TOOL = "pass one as `config`; `parse` drafts one"
 
 
 class Runner:
@@ -103,6 +105,7 @@ class Runner:
         paths = (inputs.folder, os.path.relpath(inputs.folder))
         folder = re.compile("|".join(re.escape(f"{path}{os.sep}") for path in paths))
         output, errors = (folder.sub("", data.decode(errors="replace")) for data in streams)
+        output, errors = (DRAFT_HINT.sub(DRAFT_TOOL, text) for text in (output, errors))
         return code, output, errors
 
 

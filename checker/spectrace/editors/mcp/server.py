@@ -205,6 +205,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         If the action is enabled, returns its steps.
 
         action: a name, as in "Send", or a call, as in "Send(n1, 2)"; by default all actions.
+            For a name, each false conjunct is shown with one choice of arguments only.
         trace, step: as for `evaluate`.
         """
         return await runner.ask(trace, step=step, action=action)

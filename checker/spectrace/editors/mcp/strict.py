@@ -27,10 +27,8 @@ class StrictServer(MCPServer[Any]):
             accepted = schemas[name].get("properties", {})
             for argument in arguments:
                 if argument not in accepted:
-                    hint = (
-                        suggest_name(argument, accepted)
-                        or f"it has {', '.join(accepted) or 'none'}"
-                    )
+                    listed = f"it has {', '.join(accepted) or 'none'}"
+                    hint = "; ".join(filter(None, [listed, suggest_name(argument, accepted)]))
                     return error_result(f"`{name}` has no argument `{argument}`; {hint}")
         try:
             return await super().call_tool(name, arguments, *more, **options)
