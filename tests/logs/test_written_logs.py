@@ -236,3 +236,25 @@ def test_lines_are_sorted_by_their_clocks(start):
     assert validate([*lines, lines[0]], "order = { shuffled = true }").verdict == "reject"
     bare = [SELL | {"vc": {"a": start + n}} for n in (2, 1)]
     assert "shuffled = true" in "".join(validate(bare).diagnosis.reasons)
+
+
+def test_a_rejection_names_a_later_line_that_is_out_of_order():
+    lines = [CLOSE | {"vc": {"a": 2}}, OPEN | {"vc": {"a": 1}}]
+    assert "log:2 may be the cause" in validate(lines).diagnosis.reasons[-1]
+    lines = [CLOSE | {"vc": {"a": 1}}, OPEN | {"vc": {"a": 2}}]
+    assert "may be the cause" not in "".join(validate(lines).diagnosis.reasons)
+
+
+@pytest.mark.parametrize(("field", "subjects"), [("vc", []), ("vclock", ["vc"])])
+def test_an_order_by_clocks_that_no_line_has_is_listed(field, subjects):
+    result = validate([OPEN | {field: {"a": 1}}], "order = { shuffled = true }")
+    assert [x.subject for x in result.not_checked if x.kind == "clock"] == subjects
+
+
+def test_a_wrong_set_of_nodes_is_shown_as_the_entry_of_its_node():
+    Path("Shop.tla").write_text(
+        "---- MODULE Shop ----\nCONSTANT Till\nVARIABLE met\nInit == met = [t \\in Till |-> {}]\n"
+        "Open(t) == met' = [met EXCEPT ![t] = {t}]\nNext == \\E t \\in Till : Open(t)\n===="
+    )
+    Path("Shop.cfg").write_text("CONSTANT Till = {a, b} INIT Init NEXT Next")
+    assert "`met[node]`" in validate([OPEN | {"met": {"b": {}}}]).diagnosis.reasons[0]

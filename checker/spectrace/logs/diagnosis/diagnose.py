@@ -14,6 +14,7 @@ from itertools import chain, islice
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
+from spectrace.logs.events.causality import SHUFFLED
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.files.lines import Log
 from spectrace.logs.validation.configs import Config, RejectionNote
@@ -81,7 +82,7 @@ class Diagnoser:
             dict(s.event.lines[0].data),
             reads_as,
             about,
-            self.reasons.describe(broken or notes, MAX_CANDIDATES),
+            [*self.reasons.describe(broken or notes, MAX_CANDIDATES), *self._find_disorder()],
             self.reasons.list_differences(notes, MAX_CANDIDATES),
             self.reasons.enabled(self.configs[0], s.event),
             self._last_events(),
@@ -145,6 +146,14 @@ class Diagnoser:
         return False
 
     # ── context ──
+
+    def _find_disorder(self) -> list[str]:
+        """A shuffled log is often rejected before the first line that contradicts its clock."""
+        if self.stopped.event.clock_error or not self.search.order.binding.order.checks_clocks:
+            return []
+        misplaced = (e for e, _ in self.stopped.later if e.clock_error)
+        reason = f"may be the cause: it contradicts its vector clock{SHUFFLED}"
+        return [f"{e.place} {reason}" for e in islice(misplaced, 1)]
 
     def _last_events(self) -> list[str]:
         """The last events of the same node, or of all nodes if the binding names none."""

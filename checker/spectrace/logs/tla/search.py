@@ -230,6 +230,9 @@ class TlaReasons(Reasons):
                     type(want.plain) is dict or want.reader.matches(part, function[key])
                     for key, part in parts.items()
                 )
+                if type(value) is frozenset and len(parts) < len(function):
+                    # These are the values in an object that stands for a set.
+                    is_whole &= any(part not in ({}, True, False) for part in parts.values())
                 has_parts = isinstance(value, Function | tuple | frozenset)
                 if find_meant(comparison, want, got) is entry or (has_parts and not is_whole):
                     return replace(n, what=Difference(entry, want, value))

@@ -14,6 +14,7 @@ from spectrace.core.interface.reports import (
     mark_intended,
 )
 from spectrace.logs.events.expression_errors import find_misspelt_fields
+from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.validation.rules import EventRule, StateComparison, list_keys
 from spectrace.logs.validation.validate import LogResult
 
@@ -26,7 +27,7 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
     if not result.validation.compares_states:
         entries += _list_fields(result)
         if result.verdict == "accept":  # otherwise the rest of the log may have used them
-            entries += [*_list_arguments(result), *_list_rules(result)]
+            entries += [*_list_arguments(result), *_list_rules(result), *_list_clock(result)]
     declared = [*result.binding.not_checked, *result.validation.instance.intended]
     entries = mark_intended([*entries, *_list_other_spec(result)], declared)
     if result.verdict == "accept" and not result.events:
@@ -100,6 +101,17 @@ def _list_fields(result: LogResult) -> Iterator[NotChecked]:
             entry = replace(entry, remedy=remedy, warning=warning)
         if path not in result.rules.reader.skipped:  # otherwise it is listed with a better reason
             yield entry
+
+
+def _list_clock(result: LogResult) -> Iterator[NotChecked]:
+    """Without clocks, an order by clocks lets the lines of different nodes pass each other."""
+    order = result.search.order
+    lines = [decoded.event.lines[-1].data for decoded, _, _ in result.survey.samples]
+    if order.kind == "clock" and lines and all(order.clock(data) is MISSING for data in lines):
+        name = result.binding.order.clock
+        reason = "no line has it, so the lines of different nodes may be in any order"
+        remedy = f"name the field of the vector clock with `clock` in [order], {DECLARE}"
+        yield NotChecked(Unchecked.CLOCK, name, reason, remedy, warning=f"`{name}`: {reason}")
 
 
 def _list_arguments(result: LogResult) -> list[NotChecked]:
