@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.commands import Flag, Printer, derive_flags, parse_duration
 from spectrace_impl.runtime.store.api import client
 
+NEGATIVE = re.compile(r"-\d")
 FLAGS = [
     Flag("REQUEST…", "Its name and its arguments.", "request", list[str]),
     Flag("--data DIR", "The folder of the running cluster.", kind=Path),
@@ -16,6 +18,19 @@ FLAGS = [
     Flag("--node NAME", "Ask only this node (for a spec's own requests)."),
     Flag("--timeout TIME", "How long to wait for a reply.", parse=parse_duration, default="10s"),
 ]
+
+
+def arrange_words(words: list[str]) -> list[str]:
+    """Puts the request after `--` if it has a negative number, which would be taken for a flag."""
+    if "--" in words or not any(map(NEGATIVE.match, words)):
+        return words
+    takes_value = {name for flag in FLAGS for name in flag.spellings}
+    flags: list[str] = []
+    request: list[str] = []
+    for before, word in zip(["", *words], words):
+        is_flag = word.startswith("-") and not NEGATIVE.match(word)
+        (flags if is_flag or before in takes_value else request).append(word)
+    return [*flags, "--", *request]
 
 
 @derive_flags(client, FLAGS)

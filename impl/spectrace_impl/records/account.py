@@ -28,7 +28,7 @@ def list_unchecked_properties(
             account.supply(NotChecked(Unchecked.PROPERTY, name, why, how, places[name]))
 
     if follower and len(follower.started) < follower.processes:
-        supply(safety, "not every process has started", "run for longer")
+        supply(safety, "not every process has started", "run all, and give all their records")
     elif follower:
         supply(follower.unchecked(), "it needs too many or too large values")
         supply(sorted(follower.sampled), "checked in only some states, as it is costly")

@@ -90,6 +90,9 @@ class LineChecks:
         message = self.sent.get(message_id) if isinstance(message_id, str) else None
         if message is None:
             alternative = "" if self.redelivers else ", or it was received before"
+            sender = str(message_id).rsplit(".", 2)[0]
+            if sender in self.nodes and not self.nodes[sender].clock:
+                alternative = f"; no step of {sender} comes before it, so is its record missing?"
             raise LineRejected("message", f"no node has sent {message_id}{alternative}")
         return message
 

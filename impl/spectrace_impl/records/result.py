@@ -113,8 +113,9 @@ class RecordAnswer(Validated):
             body = section("the line:", [f"--> {recorded.place}", json_text(recorded.line)])
         elif recorded.counts["return"]:
             served = ": linearizable, in the order in which nodes executed it" * recorded.has_store
-            requests = f"{recorded.counts['invoke']:,} requests of clients"
-            details.append(f"{requests}, {recorded.counts['return']:,} answers{served}")
+            requests = format_count(recorded.counts["invoke"], "request")
+            answers = format_count(recorded.counts["return"], "answer")
+            details.append(f"{requests} of clients, {answers}{served}")
         steps = format_count(recorded.steps, "step")
         details.append(f"a record of `spectrace run`; {steps}, {format_seconds(self.seconds)}")
         spec = recorded.instance.model.name

@@ -21,7 +21,7 @@ import msgspec
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import VERDICTS, Exit, UsageError
 from spectrace.core.interface.files import open_replacement
-from spectrace.core.interface.reports import to_lines
+from spectrace.core.interface.reports import format_count, to_lines
 from spectrace.core.interface.runtime import (
     end_on_signal,
     python_command,
@@ -328,7 +328,7 @@ class ClusterSummary:
         """The text that the command prints at the end."""
         lines = []
         if self.verdict != "interrupted":
-            lines = [f"{name}: {steps:,} steps" for name, steps in self.steps.items()]
+            lines = [f"{name}: {format_count(n, 'step')}" for name, n in self.steps.items()]
         if self.message:
             location = f" ({self.place})" if self.place else ""
             lines.append(self.message + location)

@@ -47,6 +47,7 @@ MAX_KEPT = 4096  # at most this many older ones are kept
 FIRST_CHOICES = 8
 MAX_CHOICES = 1024
 FURTHER_CHANCE = 0.25
+MAX_IDLE = 1000  # eager steps without any change of the state; more are an endless loop
 
 
 class SpecFault(Exception):
@@ -117,6 +118,7 @@ class Core:
             for name in self.process.spontaneous
             if plan.protocol.timer(name).eager and not plan.protocol.needs_client(name)
         ]
+        self.idle = 0  # eager steps since the last change of the state
         self.snapshots: dict[str, Snapshot] = {}  # action → when its timer last expired
         # action → its attempts in a row, and the delays since the last (see `Timer.backoff`)
         self.retries: dict[str, tuple[int, int]] = {}
@@ -222,7 +224,13 @@ class Core:
         """Takes the first enabled action of those that have no delay."""
         for name in self.eager:
             if ready := self.attempt(name):
+                self.idle += 1
+                if self.idle > MAX_IDLE:
+                    action = ready.action.action
+                    why = 'it is "eager", but stays enabled and changes nothing; give it a time'
+                    raise SpecFault(self.address.name, name, EvaluationError(action, why))
                 return ready
+        self.idle = 0
         return None
 
     def list_attempts(
@@ -313,7 +321,9 @@ class Core:
             for v, x in outcome.state.items()
             if v not in before or (x is not before[v] and differ(before[v], x))
         }
-        self.changes += bool(changed)
+        if changed:
+            self.changes += 1
+            self.idle = 0
         persist = {v: x for v, x in changed.items() if v in self.process.durable}
         return Ready(
             me,

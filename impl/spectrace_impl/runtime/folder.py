@@ -53,6 +53,8 @@ from spectrace_impl.runtime.records.journal import RECORD_BYTES
 from spectrace_impl.runtime.run_file import protocol_for, read_run_file
 
 HINT = "give an empty folder with --data"
+# The keys of a folder that cannot change, and how the user gives them.
+IDENTITY = {"spec": "the spec", "instance": "--instance", "define": "-D", "nodes": "--nodes"}
 HOST_LABEL = re.compile(r"[\w:%-]{1,63}", re.ASCII)
 WITH_SECRET = 3  # the first format in which a folder has one
 
@@ -235,10 +237,11 @@ def _complete_config(
         takers = [name for name, a in plan.addresses.items() if a.process == request.process]
         cluster.requests = cluster.requests | {request.name: (takers, request.idempotent)}
     if old:
-        if any(
-            getattr(old, n) != getattr(cluster, n) for n in ("spec", "instance", "define", "nodes")
-        ):
-            raise UsageError(f"{folder} belongs to another cluster", HINT)
+        for key, flag in IDENTITY.items():
+            if (value := getattr(old, key)) != getattr(cluster, key):
+                given = ", ".join(value) if isinstance(value, list) else value
+                how = f"with {flag} {given}" if given else f"without {flag}"
+                raise UsageError(f"{folder} belongs to another cluster, made {how}", HINT)
         cluster.endpoints = old.endpoints | cluster.endpoints
         if old.by_name and cluster.run_file is None:
             cluster.by_name = True

@@ -15,6 +15,7 @@ from signal import SIGINT as SIGINT
 from signal import SIGTERM as SIGTERM
 from signal import default_int_handler as default_int_handler
 from signal import getsignal as getsignal
+from time import sleep
 
 from spectrace.core.system.clocks import perf_counter
 
@@ -31,6 +32,8 @@ else:
     WAKE_UP = signal.SIGURG  # it is ignored by default, so a late one is harmless
     HANG_UP = signal.SIGHUP
     INTERRUPTED_CODE = -SIGINT  # of a child that Ctrl-C has ended
+
+ECHO_TIME = 0.25  # seconds in which a further signal repeats the first
 
 _held_interrupts: list[int] = []
 
@@ -161,10 +164,23 @@ def ticking(handler: Callable[..., object], seconds: float) -> Iterator[None]:
 
 @contextmanager
 def end_on_signal() -> Iterator[None]:
-    """Makes Ctrl-C, SIGTERM and SIGHUP end only this block, not the process."""
+    """Makes Ctrl-C, SIGTERM and SIGHUP end only this block, not the process.
+
+    Signals in quick succession count as one: `timeout` sends its signal to the process, and again
+    to its group.
+    """
+    has_ended = False
 
     def end(*_: object) -> None:
-        raise KeyboardInterrupt
+        nonlocal has_ended
+        if not has_ended:
+            has_ended = True
+            raise KeyboardInterrupt
 
-    with handle_signal(SIGTERM, end), handle_signal(HANG_UP, end), suppress(KeyboardInterrupt):
-        yield
+    with ExitStack() as handlers:
+        for number in (SIGTERM, HANG_UP, *[SIGINT] * raises_at_interrupt()):
+            handlers.enter_context(handle_signal(number, end))
+        with suppress(KeyboardInterrupt):
+            yield
+        if has_ended:
+            sleep(ECHO_TIME)

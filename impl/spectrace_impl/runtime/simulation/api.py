@@ -95,6 +95,7 @@ def run(
     from spectrace_impl.runtime.records.record import Recorder
     from spectrace_impl.runtime.records.states import StateCollector
     from spectrace_impl.runtime.simulation.bugs import simulator_class
+    from spectrace_impl.runtime.simulation.callers import list_standstill
     from spectrace_impl.runtime.simulation.clients import WORKLOADS
     from spectrace_impl.runtime.simulation.faults import make_fault_rates
     from spectrace_impl.runtime.simulation.result import result_of
@@ -145,6 +146,7 @@ def run(
             )
             cluster.states = states
             outcome = cluster.run(seconds)
+            outcome.omissions += list_standstill(cluster.callers, seconds)
             if file and states:
                 file.write(msgspec.json.encode(states.data()))
     except BrokenPipeError:

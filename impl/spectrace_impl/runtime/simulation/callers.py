@@ -8,11 +8,12 @@ it, as the number of a new transaction does. The client retries as a real client
 from __future__ import annotations
 
 import random
-from collections.abc import Callable, Generator
+from collections.abc import Callable, Generator, Iterator, Sequence
 from functools import partial
 from itertools import islice
 from typing import Any, Protocol
 
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.spec import Bag, Id, Map, Rec, Value, types
 from spectrace_impl.requests.interface import Interface, Request, Status
 from spectrace_impl.requests.pending import Outcome
@@ -48,6 +49,7 @@ class Caller:
         self.interface = interface
         self.rng = rng
         self.number = 0
+        self.replied_at = 0.0  # when it last got a reply
         self.written = 0
         self.seen: dict[str, Value] = {}  # data sort → the value that it last sent or got
         self.node: str | None = None  # the node that it asked last
@@ -120,6 +122,7 @@ class Caller:
                 # so that a later compare-and-set can succeed
                 if outcome.typed and isinstance(outcome.typed[1], Id):
                     self.seen[outcome.typed[1].sort] = outcome.typed[1]
+                self.replied_at = simulation.now
                 return outcome
             if outcome.status is Status.UNKNOWN:
                 status = Status.UNKNOWN
@@ -162,6 +165,15 @@ class Caller:
             case types.MapOf(key, cell) if not types.is_sparse(t):
                 return Map((k, self._draw(cell)) for k in types.values(key))
         return rng.choice(list(islice(types.values(t), MAX_RANGE)))
+
+
+def list_standstill(callers: Sequence[Caller], seconds: float) -> Iterator[NotChecked]:
+    """An entry if the replies have ended in the first half of a run, and not just for a moment."""
+    last = max((caller.replied_at for caller in callers), default=0.0)
+    if last and seconds - last > max(last, callers[0].interface.timeout):
+        reason = f"no client got a reply after {last:.3g} s"
+        remedy = "lift the spec's bounds in `[sizes]`, or see why the protocol is stuck"
+        yield NotChecked(Unchecked.CONFIGURATION, "--duration", reason, remedy)
 
 
 def _fits(result: tuple[types.Type, Value], wanted: types.Type) -> bool:

@@ -105,11 +105,11 @@ class Client:
         if doubt:
             raise NoReplyError(f"{doubt}; `{request}` may have been executed, or still be")
         if not has_connected:
-            hint = "start the cluster: spectrace run SPEC --data DIR"
+            hint = "start the cluster with `spectrace run SPEC --data DIR`, or see its output"
             text = f"{self._store.folder}: {', '.join(nodes)} cannot be reached"
             raise self._store.obstacle or UsageError(text, hint)
         raise UsageError(
-            f"no node takes `{request}` in {self._timeout:g} seconds",
+            f"no node takes `{request}` in {self._timeout:g} s",
             "its action is not enabled, or the protocol has refused it",
         )
 
