@@ -17,9 +17,9 @@ from spectrace.core.engines.native.tla import shortcuts
 from spectrace.core.engines.native.tla.emitter import Emitter, Rules
 from spectrace.core.engines.native.tla.shapes import Shapes
 from spectrace.core.engines.native.tla.shortcuts import KERNEL_WORK, ShapeWriter
-from spectrace.core.engines.native.tla.units import Emission, Mode, Unit, Units, is_in_state
+from spectrace.core.engines.native.tla.units import Mode, Unit, Units, is_in_state
 from spectrace.core.engines.native.tla.writer import Operand
-from spectrace.core.tla.semantics.terms import NAMES, TRUE, Kind, Term, conjuncts, make
+from spectrace.core.tla.semantics.terms import NAMES, TRUE, Kind, Term, conjuncts, make, sort_terms
 
 # In instructions:
 LOOKUP_WORK = 16  # of a memo
@@ -71,6 +71,8 @@ class FlatEmitter(Emitter, ShapeWriter):
         self._open: tuple[Unit, ...] = (unit,)
         self._overwritten: dict[Term, None] = {}
         self._stop_label = ""
+        self._state = {make(Kind.VARIABLE, data=variable) for variable in units.variables}
+        self._cells: dict[tuple[object, ...], Operand] = {}  # for the values of units
 
     def write_function(self, name: str) -> str:
         return self.finish_with_miss(name, self.write_body(), self._recover)
@@ -128,8 +130,8 @@ class FlatEmitter(Emitter, ShapeWriter):
     # kernels
 
     def call(self, kernel: str, *arguments: Operand) -> Operand:
-        if kernel == "emit" and self.units.emission:
-            return self._emit(self.units.emission)
+        if kernel == "emit" and self.units.row_constraint:
+            return self._emit(self.units.row_constraint)
         shortcut = shortcuts.VALUES.get(kernel)
         result = shortcut(self, *arguments) if shortcut else None
         if result is None and kernel in shortcuts.CACHED:
@@ -186,7 +188,7 @@ class FlatEmitter(Emitter, ShapeWriter):
 
     # steps
 
-    def _emit(self, emission: Emission) -> Operand:
+    def _emit(self, constraint: Term) -> Operand:
         """Does what the kernel does for a step within the constraints."""
         changes = self._list_changes()
         different: Operand = 0
@@ -197,10 +199,8 @@ class FlatEmitter(Emitter, ShapeWriter):
             )
         is_step = self.compare("ne", different, 0)
         is_cut: Operand = 0
-        if emission.constraint is not TRUE:
-            is_cut = self.all_of(
-                [lambda: is_step, lambda: self.negate(self.test(emission.constraint))]
-            )
+        if constraint is not TRUE:
+            is_cut = self.all_of([lambda: is_step, lambda: self.negate(self.test(constraint))])
         by_kernel = partial(self.call, "emit_cut")
         return self.choose(is_cut, by_kernel, partial(self._write_row, changes, is_step))
 
@@ -257,6 +257,21 @@ class FlatEmitter(Emitter, ShapeWriter):
             value = self.shapes.recall_constant(unit.number)
             if value and self.shapes.embed(value):
                 return value
+        names = sort_terms(name for name in unit.term.free if name not in self._state)
+        values = [self.known.get(name) for name in names]
+        is_fixed = all(isinstance(value, int) for value in values) and not unit.term.has_effects
+        if not (self._open_loops and is_fixed and len(names) < len(unit.term.free)):
+            return self._recall_anew(unit)
+        # It is the same in each round of the loop, but the first that needs it has to evaluate it.
+        if (unit, *values) not in self._cells:
+            with self.at_start(has_tests=False):
+                self._cells[unit, *values] = self.cell(0)
+        cell = self._cells[unit, *values]
+        with self.when(self.compare("eq", self.load(cell), 0)):
+            self.store(cell, self._recall_anew(unit))
+        return self.load(cell)
+
+    def _recall_anew(self, unit: Unit) -> Operand:
         if unit.mode in (Mode.VALUE, Mode.WAYS, Mode.FORMULA):
             work = self._estimate_saving(unit)
             result = self._inline(unit, min(self.max_unrolled_lines, LINES_PER_WORK * work), work)

@@ -45,7 +45,7 @@ from spectrace.core.engines.native.tla.partition import Partition, Partitions
 from spectrace.core.engines.native.tla.registers import Bank
 from spectrace.core.engines.native.tla.rewriting import Rewriter, count_uses
 from spectrace.core.engines.native.tla.shapes import CONSTANT_SHARE, Shapes
-from spectrace.core.engines.native.tla.units import ACTION_NUMBER, Emission, Goal, Mode, Units
+from spectrace.core.engines.native.tla.units import ACTION_NUMBER, Goal, Mode, Units
 from spectrace.core.system.cores import count_cores
 from spectrace.core.system.memory import UNLIMITED, address_space_left
 from spectrace.core.tla.effects import EffectRule, list_terms
@@ -292,7 +292,7 @@ class Machine:
         is_pure = not (self.units.is_stateful or self._roots.get(h.VIEW, TRUE).has_effects)
         return is_pure and self.may_flatten and not self._names_actions
 
-    def _plan_emission(self) -> Emission | None:
+    def _prime_constraint(self) -> Term | None:
         """None if each step needs the kernel `emit`."""
         has_checks = h.STEP_PROPERTY in self._roots or not self._can_skip_stuttering()
         if has_checks or self.labels_steps or not self._may_defer_keys():
@@ -303,9 +303,9 @@ class Machine:
         if any(name.kind is not Kind.VARIABLE for name in constraint.free):
             return None
         primed = {name: make(Kind.NEXT, data=name.data) for name in constraint.free}
-        emission = Emission(substitute(constraint, primed))
-        count_uses(self.units.uses, emission.constraint)
-        return emission
+        constraint = substitute(constraint, primed)
+        count_uses(self.units.uses, constraint)
+        return constraint
 
     def hash_layout(self) -> str:
         names = [variable.name for variable in self.model.variables]
@@ -348,7 +348,7 @@ class Machine:
         shared[h.KEY_PLACES] = 0 if self._key_places is None else address_of(self._key_places)
         shared[h.KEY_IDS] = 0 if self._key_places is None else len(self._key_places)
         shared[h.MAY_DEFER_KEYS] = int(self._may_defer_keys())
-        self.units.emission = self._plan_emission()
+        self.units.row_constraint = self._prime_constraint()
         if self.bank is not None:
             self.bank.update(self._first_registers)
         with self.borrow() as context:
@@ -458,16 +458,32 @@ class Machine:
             for field, unit in units.items():
                 words[field] = unit
 
-    def optimise(self) -> None:
-        """Optimises the code that has been busy, if there is enough of it."""
+    def rehearse_invariant(self, rows: Rows, share: float) -> None:
+        """Optimises the invariant for many states, of which these rows are a share."""
+        if not self.is_flat or self.has_effects or h.INVARIANT not in self._roots:
+            return
+        states = np.arange(len(rows), dtype=np.int32)
+        arrays = rows, states, np.zeros(0, np.int64), np.zeros(len(rows), np.bool_)
+        with self.borrow() as context:
+            STEPS.evaluate_formula(context.address, self.heap.words[h.INVARIANT], *arrays)
+            sample = np.linspace(0, len(rows) - 1, len(context.samples), dtype=np.int64)
+            context.samples[:] = rows[sample, self.key_words :]
+        self.optimise(share)
+
+    def optimise(self, share: float = 1) -> None:
+        """Optimises the code that has been busy, if there is enough of it.
+
+        share: the part of the certain work that has been done.
+        """
+        busy_runs = int(share * self.tuning.busy_runs)
         count = len(self.units.by_number) + 1
         contexts = list(self.fallback.contexts.values())
         records = np.sum([context.records[:count] for context in contexts], axis=0)
         with self.fallback.lock:
-            if self._linker.is_due(records, self.tuning.busy_runs):
+            if self._linker.is_due(records, busy_runs):
                 states = np.concatenate([context.samples for context in contexts]).view(np.uint32)
                 self._shapes.observe(states[states[:, self.layout.places[0]] != 0].tolist())
-                self._linker.optimise(records, self.tuning.busy_runs)
+                self._linker.optimise(records, busy_runs)
 
     # contexts
 

@@ -7,6 +7,7 @@ from bisect import bisect_left
 from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.kernels.event_fields import CUT
@@ -24,6 +25,8 @@ from spectrace.core.system.clocks import perf_counter
 EXIT_SECONDS = 1.0  # for finishing the level in which the spec evaluates `TLCSet("exit", TRUE)`
 OPTIMISING_GROWTH = 1.2  # of a search between two reports, after which busy code is looked for
 UNOPTIMISED_SECONDS = 0.2
+MANY_INITIAL_STATES = 200_000  # these are checked at once, so the code is optimised before
+REHEARSED_STATES = 10_000
 TRIAL_SECONDS = 1.0  # a search that has taken longer does not start again to split variables
 LATE_FACTOR = 5  # nor one with so many times `split_after` states
 MIN_REMAINING = 0.5  # nor one with less work to do, as a multiple of the work that is done
@@ -62,6 +65,13 @@ class TlaMemorySearch(MemorySearch):
         if self._machine.bank is not None:  # the initial predicate has been evaluated again
             self._machine.bank.update(self._machine.saved_registers)
         return super()._resume(saved)
+
+    def _generate_initial(self) -> tuple[Rows | None, NDArray[np.int64]]:
+        rows, event = super()._generate_initial()
+        if rows is not None and len(rows) >= MANY_INITIAL_STATES:
+            stride = len(rows) // REHEARSED_STATES
+            self._machine.rehearse_invariant(rows[::stride].copy(), 1 / stride)
+        return rows, event
 
     def _synchronise(self) -> None:
         """Tells the running kernel whether to exit."""

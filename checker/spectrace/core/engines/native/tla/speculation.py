@@ -69,6 +69,7 @@ class SpeculatingWriter(Writer):
         """About how many instructions a run of the code so far takes."""
         self._frequency = 1.0  # a guess of how often the code at this point runs
         self._available: dict[str, Operand] = {}  # instructions whose results are at hand
+        self._optional: dict[Operand, tuple[Operand, int]] = {}  # a constant if ..., or else 0
         self._limits: tuple[_Limit, ...] = ()
         self._is_unrolled = False  # the innermost loop
         self._prologue = ["br label %prologue", "prologue:"]
@@ -118,7 +119,10 @@ class SpeculatingWriter(Writer):
     def select(self, condition: Operand, if_true: Operand, if_false: Operand) -> Operand:
         if isinstance(condition, int):
             return if_true if condition else if_false
-        return super().select(condition, if_true, if_false)
+        result = super().select(condition, if_true, if_false)
+        if isinstance(if_true, int) and if_false == 0:
+            self._optional[result] = condition, if_true
+        return result
 
     def either(self, left: Operand, right: Operand) -> Operand:
         """The disjunction of two conditions, without a branch."""
@@ -199,6 +203,9 @@ class SpeculatingWriter(Writer):
         return result
 
     def loop(self, times: Operand, body: Callable[[Operand], Operand | None]) -> Operand:
+        if times in self._optional:
+            condition, most = self._optional[times]
+            return self.choose(condition, lambda: self.loop(most, body), lambda: 0)
         outer = self._is_unrolled
         if isinstance(times, int) and times <= MAX_UNROLLED:
             self._is_unrolled = True

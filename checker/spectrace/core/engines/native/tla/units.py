@@ -46,14 +46,7 @@ class Goal:
     draws_values: bool = False
     """Are the ways tried in random order?"""
     is_initial: bool = False
-
-
-@dataclass(frozen=True)
-class Emission:
-    """All that decides whether a step gets a row, so that flat code can write it without `emit`."""
-
-    constraint: Term
-    """For the next state."""
+    """Is it that of the initial predicate?"""
 
 
 @dataclass(eq=False)
@@ -97,7 +90,8 @@ class Units:
         self.layout = layout
         self.partitions = partitions
         self.variables = variables
-        self.emission: Emission | None = None
+        self.row_constraint: Term | None = None
+        """The constraint on the next state, if it alone decides whether a step gets a row."""
         self.expand_composition = cache(partial(expand_composition, variables=variables))
         self.analysis = analysis
         self.encode_constant = encode_constant
@@ -106,6 +100,7 @@ class Units:
         self.is_stateful = False
         """Does the code use registers or chance? Then it matters how often a term is evaluated."""
         self.has_effects = False
+        """Does any term of the model have them?"""
         self.uses: Counter[Term] = Counter()
         """How often each term is an operand."""
         self.homes: dict[Term, Unit] = {}
