@@ -119,6 +119,31 @@ def test_a_count_of_zero_is_not_taken_for_a_copy(prove):
 
 
 @slow
+@pytest.mark.parametrize(
+    "action",
+    [
+        """net' = [net EXCEPT !["a"] = Inc(@)]""",
+        """net' = ("a" :> Inc(net["a"]))""",
+        """net' = [m \\in DOMAIN net |-> Inc(net[m])]""",
+        """Inc(net["a"]) > 0 /\\ net' = net (+) SetToBag({"a"})""",
+    ],
+    ids=range(4),
+)
+def test_an_assertion_about_a_count_is_kept_though_it_is_also_used_elsewhere(prove, action):
+    module = rf"""INSTANCE Bags VARIABLES net, x Init == net = SetToBag({{"a"}}) /\ x = 0
+        Inc(n) == IF n < 3 THEN n + 1 ELSE Assert(FALSE, "full")
+        Next == (x' = x /\ {action}) \/ (x = 0 /\ x' = Inc(x) /\ net' = net) Safe == x <= 1"""
+    assert prove(module, audit=False, timeout=0.2).verdict == "spec_fault"
+
+
+def test_a_later_guard_does_not_hide_an_assertion_that_waits(prove):
+    module = r"""CONSTANT Node VARIABLE x Init == x = 0 Safe == x < 2
+        Next == (\A n \in Node : x' = 1 /\ Assert(x > 0, "zero")) /\ x > 0 /\ x' = 1"""
+    with pytest.raises(UnsupportedError, match="no value yet"):
+        prove(module, NODES)
+
+
+@slow
 def test_the_audit_finds_an_abstraction_that_always_removes(prove, monkeypatch):
     monkeypatch.setattr(abstraction._Bag, "_choose", lambda *_: abstraction.TRUE)
     with pytest.raises(AuditError, match="lacks a step of Hear"):

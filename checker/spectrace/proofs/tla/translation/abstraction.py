@@ -7,7 +7,6 @@ count prevents the abstraction.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from dataclasses import replace
 
 from spectrace.core.interface.tla import (
@@ -41,8 +40,7 @@ def abstract_bag(model: Model, variable: Term) -> Model | None:
         if is_positive and not all(map(bag.has_positive_counts, bag.values)):
             continue
         is_bag = any(map(_counts_copies, walk(bag.values))) and all(map(_is_new_bag, starts))
-        keeps_assertions = _locate_assertions(bag.values + bag.tests) <= _locate_assertions(terms)
-        if not is_bag or not keeps_assertions or any(map(bag.is_in, terms)):
+        if not is_bag or any(map(_is_assertion, walk(bag.dropped))) or any(map(bag.is_in, terms)):
             return None
         init, action, *terms = map(bag.restore_variable, terms)
         claims = tuple(replace(x, term=term) for x, term in zip(formulas, terms, strict=True))
@@ -66,7 +64,8 @@ class _Bag:
         self.domains = {variable: new_bound("keys"), primed: new_bound("keys")}
         """A name for each, so that it shows whether the bag itself is still used."""
         self.values: list[Term] = []
-        self.tests: list[Term] = []
+        self.dropped: list[Term] = []
+        """The tests and counts that are no longer evaluated."""
         self._choices: list[Choice] = []
 
     def is_in(self, term: Term) -> bool:
@@ -115,7 +114,7 @@ class _Bag:
             may_assign = any(name.kind is Kind.NEXT for name in term.free)
             if may_assign or not (is_test and self.is_in(term) and term.free <= whole.free):
                 return term
-            self.tests.append(term)
+            self.dropped.append(term)
             return self._choose()
 
         is_exact = not any(part.kind in (Kind.ENABLED, Kind.COMPOSE) for part in walk([whole]))
@@ -142,6 +141,8 @@ class _Bag:
         operands = bag.operands
         if _is_empty(bag):
             return EMPTY_SET
+        if bag.kind in (Kind.EXCEPT, Kind.FUNCTION) or operator(bag) == ":>":
+            self.dropped += operands[1:]
         match operator(bag) or bag.kind:
             case Kind.IF:
                 return _join_branches(self._push(operands[0]), *map(self._list_keys, operands[1:]))
@@ -214,5 +215,5 @@ def _counts_copies(term: Term) -> bool:
     return is_increment or operator(term) in BAG_MAKERS
 
 
-def _locate_assertions(terms: Iterable[Term]) -> set[object]:
-    return {x.location for x in walk(terms) if x.kind is Kind.FAIL or operator(x) == "Assert"}
+def _is_assertion(term: Term) -> bool:
+    return term.kind is Kind.FAIL or operator(term) == "Assert"

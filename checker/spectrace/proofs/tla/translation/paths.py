@@ -144,7 +144,8 @@ class _Splitter:
         if not is_assignment(term, self.targets):
             waiting = replace(path, waiting=(*path.waiting, term))
             is_composed = any(part.kind is Kind.COMPOSE for part in walk([term]))
-            if is_composed:  # later values would be put into both of its steps
+            # Later values would be put into both steps, and later tests would hide an Assert.
+            if is_composed or (term.kind in (Kind.FORALL, Kind.CALL) and _may_fail([term])):
                 raise Untranslatable("it reads a variable that has no value yet", term.location)
             return [([], waiting)]
         target, value = operands
