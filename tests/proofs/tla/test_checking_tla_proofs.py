@@ -10,7 +10,7 @@ from other_solver import cvc5_confirms
 from test_tla_bag_proofs import BY_HAND, CLOCKS, CREDIT, NODES, QUEUE, WITH_BAGS
 
 import spectrace
-from spectrace.core.base.errors import AuditError, UsageError
+from spectrace.core.base.errors import AuditError
 from spectrace.proofs import confirmation
 from spectrace.proofs.tla import sample_states
 from spectrace.proofs.tla.translation import values
@@ -34,6 +34,10 @@ ROUNDS = r"""CONSTANT Start VARIABLES round, limit, log Few == 0..2 Begin == <<-
 Init == round = 0 /\ limit \in {3, 5} /\ log = [i \in {1, 4} |-> Start]
 Next == \E r \in Nat : r > round /\ r < limit /\ round' = r /\ UNCHANGED <<limit, log>>
 Safe == round < 5 /\ log[4] = Start Grows == [][round' >= round]_round"""
+# Safe has no value in some states that Short excludes.
+LOG = r"""VARIABLES log, done Init == log = <<>> /\ done = 0
+Next == (log' = Append(log, TRUE) /\ done' = done) \/ (done' \in 0..Len(log) /\ log' = log)
+Safe == (\A i \in 1..done : log[i]) /\ \A i \in DOMAIN log : log[i] Short == done <= Len(log)"""
 
 
 def test_cvc5_confirms_each_exported_query(prove):
@@ -99,8 +103,9 @@ def run_tlc(result) -> list[str]:
         (WITH_BAGS + CLOCKS, NODES, {}),
         (BY_HAND + CREDIT, NODES, {"invariants": "Once"}),
         (QUEUE, NODES, {}),
+        (LOG, "", {"invariants": "Short"}),
     ],
-    ids=["counter", "instance", "lemmas", "overrides", "set", "counts", "queue"],
+    ids=["counter", "instance", "lemmas", "overrides", "set", "counts", "queue", "guard"],
 )
 def test_tlc_confirms_the_induction(prove, monkeypatch, module, config, options):
     monkeypatch.setattr(sample_states, "MAX_STATES", 5000)
@@ -123,6 +128,26 @@ def test_tlc_catches_a_wrong_rule_of_the_translation(prove, monkeypatch):
     assert "Invariant Inductive is violated" in run_tlc(result)[0]
 
 
+@slow
+@pytest.mark.parametrize("nodes", ["{a, b, c, k}", '{"1", "2", "3", "4"}'])
+def test_tlc_catches_a_wrong_rule_though_no_random_state_satisfies_the_invariant(
+    prove, monkeypatch, nodes
+):
+    """Only an unreachable value of `back` shows the mistake, and only after a step."""
+    module = r"""CONSTANT Node VARIABLES sent, got, back
+        Init == sent = [n \in Node |-> 0] /\ got = sent /\ back = FALSE
+        Count == sent' = [n \in Node |-> sent[n] + 20] /\ got' = sent'
+        Undo == back /\ (\A n \in Node : sent[n] > 30) /\ sent' = sent
+                /\ got' = [n \in Node |-> got[n] - 1]
+        Next == (Count \/ Undo) /\ back' = (back /\ sent' = sent)
+        Safe == \A c \in Node : sent[c] <= got[c]"""
+    monkeypatch.setitem(values.ARITHMETIC, "-", "+")
+    monkeypatch.setattr(sample_states, "MAX_STATES", 50)
+    result = prove(module, f"CONSTANT Node = {nodes}", write=True, audit=False)
+    assert result.verdict == "holds"
+    assert all("Invariant Inductive is violated" in output for output in run_tlc(result))
+
+
 def test_the_configurations_have_the_values_of_the_theorem(prove):
     module = "CONSTANTS N, Name VARIABLE x Init == x = Name Next == x' = x Safe == N >= 0"
     result = prove(module, 'CONSTANTS N = 7 Name = "n"', write=True)
@@ -133,6 +158,14 @@ def test_the_configurations_have_the_values_of_the_theorem(prove):
 
 def test_a_file_of_the_user_is_not_replaced(prove):
     Path("M_inductive.cfg").write_text("INIT Mine")
-    with pytest.raises(UsageError, match=r"would replace M_inductive\.cfg"):
-        prove(COUNTER, "CONSTANT N = 2", write=True, audit=False)
+    result = prove(COUNTER, "CONSTANT N = 2", write=True, audit=False)
+    assert (result.exit, result.tlc_files) == (0, [])
+    assert "would replace M_inductive.cfg" in result.warnings[0]
     assert Path("M_inductive.cfg").read_text() == "INIT Mine"
+
+
+@slow
+def test_an_export_says_if_unsatisfiable_queries_are_no_proof(prove):
+    prove(r"VARIABLE x Init == x \in 1..2 /\ x > 2 Next == x' = x + 1 Safe == x > 5")
+    exported = spectrace.export("M.tla", "smt2", unbounded=True)
+    assert "may be no proof" in exported.warnings[0]

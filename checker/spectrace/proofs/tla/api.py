@@ -352,6 +352,8 @@ class Attempt:
                 "nothing is written for TLC: define the initial predicate, the next-state action "
                 "and each invariant by a name of its own in this module"
             )
+        except UsageError as error:  # the proof and its lemmas do not depend on these files
+            result.warnings.append(f"the files for TLC are not written: {error.text}")
         else:
             result.tlc_files = list(map(str, paths))
 
@@ -464,6 +466,8 @@ def export_module(
     if result.verdict is Verdict.HOLDS:
         attempt.complete(result, None)
         missing = result.missing_assumptions
+    if result.verdict is not Verdict.HOLDS and not result.missing_assumptions:
+        warnings.append("the queries may be no proof, as `prove` did not end with `holds`")
     warnings += [f"the queries assume {text}, which the module does not" for text in missing]
     warnings += [
         f"not checked: {x.subject}: {x.reason}" for x in result.not_checked if not x.intended

@@ -57,6 +57,8 @@ class Printed:
     """Its outermost operator; empty if it never needs parentheses."""
     is_present: str = ""
     """For the value of a partial function: the condition that its key is in the domain."""
+    opposite: Printed | None = None
+    """For a negation, its operand."""
 
     def within(self, outer: str = "*") -> str:
         is_chain = self.sign == outer and outer in ASSOCIATIVE
@@ -74,7 +76,7 @@ def _infix(sign: str, *operands: Printed, type: Type = BOOL) -> Printed:
 
 
 def _negate(formula: Printed) -> Printed:
-    return Printed(f"~{formula.within()}", BOOL, "~")
+    return formula.opposite or Printed(f"~{formula.within()}", BOOL, "~", opposite=formula)
 
 
 def print_lemma(bridge: Bridge, declaration: str) -> str:

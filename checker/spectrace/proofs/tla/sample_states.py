@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Mapping
+from contextlib import suppress
+from itertools import islice
 from math import prod
 from typing import NamedTuple
 
-from spectrace.core.interface.tla import Kind, Term, show, walk
-from spectrace.proofs.tla.instances import Bridge
+from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
+from spectrace.core.interface.tla import EvaluationError, Kind, State, Term, show, walk
+from spectrace.proofs.tla.instances import SEARCH_UNITS, Bridge, TlaInstance
 from spectrace.proofs.tla.printing import print_type
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.bags import find_count_fact
@@ -19,6 +23,7 @@ MAX_PART = 300  # values of a part of a variable
 MAX_ELEMENTS = 8  # of a set all of whose subsets are taken
 MAX_KEYS = 4  # likewise for the domains of a function
 MAX_NUMBERS = 8
+MAX_VISITED = 24  # reachable states near which TLC starts
 SMALL_NUMBERS = (0, 1, 2)
 
 
@@ -74,6 +79,23 @@ def _has_partial_function(type: Type) -> bool:
     return ABSENT in type or any(map(_has_partial_function, parts))
 
 
+def visit_states(tla: TlaInstance) -> list[State]:
+    """Some reachable states, from a walk that prefers the actions that it has taken least."""
+    states: list[State] = []
+    steps: list[tuple[str, State]] = []
+    taken: Counter[str] = Counter()
+    with suppress(EvaluationError, WorkLimitExceeded), Meter(SEARCH_UNITS).running():
+        states += islice(tla.evaluator.initial_states(), 1)
+        for state in islice(states, MAX_VISITED):
+            if tla.inspector.allows_state(state, 1):
+                steps[:0] = [(str(x.action), x.state) for x in tla.inspector.list_steps(state, 1)]
+            if steps := [step for step in steps if step[1] not in states]:
+                action, successor = min(steps, key=lambda step: taken[step[0]])
+                taken[action] += 1
+                states.append(successor)
+    return states
+
+
 class Sampler:
     """Values of the variables at given sizes. random: the name of `RandomSubset`."""
 
@@ -98,6 +120,14 @@ class Sampler:
             largest = max(limits, key=limits.__getitem__)
             limits[largest] = limits[largest] * 2 // 3
         return {x: self._limit(sample, limits[x]).text for x, sample in samples.items()}
+
+    def sample_changes(self, state: str, index: str) -> dict[Term, str]:
+        """The values in a tuple `state`, but any for the variable at `index`."""
+        values = {}
+        for n, variable in enumerate(self.bridge.translation.variables, 1):
+            sample = self._limit(self._sample(find_type(self.bridge, variable), 0), MAX_PART)
+            values[variable] = f"(IF {index} = {n} THEN {sample.text} ELSE {{{state}[{n}]}})"
+        return values
 
     def _limit(self, sample: Sample, limit: int) -> Sample:
         if sample.size <= limit:

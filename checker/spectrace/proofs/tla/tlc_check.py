@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from functools import lru_cache
 from itertools import chain, count, islice
 from pathlib import Path
 
@@ -18,6 +19,7 @@ from spectrace.core.interface.spec import Model, bind, initial_states
 from spectrace.core.interface.tla import (
     Kind,
     Location,
+    ModelValue,
     Term,
     conjuncts,
     expand,
@@ -28,7 +30,7 @@ from spectrace.proofs.sizes import LEVELS, small_instances
 from spectrace.proofs.tla import lemma_module
 from spectrace.proofs.tla.instances import Bridge, Decoder, TlaInstance
 from spectrace.proofs.tla.printing import Unprintable, print_lemma
-from spectrace.proofs.tla.sample_states import Sampler, write_type_condition
+from spectrace.proofs.tla.sample_states import Sampler, visit_states, write_type_condition
 from spectrace.proofs.tla.theorem import OWN_NAME, Theorem
 from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.bounds import TOP
@@ -98,10 +100,12 @@ class _CheckWriter:
         lemmas = lemma_module.find_path(self.module)
         path = lemmas.with_name(lemmas.name.replace(f"{lemma_module.SUFFIX}.", f"{SUFFIX}."))
         files = {path: ""}
-        for index, (sizes, values) in enumerate(self._list_sizes(model)):
+        first, self.definitions = "\n".join(self.definitions), []
+        for index, (sizes, values, tla) in enumerate(self._list_sizes(model)):
             sampler = Sampler(self.bridge, sizes, self._new_name, f"{random}!RandomSubset")
             arbitrary = self._define("Arbitrary", *_order(sampler.sample_variables(), parts))
-            start = self._define("Start", f"({init}) \\/ {arbitrary}")
+            near = [] if sampler.is_complete else self._define_near(sampler, tla, parts)
+            start = self._define("Start", " \\/ ".join([f"({init})", arbitrary, *near]))
             scope = "every state" if sampler.is_complete else "a sample of the states"
             lines = [MARK, f"\\* TLC takes one step from {scope} in which {invariant} holds."]
             lines += ["\\* not_checked: action"] * bool(index)  # some need larger sizes
@@ -109,17 +113,38 @@ class _CheckWriter:
             lines += [f"INIT {start}", f"NEXT {step}", f"INVARIANT {invariant}"]
             lines += [*self._list_sections(), f"ACTION_CONSTRAINT {stop}"]
             files[path.with_name(f"{path.stem}{f'_{index}' * bool(index)}.cfg")] = "\n".join(lines)
-        body = "\n".join(self.definitions)
-        words = set(re.findall(r"\w+", body)).difference(re.findall(r"(\w+) \\in ", body))
-        unnamed = sorted(self.atoms.difference(self.module.names) & words)
+        rest = "\n".join(self.definitions)
+        # The first part may bind the name of a model value, which is then declared after it.
+        early = self._find_atoms(first)
+        late = [name for name in self._find_atoms(rest) if name not in early]
+        body = "\n".join([first, *(f"CONSTANT {name}" for name in late), rest])
         extended = lemmas.stem if has_lemmas else self.model.name
         imports = [*lemma_module.list_imports(self.module, [body]), extended]
         head = [f"---- MODULE {path.stem} ----", MARK, f"EXTENDS {', '.join(imports)}"]
-        head += [f"CONSTANT {name}" for name in unnamed]
+        head += [f"CONSTANT {name}" for name in early]
         head += [f"{random} == INSTANCE Randomization"] * (f"{random}!" in body)
-        own = "".join(f"\nCONSTANT {name} = {name}" for name in unnamed)
+        own = "".join(f"\nCONSTANT {name} = {name}" for name in (*early, *late))
         module = "\n".join([*head, "", body, "====\n"])
         return {name: f"{text}{own}\n" for name, text in files.items()} | {path: module}
+
+    def _find_atoms(self, text: str) -> list[str]:
+        """The model values in a text for which the module has no name."""
+        words = set(re.findall(r"\w+", text)).difference(re.findall(r"(\w+) \\in ", text))
+        return sorted(self.atoms.difference(self.module.names) & words)
+
+    def _define_near(
+        self, sampler: Sampler, tla: TlaInstance, parts: Mapping[str, frozenset[Term]]
+    ) -> list[str]:
+        """Reachable states with one variable changed. Random ones hardly ever satisfy all parts."""
+        states = [f"<<{', '.join(map(show, state))}>>" for state in visit_states(tla)]
+        can_show = ":>" in self.module.names or lemma_module.list_imports(self.module, [" :> "])
+        if not (states and can_show):
+            return []
+        visited = self._define("Visited", *",\n  ".join(states).join(["<<", ">>"]).split("\n"))
+        n, i = map(self._new_name, "ni")
+        values = sampler.sample_changes(f"{visited}[{n}]", i)
+        choice = f"\\E {n} \\in DOMAIN {visited}, {i} \\in 0..{len(values)} :"
+        return [self._define("Near", choice, *_order(values, parts))]
 
     def _list_parts(self, found: Mapping[str, str]) -> dict[str, frozenset[Term]]:
         """All that the proof assumes before a step, with the variables that each part reads."""
@@ -135,16 +160,20 @@ class _CheckWriter:
             if term.free and {x.data.name for x in term.free} <= translation.unchanged:
                 with suppress(Unprintable):
                     parts[self._name(term)] = term.free
+        claims = {}
         for formula in self.model.invariants:
             text = _read_source(formula.term.location or formula.location)
             if formula.name in translation.problem.lemmas and OVER_INTEGERS.search(text):
-                parts[self._limit_integers(text)] = formula.term.free
+                claims[self._limit_integers(text)] = formula.term
             else:
-                parts[self._name(formula.term, formula.name)] = formula.term.free
+                claims[self._name(formula.term, formula.name)] = formula.term
+        extended = self.module.extend(lemma_module.list_imports(self.module, found.values()))
         for name, text in found.items():
             name = self._limit_integers(text) if OVER_INTEGERS.search(text) else name
-            parts[name] = frozenset(x for x in translation.variables if str(x) in text)
-        return parts
+            claims[name] = extended.expression(text)
+        # `n <= Len(log)` must exclude a state before TLC evaluates `log[n]` in it.
+        ordered = sorted(claims, key=lambda name: _count_nested_accesses(claims[name]))
+        return parts | {name: claims[name].free for name in ordered}
 
     def _limit_integers(self, lemma: str) -> str:
         return self._define("Finite", *OVER_INTEGERS.sub(rf"\1{SOME_INTEGERS}", lemma).split("\n"))
@@ -167,12 +196,16 @@ class _CheckWriter:
                     return text if text.isidentifier() else self._define("Part", *text.split("\n"))
         raise Unprintable
 
-    def _list_sizes(self, model: Model) -> Iterator[tuple[Mapping[str, int], dict[str, str]]]:
-        """The sizes, and the values of the arbitrary constants: as configured, and then small."""
+    def _list_sizes(
+        self, model: Model
+    ) -> Iterator[tuple[Mapping[str, int], dict[str, str], TlaInstance]]:
+        """The sizes, the arbitrary constants and the module with them: configured, then small."""
         given = bind(model, "configured", {})
         names = self.theorem.arbitrary
         sizes = self.bridge.translation.sizes
-        yield sizes, {name: show(self.constants.values[name]) for name in names}
+        families = {x: self.constants.values[x] for x in self.bridge.translation.problem.families}
+        tla = TlaInstance(self.bridge, Decoder(self.bridge, given).read_symbols(None) | families)
+        yield sizes, {name: show(self.constants.values[name]) for name in names}, tla
         others = []
         with suppress(BindError):
             for instance in islice(small_instances(model, given), LEVELS if names else 0):
@@ -186,8 +219,9 @@ class _CheckWriter:
                 # With `Nat <- Few`, a larger N may fail `ASSUME N \in Nat`.
                 is_listed = TOP not in sizes or all(small[x] <= sizes[x] for x in sizes)
                 if small != sizes and is_listed and tla.satisfies_assumptions():
-                    self.atoms.update(str(x) for xs in decoder.members.values() for x in xs)
-                    others.append((small, self._show_constants(tla)))
+                    members = chain.from_iterable(decoder.members.values())
+                    self.atoms.update(x.name for x in members if isinstance(x, ModelValue))
+                    others.append((small, self._show_constants(tla), tla))
         yield from others[:OTHER_SIZES]
 
     def _show_constants(self, tla: TlaInstance) -> dict[str, str]:
@@ -229,6 +263,12 @@ def _order(values: Mapping[Term, str], parts: Mapping[str, frozenset[Term]]) -> 
         lines += [f"/\\ {variable} \\in {text}", *(f"/\\ {name} = TRUE" for name in ready)]
         waiting = {name: free for name, free in waiting.items() if name not in ready}
     return lines
+
+
+@lru_cache  # terms share their parts
+def _count_nested_accesses(term: Term) -> int:
+    is_access = term.kind is Kind.APPLY or forms.operator(term) in ("Head", "Tail", "SubSeq")
+    return is_access + max(map(_count_nested_accesses, term.operands), default=0)
 
 
 def _strip(term: Term) -> Term:
