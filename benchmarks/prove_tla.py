@@ -1,11 +1,13 @@
 """Proves the TLA+ models of a checkout for any size, or broken variants of them.
 
     python benchmarks/prove_tla.py FOLDER [--translate | --mutants N] [--classics] [--only TEXT]
+    python benchmarks/prove_tla.py FOLDER --strangers read|aside --cpu-limit 40
 
 FOLDER is a checkout of will62794/endive or tlaplus/Examples, or has modules with their `.cfg`.
 Of tlaplus/Examples it takes each module with an invariant that TLC confirms, in its smallest model.
 `--classics` selects five protocols of tlaplus/Examples and will62794/scimitar, with only their
 safety properties. The work is done on a copy. "With ASSUME" means that `prove` asks for one.
+`--strangers` selects one half of strangers.toml; FOLDER then has a checkout of each repository.
 `--mutants` needs `INIT Init NEXT Next`. It puts each bug into up to four variants: they have it
 always, only at size 1, only at larger sizes, or only beyond a constraint.
 The exit code is 1 after a false proof or an internal error.
@@ -22,6 +24,7 @@ import shutil
 import sys
 import tempfile
 import time
+import tomllib
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import suppress
@@ -49,6 +52,7 @@ from spectrace.proofs.tla.translation.forms import Untranslatable
 
 Row = tuple[str, str]  # an outcome, and details
 BUGS = ("FALSE PROOF", "ERROR")
+STRANGERS = Path(__file__).with_name("strangers.toml")
 MAX_STATES = 1_000  # in each search that judges a variant
 MAX_EDITS = 20  # that are tried on each model
 CONSENSUS = """CONSTANTS Acceptor = {a1, a2, a3} Value = {v1, v2} Ballot = {0, 1, 2}
@@ -86,10 +90,11 @@ EDITS = {
 class Model:
     module: Path
     config: Path
+    label: str = ""
 
     @property
     def name(self) -> str:
-        return f"{self.config.parent.name}.{self.config.stem}"
+        return self.label or f"{self.config.parent.name}.{self.config.stem}"
 
     def append(self, line: str) -> None:
         text = self.module.read_text(encoding="utf-8")
@@ -133,6 +138,32 @@ def list_models(folder: Path, classics: bool) -> Iterator[Model]:
     else:
         models = [Model(x.with_suffix(".tla"), x) for x in sorted(folder.rglob("*.cfg"))]
         yield from (model for model in models if model.module.exists())
+
+
+def copy_strangers(folder: Path, copy: Path, set_aside: bool) -> Iterator[Model]:
+    """Each gets a copy of the modules in its folder."""
+    for name, entry in tomllib.loads(STRANGERS.read_text("utf-8")).items():
+        if entry["set_aside"] != set_aside:
+            continue
+        checkout = folder / entry["repository"].partition("/")[2]
+        original = checkout / entry["module"]
+        (copy / name).mkdir()
+        for module in original.parent.glob("*.tla"):
+            shutil.copy(module, copy / name)
+        model = Model(copy / name / original.name, copy / name / f"{original.stem}.cfg", name)
+        if "settings" in entry:
+            model.config.write_text(entry["settings"], "utf-8")
+        else:
+            shutil.copy(checkout / entry["config"], model.config)
+        yield model
+
+
+def copy_models(options: argparse.Namespace, copy: Path) -> Iterator[Model]:
+    if options.strangers:
+        return copy_strangers(options.folder, copy, options.strangers == "aside")
+    ignored = shutil.ignore_patterns(".*", "*.pdf", "*.jar")
+    shutil.copytree(options.folder, copy, ignore=ignored, dirs_exist_ok=True)
+    return list_models(copy, options.classics)
 
 
 def run_translation(model: Model, options: argparse.Namespace) -> Row:
@@ -347,6 +378,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("folder", type=Path)
     parser.add_argument("--classics", action="store_true")
+    parser.add_argument("--strangers", choices=("read", "aside"), help="a half of strangers.toml")
     parser.add_argument("--only", default="", help="a pattern for the paths of configurations")
     parser.add_argument("--translate", action="store_true", help="translate, and prove nothing")
     parser.add_argument("--audit", action="store_true", help="with --translate: audit that")
@@ -360,9 +392,7 @@ def main() -> int:
         spectrace.prove("two_phase_commit", find_lemmas=True, unbounded=True, jobs=1)
     counts: Counter[str] = Counter()
     with tempfile.TemporaryDirectory() as copy:
-        ignored = shutil.ignore_patterns(".*", "*.pdf", "*.jar")
-        shutil.copytree(options.folder, copy, ignore=ignored, dirs_exist_ok=True)
-        for model in list_models(Path(copy), options.classics):
+        for model in copy_models(options, Path(copy)):
             if not re.search(options.only, model.config.as_posix()):
                 continue
             if options.mutants:

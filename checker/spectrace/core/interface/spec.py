@@ -125,6 +125,7 @@ if TYPE_CHECKING:
         reads,
         rewrite,
         statements,
+        without_assignments,
     )
     from spectrace.core.spec.typed.uses import walk_with_definitions
     from spectrace.core.spec.typed.values import (

@@ -10,6 +10,8 @@ from spectrace.core.interface.spec import Model, elem, ir, load_model, types
 from spectrace.proofs.kernels.cover_fields import MAX_SLOTS
 from spectrace.proofs.lemmas.patterns import (
     Pattern,
+    is_element,
+    with_guard,
     with_stand_in,
 )
 from spectrace.proofs.lemmas.phrases import NAME, find_phrases, relax_limits
@@ -19,6 +21,7 @@ MAX_PHRASES = 60
 
 # the index of an atom, the variables in its slots, and its polarity
 Literal = tuple[int, tuple[int, ...], bool]
+SlotType = types.Type | ir.Expr  # what a slot ranges over: a type, or a stored set
 
 
 @dataclass(frozen=True)
@@ -30,6 +33,7 @@ class Expression:
     slots: tuple[tuple[str, types.Type], ...]
     """The free names of `expr`, with their types."""
     expr: ir.Expr
+    domains: tuple[SlotType, ...]
     is_phrase: bool = False
     """Whether it is taken from the spec's text, and so may repeat another atom."""
 
@@ -84,7 +88,8 @@ class Atom:
 def read_atoms(vocabulary: Vocabulary) -> list[Atom]:
     """The atoms of the vocabulary and the phrases of a model, as far as they type check."""
     model = vocabulary.model
-    phrases = list(filter(vocabulary.can_quantify, find_phrases(model)))[:MAX_PHRASES]
+    found = map(with_guard, find_phrases(model, vocabulary.elements))
+    phrases = list(filter(vocabulary.can_quantify, found))[:MAX_PHRASES]
     generated = [*vocabulary.atoms(), *relax_limits(phrases)]
     if vocabulary.counts:
         # `2 * n > len(Node)` must not count as a repetition of `n > 1` because there are 3 nodes.
@@ -125,17 +130,22 @@ def load_with_lines(model: Model, lines: Sequence[str]) -> Model:
 
 def _quantify(pattern: Pattern) -> str:
     names = [f"slot_{i}" for i in range(len(pattern.slots))]
-    kinds = map(with_stand_in, pattern.slots)
-    heads = ", ".join(f"{name}: {kind}" for name, kind in zip(names, kinds, strict=True))
+    kinds = (
+        f" {kind}" if is_element(kind) else f": {with_stand_in(kind)}" for kind in pattern.slots
+    )
+    heads = ", ".join(name + kind for name, kind in zip(names, kinds, strict=True))
     body = pattern.fill(names)
     return f"forall {heads}. {body}" if heads else body
 
 
 def _atom(pattern: Pattern, expr: ir.Expr, is_phrase: bool) -> Atom:
     slots: list[tuple[str, types.Type]] = []
-    for _ in pattern.slots:
+    domains: list[SlotType] = []
+    for kind in pattern.slots:
         assert isinstance(expr, ir.Quant)
+        domains.append(expr.domain if is_element(kind) else elem(expr.domain))
         slots.append((expr.name, elem(expr.domain)))
         expr = expr.body
     cost = pattern.cost + 1
-    return Atom(pattern.slots, Expression(pattern, tuple(slots), expr, is_phrase), (cost, cost))
+    meaning = Expression(pattern, tuple(slots), expr, tuple(domains), is_phrase)
+    return Atom(pattern.slots, meaning, (cost, cost))

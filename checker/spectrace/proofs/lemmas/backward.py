@@ -14,13 +14,17 @@ from itertools import product
 
 import numpy as np
 
+from spectrace.core.interface.spec import Instance
 from spectrace.proofs.lemmas.circuit import Flags
 from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.instances import Table
 from spectrace.proofs.lemmas.pool import ClausePool, StateSets
 from spectrace.proofs.lemmas.queries import InstanceQueries, Target
+from spectrace.proofs.smt.cti import Cti
 
 RECENT_COUNTEREXAMPLES = 256  # a new clause should exclude many of these
 MAX_UNUSED = 20  # clauses that are tried after a failure although no proof has used them
+MAX_SHRINKS = 12  # small counterexamples that are tried for one that cannot be excluded
 FOLLOWED_STATES = 1000  # are sampled from a state that cannot be excluded
 
 
@@ -54,6 +58,8 @@ class Backward:
         self.wanted: list[Clause] = []  # those of them to keep even if no proof uses them
         # the clauses that each proof has used
         self.proofs: dict[tuple[Target, InstanceQueries], frozenset[Clause]] = {}
+        # Where the search was stuck last: states that lead to a violation, and cannot be excluded.
+        self._obstacle: tuple[InstanceQueries, Flags] | None = None
         self._counterexamples: dict[InstanceQueries, list[Flags]] = {}
 
     def run(self, instances: Sequence[InstanceQueries]) -> list[Clause]:
@@ -117,6 +123,7 @@ class Backward:
                 self._admit(queries, step.after)
                 return
             if clause is None:
+                self._obstacle = queries, step.before
                 raise Inexpressible
             self.clauses.append(clause)
             core = queries.prove(target, self.clauses)
@@ -135,14 +142,33 @@ class Backward:
         small = queries.small
         states = small.walker.sample(state, FOLLOWED_STATES).states
         if small.has_violation(states):
+            self._obstacle = queries, states
             raise Inexpressible
-        table = small.tabulate(states)
+        self._add_samples(small.tabulate(states))
+
+    def _add_samples(self, table: Table) -> None:
         self.pool.samples.add(table)
         self.keep_true(StateSets([table]))
 
+    def find_obstacle(self) -> tuple[Instance, Cti] | None:
+        """After Inexpressible, a small counterexample to induction that no clause excludes."""
+        if self._obstacle is None:
+            return None
+        queries, states = self._obstacle
+        self._add_samples(queries.small.tabulate(states))
+        for _ in range(MAX_SHRINKS):
+            found = queries.find_smallest(self.clauses)
+            if found is None:
+                break
+            clause = self._exclude(queries, found[1])
+            if clause is None:
+                return queries.small.instance, found[0]
+            self.clauses.append(clause)
+        return None
+
     def want(self, clauses: Sequence[Clause]) -> None:
         """Adds the clauses to the result, as far as they can be proved."""
-        self.wanted = [clause for clause in clauses if self.pool.holds(clause, self.pool.samples)]
+        self.wanted += [clause for clause in clauses if self.pool.holds(clause, self.pool.samples)]
         self.clauses += [clause for clause in self.wanted if clause not in self.clauses]
 
     def keep_true(self, states: StateSets) -> None:

@@ -15,7 +15,7 @@ import numpy as np
 from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, Literal, Quantified
 from spectrace.proofs.lemmas.circuit import Sliced
 from spectrace.proofs.lemmas.instances import SmallInstance, Table
-from spectrace.proofs.lemmas.patterns import ANY_INT
+from spectrace.proofs.lemmas.patterns import ANY_INT, is_element
 from spectrace.proofs.lemmas.walks import Sample
 
 MAX_STEPS = 8192  # sampled steps in which stability is tested
@@ -111,7 +111,7 @@ def project_quorums(atoms: Sequence[Atom], first: int) -> list[Atom]:
 
 
 def _can_bind(types: Sequence[str], bound: Sequence[int]) -> bool:
-    return all(types[slot] != ANY_INT for slot in bound)
+    return all(types[slot] != ANY_INT and not is_element(types[slot]) for slot in bound)
 
 
 def _is_quorum_of_plain_atom(atom: Atom, atoms: Sequence[Atom]) -> bool:
@@ -196,10 +196,19 @@ class _Condition:
         return _Condition(~self.before, ~self.after)
 
 
-class QuorumAtoms:
-    """Builds the atoms `exists q: Family. forall n in q. …`."""
+def _is_elaborate(atom: Atom) -> bool:
+    return atom.costs[False] > 2 or any(x == ANY_INT or is_element(x) for x in atom.types)
 
-    def __init__(self, atoms: Sequence[Atom], small: SmallInstance, sample: Sample) -> None:
+
+class QuorumAtoms:
+    """Builds the atoms `exists q: Family. forall n in q. …`.
+
+    is_crowded: there are too many atoms to try all pairs, so only the plainest are used.
+    """
+
+    def __init__(
+        self, atoms: Sequence[Atom], small: SmallInstance, sample: Sample, is_crowded: bool = False
+    ) -> None:
         self.atoms = atoms
         steps = np.random.default_rng(0).permutation(len(sample.states))[:MAX_STEPS]
         before = small.tabulate(sample.states[sample.parents[steps]])
@@ -207,7 +216,9 @@ class QuorumAtoms:
         self.conditions = {
             i: _Condition(_truth(before, small, atoms, i), _truth(after, small, atoms, i))
             for i, atom in enumerate(atoms)
-            if not atom.compares_slots and 0 < len(atom.types) <= MAX_BODY_SLOTS
+            if not atom.compares_slots
+            and 0 < len(atom.types) <= MAX_BODY_SLOTS
+            and not (is_crowded and _is_elaborate(atom))
         }
 
     def build(self, families: Sequence[Family]) -> list[Atom]:

@@ -30,6 +30,7 @@ from spectrace.proofs.induction import FIRST_TIMEOUT, Attempt
 from spectrace.proofs.lemmas.atoms import Atom, load_with_lines
 from spectrace.proofs.lemmas.backward import Inexpressible, Statistics
 from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.flow import without_unused
 from spectrace.proofs.lemmas.gaps import GENERAL_GAP, describe_gaps, find_suspects
 from spectrace.proofs.lemmas.instances import find_int_range
 from spectrace.proofs.lemmas.integers import without_stand_in
@@ -39,13 +40,13 @@ from spectrace.proofs.lemmas.patterns import (
     with_stand_in,
 )
 from spectrace.proofs.lemmas.polarity import keep_encodable
-from spectrace.proofs.lemmas.scaling import replace_numbers, scale_down
+from spectrace.proofs.lemmas.scaling import list_copies, replace_numbers
 from spectrace.proofs.lemmas.search import ClauseSearch, Violated
 from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.lemmas.vocabulary import Vocabulary
 from spectrace.proofs.lemmas.writing import write_clause
 from spectrace.proofs.proof import Proof, Settings
-from spectrace.proofs.reachability import search_counterexample
+from spectrace.proofs.reachability import examine_counterexample, search_counterexample
 from spectrace.proofs.sizes import format_sizes, open_sizes
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
@@ -59,12 +60,14 @@ PATIENT_SHARE = 0.5  # of the remaining time, for a proof with long time-outs
 MAX_EXACT_SIZE = 8  # for the proof of an instance with larger sizes, smaller ones are searched
 MAX_EXPLORED = 10_000  # states in a search for a violation, if numbers or collections can grow
 MAX_REFUTATIONS = 5  # of proofs for any size with counters; those with long lemmas count more
+MAX_BANS = 4  # of lemmas, after proofs for any size that small instances cannot improve
 MAX_ANNOUNCED = 2  # of the things that no lemma can express, before the search
 INTERRUPTED_SECONDS = 5.0  # after Ctrl-C, for sorting out the lemmas, and again for their proof
 INTERRUPTED = "interrupted"
 OUT_OF_TIME = "time limit reached"
 VIOLATED = "a property is violated"
 OVERFITTED = "the lemmas that were found suffice only for small sizes and numbers"
+UNPROVED = "small instances need no further lemma, but the proof for any size fails"
 LARGE_NUMBERS = "the numbers in the spec are too large to search, and smaller ones break it"
 INEXPRESSIBLE = "there is a counterexample to induction that no such lemma excludes"
 
@@ -146,6 +149,8 @@ def prove_with_search(
         progress(Progress(0, 0, 0, 0, perf_counter() - now, 0, note=note))
     remaining = end - perf_counter()
     finder = Finder(instance, settings, unbounded, remaining - min(EXPLAIN_SECONDS, remaining / 3))
+    if unbounded:
+        finder.settled = _list_settled(first.proof) if first.is_encoded else set()
     search = finder.run()
     if search.proof is not None:
         return search.proof, search
@@ -177,6 +182,13 @@ def prove_with_search(
         if search.failure in (INEXPRESSIBLE, OVERFITTED) and not search.gaps:
             search.gaps = [GENERAL_GAP]
     return proof, search
+
+
+def _list_settled(proof: Proof) -> set[Query]:
+    """The goals that need no new lemma, whatever the action."""
+    proved = {answer.query for answer in proof.status("proved")}
+    unproved = {replace(x, action=None) for x in proof.plan.rest(proof.implied) if x not in proved}
+    return {replace(x, action=None) for x in proof.plan.rest(frozenset())} - unproved
 
 
 def _are_proved(proof: Proof, lemmas: Collection[str]) -> bool:
@@ -241,6 +253,7 @@ class Finder:
         self.real_numbers: dict[int, int] = {}  # if a copy with smaller ones is searched
         self.search: ClauseSearch | None = None
         self.names: dict[str, Clause] = {}
+        self.settled: set[Query] = set()  # goals that small instances need not prove again
 
     def run(self) -> FoundLemmas:
         """Looks for lemmas until there is a proof. Raises NotEncodable."""
@@ -264,9 +277,21 @@ class Finder:
 
     def _search(self) -> str | None:
         """Returns the reason why there is no proof, or None if one was found."""
-        if self.unbounded and self.sizes.needs_high_limits:
-            copy, self.real_numbers = scale_down(self.instance)
-            self.sizes = SizeChooser(copy, self.unbounded)
+        if not self.unbounded:
+            return self._search_copy()
+        copies = list(list_copies(self.instance, self.sizes.needs_high_limits))
+        if self.sizes.is_crowded and (smaller := without_unused(copies[0][0])) is not copies[0][0]:
+            copies.insert(0, (smaller, copies[0][1]))
+        for copy, numbers in copies:
+            self.real_numbers = numbers
+            if copy is not self.sizes.given:
+                self.sizes = SizeChooser(copy, self.unbounded, bool(numbers))
+            failure = self._search_copy()
+            if failure in (None, INEXPRESSIBLE):
+                break
+        return failure
+
+    def _search_copy(self) -> str | None:
         search = self._start_search()
         self.search = search
         try:
@@ -276,7 +301,8 @@ class Finder:
             self.result.sizes = format_sizes(open_sizes(main))
             if not self.unbounded:
                 return self._prove_instance(search)
-            search.add_instances(self.sizes.neighbours(main))
+            if not search.is_large:
+                search.add_instances(self.sizes.neighbours(main))
             return self._prove_any_size(search, main)
         except Violated as violated:
             if self.real_numbers:
@@ -297,7 +323,10 @@ class Finder:
             return keep_encodable(encoded, atoms) if encoded else atoms
 
         vocabulary = Vocabulary(self.sizes.model, byzantine)
-        return ClauseSearch(vocabulary, keep_usable, self._encode, self.result.statistics, self.end)
+        statistics = self.result.statistics
+        return ClauseSearch(
+            vocabulary, keep_usable, self._encode, statistics, self.end, self.settled
+        )
 
     def _encode(self, instance: Instance) -> Induction:
         if self.unbounded:
@@ -326,7 +355,9 @@ class Finder:
 
     def _explore(self, instance: Instance) -> SpecReport | None:
         """A counterexample to what is to be proved, by the search of `check`."""
-        if self.real_numbers or (not self.unbounded and instance is not self.instance):
+        if self.sizes.given is not self.instance or (
+            not self.unbounded and instance is not self.instance
+        ):
             return None
         report = search_counterexample(instance, self.settings)
         if report is None or (
@@ -347,22 +378,29 @@ class Finder:
                 return "the proof fails even with the lemmas found"
 
     def _prove_any_size(self, search: ClauseSearch, main: Instance) -> str | None:
-        larger = chain(self.sizes.larger(main, 1), self.sizes.larger(main, 2))
+        larger = chain(
+            self.sizes.neighbours(main) if search.is_large else (),
+            self.sizes.larger(main, 1),
+            self.sizes.larger(main, 2),
+        )
         timeout = min(self.settings.timeout or FIRST_TIMEOUT, FIRST_TIMEOUT)
-        refutations = 0
+        configured = self.sizes.configured() if not self.real_numbers else iter(())
+        refutations = bans = 0
         while True:
             clauses = self._find_clauses(search)
             self._name_lemmas(clauses)
             proof = self._prove(replace(self.settings, timeout=timeout))
             if proof.verdict is Verdict.HOLDS:
                 return None
+            if search.add_constants() and set(self._find_clauses(search)) != set(clauses):
+                continue
             if self.sizes.may_overfit and proof.status("refuted"):
                 refutations += 1 + search.level
                 if refutations > MAX_REFUTATIONS:
                     return OVERFITTED
             if search.allow_more_conflicts() and set(self._find_clauses(search)) != set(clauses):
                 continue
-            if self._try_larger(search, larger, clauses, proof):
+            if any(self._try_larger(search, x, clauses, proof) for x in (configured, larger)):
                 continue
             if search.add_equations() and set(self._find_clauses(search)) != set(clauses):
                 continue
@@ -373,8 +411,10 @@ class Finder:
                 )
                 if proof.verdict is Verdict.HOLDS:
                     return None
-            if not clauses:
-                return "small instances need no lemma, but the proof for any size fails"
+                bans += 1  # that has taken long
+            bans += 1
+            if not clauses or bans > MAX_BANS:
+                return UNPROVED
             search.ban([self._blame(proof)])
 
     def _try_larger(
@@ -430,7 +470,21 @@ class Finder:
             self.result.lemmas = []
             return None
         proof.counterexample = proof.counterexample or self.result.violation
+        if proof.cti and not proof.counterexample and self.result.failure == INEXPRESSIBLE:
+            with suppress(*STOPS), enforce_deadline(end):
+                self._show_obstacle(proof, end)
         return proof
+
+    def _show_obstacle(self, proof: Proof, end: float) -> None:
+        """Replaces the counterexample to induction by one that no lemma of the search excludes."""
+        assert self.search is not None
+        found = self.search.find_obstacle(end) if self.sizes.given is self.instance else None
+        if found and (self.unbounded or found[0] is self.instance):
+            shown = replace(
+                proof, small_instance=found[0] if self.unbounded else None, cti=found[1]
+            )
+            examine_counterexample(shown)
+            vars(proof).update(vars(shown))
 
     # lemmas
 

@@ -18,12 +18,12 @@ from spectrace.core.interface.spec import (
     types,
     walk_with_definitions,
 )
+from spectrace.proofs.lemmas.elements import is_wide
 from spectrace.proofs.lemmas.instances import SmallInstance
 from spectrace.proofs.lemmas.quantities import list_increments
 from spectrace.proofs.lemmas.queries import InstanceQueries
 from spectrace.proofs.lemmas.search import LANGUAGES, MAX_STATES
 from spectrace.proofs.lemmas.vocabulary import Vocabulary
-from spectrace.proofs.smt.expr import FiniteExpressions
 from spectrace.proofs.smt.induction import Induction
 
 MAX_SUSPECTS = 3
@@ -40,11 +40,8 @@ def find_suspects(instance: Instance, state: State, end: float) -> list[str]:
     if not len(initial):
         return []
     samples = small.walker.sample(initial, MAX_STATES).states
-    row = small.template.pre
-    agrees = {}
-    for name, t in small.template.program.vars.items():
-        bits = row.write(name, t, FiniteExpressions({}).constant(t, state[name]))
-        agrees[name] = (samples[:, row.spans[name]] == np.array(bits, np.uint8)).all(axis=1)
+    is_same = samples == small.to_bits(state)
+    agrees = {name: is_same[:, span].all(axis=1) for name, span in small.template.pre.spans.items()}
 
     names = {name: [name] for name in instance.model.vars if name in agrees}
     for message, declaration in instance.messages.items():
@@ -75,6 +72,8 @@ def _of_types(model: Model) -> Iterator[tuple[str, str]]:
             inner = t.key if isinstance(t, types.MapOf) else t
             if isinstance(t, types.Set | types.BagOf | types.Option):
                 inner = t.elem
+            if is_wide(t):
+                break
             if (inner is not t or isinstance(t, types.Union)) and not vocabulary.has_values(inner):
                 yield name, f"the values of type {types.show(inner)} in `{name}`"
     for name, message in model.messages.items():

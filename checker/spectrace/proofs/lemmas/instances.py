@@ -19,15 +19,17 @@ from spectrace.core.interface.spec import (
     EvaluationError,
     Instance,
     Lowering,
+    State,
     TypeMismatch,
     Value,
     bind_expression,
+    elem,
     evaluate,
     has_capacities,
     ir,
     types,
 )
-from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, Literal, Quantified
+from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, Literal, Quantified, SlotType
 from spectrace.proofs.lemmas.circuit import Circuit, Flags, Sliced, slice_states, unslice_states
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.integers import open_type
@@ -63,7 +65,7 @@ class SmallInstance:
     slot_types: by their text. Raises TooLarge.
     """
 
-    def __init__(self, induction: Induction, slot_types: dict[str, types.Type], end: float) -> None:
+    def __init__(self, induction: Induction, slot_types: dict[str, SlotType], end: float) -> None:
         self.induction = induction
         self.instance: Instance = induction.instance
         self.template = induction.template
@@ -73,9 +75,22 @@ class SmallInstance:
         self.walker = Walker(self.template)
         self._lowering = Lowering(self.instance)
         self._here = SharedQuantifiers(self.template.pre.state)
+        # For each slot over a set, its positions: whether one is in use, and the element there.
+        self._elements = {
+            kind: self._list_elements(kind, x)
+            for kind, x in slot_types.items()
+            if isinstance(x, ir.Expr)
+        }
+        self.domains |= {kind: list(range(len(x))) for kind, x in self._elements.items()}
         self._bits: list[dict[tuple[int, ...], Bit]] = []  # by atom, then by assignment
         self._circuit = Circuit(self.template.pre.bits, [])
         self._quorums: dict[Family, list[list[int]]] = {}
+
+    def _list_elements(self, kind: str, stored: ir.Expr) -> list[tuple[Bit, Sym]]:
+        bound = self._lowering.total(bind_expression(self.instance, stored, {}))
+        self._types[kind] = elem(bound)
+        positions = self._here.each(bound.type, self._here.value(bound, {}))
+        return positions if len(positions) <= MAX_COLLECTIONS else []
 
     def assignments(self, kinds: Sequence[str]) -> Iterator[tuple[int, ...]]:
         """All choices of values for variables of these types."""
@@ -93,7 +108,7 @@ class SmallInstance:
             expr = self._bind(atom)
             checks = () if atom.meaning.pattern.guard else self._lowering.uncertain(expr)
             for check in checks:
-                fails = any_of(map(negation, self._instantiate(atom, check.cond)))
+                fails = any_of(map(negation, self._instantiate(atom, check.cond, True)))
                 if Circuit(self.template.pre.bits, [fails]).evaluate(states).any():
                     return False
         except (TooLarge, *UNBINDABLE):
@@ -136,16 +151,23 @@ class SmallInstance:
         terms = self._instantiate(atom, self._lowering.total(self._bind(atom)))
         return dict(zip(self.assignments(atom.types), terms, strict=True))
 
-    def _instantiate(self, atom: Atom, expr: ir.Expr) -> Iterator[Sym]:
-        """Yields the term of an expression for each assignment of the atom's slots."""
+    def _instantiate(self, atom: Atom, expr: ir.Expr, absent: bool = False) -> Iterator[Sym]:
+        """Yields the term of an expression for each assignment of the atom's slots.
+
+        absent: its truth where a slot is an empty position.
+        """
         assert isinstance(atom.meaning, Expression)
         names = [name for name, _ in atom.meaning.slots]
-        constants = [
-            [self._here.constant(self._types[kind], value) for value in self.domains[kind]]
+        choices = [
+            self._elements.get(kind)
+            or [(True, self._here.constant(self._types[kind], x)) for x in self.domains[kind]]
             for kind in atom.types
         ]
-        for arguments in product(*constants):
-            yield self._here.value(expr, dict(zip(names, arguments, strict=True)))
+        for chosen in product(*choices):
+            term = self._here.value(
+                expr, {x: value for x, (_, value) in zip(names, chosen, strict=True)}
+            )
+            yield self._here.choose(all_of(is_used for is_used, _ in chosen), term, absent)
 
     def _encode_quantified(self, atom: Atom, meaning: Quantified) -> dict[tuple[int, ...], Bit]:
         join = all_of if meaning.conjunctive else any_of
@@ -200,6 +222,13 @@ class SmallInstance:
 
     # states
 
+    def to_bits(self, state: State) -> Flags:
+        """An array with one state."""
+        bits: list[Bit] = []
+        for name, t in self.template.program.vars.items():
+            bits += self.template.pre.write(name, t, self._here.constant(t, state[name]))
+        return np.array([bits], np.uint8)
+
     def tabulate(self, states: Flags) -> Table:
         """The truth of the encoded atoms in these states."""
         counts = np.array([0, *map(len, self._bits)], np.int64)
@@ -235,11 +264,13 @@ class SmallInstance:
         return Circuit(self.template.pre.bits, [any_of(conditions)])
 
 
-def bind_types(instance: Instance, slot_types: dict[str, types.Type]) -> dict[str, types.Type]:
+def bind_types(instance: Instance, slot_types: dict[str, SlotType]) -> dict[str, types.Type]:
+    """Leaves out the slots over sets."""
     binder = Binder(instance.model, instance.sizes)
     return {
         text: find_int_range(instance) if text == ANY_INT else binder.type(open_type(t))
         for text, t in slot_types.items()
+        if isinstance(t, types.Type)
     }
 
 

@@ -11,6 +11,7 @@ from string import ascii_letters
 from spectrace.core.interface.spec import RESERVED, Model, OpenSize, ir, types
 
 ANY_INT = "int"  # the type of a slot for positions and for numbers without bounds
+ELEMENT = "in "  # followed by a set, the type of a slot for its elements (elements.py)
 MAX_COMBINATIONS = 64  # of values for the fields of a record or message
 STAND_IN = 999983  # a size that no spec has
 OPEN_INT = re.compile(rf"\b{ANY_INT}\b")
@@ -95,6 +96,10 @@ def is_collection(kind: str) -> bool:
     return kind.startswith(("set[", "seq[", "map "))
 
 
+def is_element(kind: str) -> bool:
+    return kind.startswith(ELEMENT)
+
+
 def is_unbounded(t: types.Type) -> bool:
     """Is it `int`?"""
     return isinstance(t, types.Int) and (t.lo is None or isinstance(t.lo, OpenSize))
@@ -141,6 +146,7 @@ def declared_names(model: Model) -> set[str]:
 
 def fresh_name(type_name: str, taken: Collection[str]) -> str:
     """A name for a variable: the initial of its type, with a number if that is taken."""
+    type_name = type_name.removeprefix(ELEMENT).removeprefix("union(")
     initial = type_name[0].lower() if type_name[0] in ascii_letters else "n"
     names = chain([initial], (f"{initial}{number}" for number in count(2)))
     return next(name for name in names if name not in taken)

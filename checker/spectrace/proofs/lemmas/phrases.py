@@ -7,10 +7,18 @@ as arithmetic, or `exists s: Round. s > r and (n, s) in joined`.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from spectrace.core.interface.files import Span
-from spectrace.core.interface.spec import Model, ir, parts, statements, types
+from spectrace.core.interface.spec import (
+    Model,
+    conjuncts,
+    ir,
+    parts,
+    statements,
+    types,
+    walk_with_definitions,
+)
 from spectrace.proofs.lemmas.patterns import (
     Pattern,
     is_collection,
@@ -24,9 +32,9 @@ STRICT_LIMIT = re.compile(r"^(len\(.*\)) *<(?!=) *")
 NAME = re.compile(r"(?<![.\w])[^\W\d]\w*")
 
 
-def find_phrases(model: Model) -> list[Pattern]:
+def find_phrases(model: Model, elements: Mapping[types.Type, str]) -> list[Pattern]:
     """The conditions of a spec as patterns, the shortest first. Some will not type check."""
-    patterns = (to_pattern(model, *found) for found in find_conditions(model))
+    patterns = (to_pattern(model, *found, elements) for found in find_conditions(model))
     distinct = dict.fromkeys(pattern for pattern in patterns if pattern is not None)
     return sorted(distinct, key=lambda pattern: len(pattern.text))
 
@@ -36,6 +44,20 @@ def relax_limits(phrases: list[Pattern]) -> Iterator[Pattern]:
     for phrase in phrases:
         if STRICT_LIMIT.match(phrase.text):
             yield Pattern(STRICT_LIMIT.sub(r"\1 <= ", phrase.text), phrase.slots, phrase.cost)
+
+
+def find_constant_conditions(model: Model) -> list[Pattern]:
+    """The quantified conditions on the initial values of variables that no action assigns."""
+    steps = (step for action in model.actions for step in statements(action.body))
+    assigned = {step.var for step in steps if isinstance(step, ir.Assign)}
+    starts = [x.init for x in model.vars.values() if not (x.process or x.name in assigned)]
+    tests = [x for start in starts if isinstance(start, ir.SetOf) for x in conjuncts(start.where)]
+    texts = [get_text(model, x.span) for x in tests if x.span and _has_quantifier(model, x)]
+    return [Pattern(f"({text})") for text in texts]
+
+
+def _has_quantifier(model: Model, expr: ir.Expr) -> bool:
+    return any(isinstance(node, BINDERS) for node in walk_with_definitions(model, expr))
 
 
 def find_conditions(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
@@ -83,9 +105,15 @@ def _conditions(expr: ir.Expr) -> Iterator[ir.Expr]:
         yield from _conditions(part)
 
 
-def to_pattern(model: Model, condition: ir.Expr, process: str | None) -> Pattern | None:
-    """A condition with slots for its free names; None if a lemma cannot quantify over them."""
-    free = {ir.base_name(local.name): _kind(local.type) for local in _free(condition, frozenset())}
+def to_pattern(
+    model: Model, condition: ir.Expr, process: str | None, elements: Mapping[types.Type, str] = {}
+) -> Pattern | None:
+    """A condition with slots for its free names; None if a lemma cannot quantify over them.
+
+    elements: the slots for the elements of sets, by the type of these.
+    """
+    used = _free(condition, frozenset())
+    free = {ir.base_name(x.name): elements.get(x.type) or _kind(x.type) for x in used}
     if condition.span is None or None in free.values() or len(free) > MAX_SLOTS:
         return None
     text = get_text(model, condition.span)
@@ -104,7 +132,17 @@ def to_pattern(model: Model, condition: ir.Expr, process: str | None) -> Pattern
         return None
     if isinstance(condition, ir.Quant) and not text.startswith("("):
         text = f"({text})"
-    return Pattern(text, tuple(kind for kind in free.values() if kind), 2)
+    guards = dict.fromkeys(_list_assumed_records(model, condition, replacements))
+    return Pattern(text, tuple(kind for kind in free.values() if kind), 2, "".join(guards))
+
+
+def _list_assumed_records(model: Model, expr: ir.Expr, slots: dict[str, str]) -> Iterator[str]:
+    """Yields a guard for each slot of which a field is read that only some records have."""
+    for node in walk_with_definitions(model, expr):
+        match node:
+            case ir.Apply(op="project", type=types.Record(record), args=(ir.Local(name=name),)):
+                if slot := slots.get(ir.base_name(name)):
+                    yield f"{slot} in {record} and "
 
 
 def _kind(t: types.Type) -> str | None:

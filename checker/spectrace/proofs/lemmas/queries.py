@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass
+from itertools import chain
 
 import numpy as np
 import z3
@@ -15,6 +16,7 @@ from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.instances import SmallInstance
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.bits import all_of, negation
+from spectrace.proofs.smt.cti import Cti, find_cti
 from spectrace.proofs.smt.direct import CONTEXT, TRUE_ADDRESS, variable
 from spectrace.proofs.smt.interrupts import run_solver
 from spectrace.proofs.smt.plan import Query
@@ -43,16 +45,20 @@ class Counterexample:
 
 
 class InstanceQueries:
-    """Incremental solvers for the initial states and for the steps of one instance."""
+    """Incremental solvers for the initial states and for the steps of one instance.
 
-    def __init__(self, small: SmallInstance) -> None:
+    settled: the goals that are known to need no clause.
+    """
+
+    def __init__(self, small: SmallInstance, settled: Container[Query] = ()) -> None:
         self.small = small
         self.goals: dict[Query, list[Query]] = {}
         induction = small.induction
         for query in induction.plan.rest(frozenset()):
             is_about_step = query.kind not in (p.POSSIBLE, p.START, p.INITIALLY)
-            if is_about_step and not induction.is_trivial(query):
-                self.goals.setdefault(Query(query.kind, query.target), []).append(query)
+            goal = Query(query.kind, query.target)
+            if is_about_step and goal not in settled and not induction.is_trivial(query):
+                self.goals.setdefault(goal, []).append(query)
 
         template = small.template
         self._steps = induction.make_solver()
@@ -117,6 +123,15 @@ class InstanceQueries:
         violated = self.small.template.at(negation(self.small.encode_clause(clause)), 0)
         switches = [self._switch(self._steps, violated), *map(self._assume, given)]
         return not self._check(self._steps, switches)
+
+    def find_smallest(self, given: Iterable[Clause]) -> tuple[Cti, Flags] | None:
+        """The smallest counterexample to a goal in spite of the clauses, and its first state."""
+        small = self.small
+        holds = small.template.at(all_of(map(small.encode_clause, given)), 0)
+        for query in chain.from_iterable(self.goals.values()):
+            if cti := find_cti(small.induction, query, seconds_left(small.end), holds):
+                return cti, small.to_bits(cti.trace.initial)
+        return None
 
     def counterexample(self) -> Counterexample:
         """The counterexample that the last call of `prove` has found."""

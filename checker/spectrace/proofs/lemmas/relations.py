@@ -20,7 +20,7 @@ from spectrace.core.interface.spec import Model
 from spectrace.proofs.lemmas.atoms import Atom, Expression
 from spectrace.proofs.lemmas.circuit import Flags, unslice_states
 from spectrace.proofs.lemmas.instances import SmallInstance
-from spectrace.proofs.lemmas.patterns import Pattern, is_collection, with_guard
+from spectrace.proofs.lemmas.patterns import Pattern, is_collection, is_element, with_guard
 from spectrace.proofs.lemmas.quantities import (
     MAX_SLOTS,
     Quantity,
@@ -85,7 +85,7 @@ def find_relations(
         if isinstance(atom.meaning, Expression)
         and atom.meaning.pattern.cost == 1
         and len(set(atom.types)) == len(atom.types) <= MAX_SLOTS
-        and not any(map(is_collection, atom.types))
+        and not any(is_collection(kind) or is_element(kind) for kind in atom.types)
         and not BOUNDS_SLOT.search(atom.meaning.pattern.text)
     }
     random = np.random.default_rng(0)

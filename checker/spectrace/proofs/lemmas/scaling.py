@@ -7,33 +7,66 @@ finds in the copy is given the real numbers again, and is then proved of the rea
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
+from itertools import accumulate, pairwise
+from math import gcd
 
 from spectrace.core.interface.errors import BindError, SpecErrors
-from spectrace.core.interface.spec import Instance, bind, load_model
+from spectrace.core.interface.spec import Instance, Model, bind, load_model, types
 from spectrace.proofs.lemmas.quantities import list_literals
-from spectrace.proofs.lemmas.sizes import MAGNITUDE
+from spectrace.proofs.lemmas.sizes import MAGNITUDE, MAX_MAGNITUDE
 
 MAX_GAP = 2  # between the small numbers
+LARGE = 12  # a spec with a larger number is searched in a copy first
+
+Copy = tuple[Instance, dict[int, int]]  # with the real number for each small one
 
 
-def scale_down(given: Instance) -> tuple[Instance, dict[int, int]]:
-    """The copy, and the real number for each small one. Without a valid copy, the instance."""
+def list_copies(given: Instance, needs_high_limits: bool) -> Iterator[Copy]:
+    """Yields what to search, the quickest first. The instance comes last, if the solver can."""
     model = given.model
-    literals = list_literals(model)
-    last = small = max([1, *(number for number in literals if number <= MAGNITUDE)])
-    images = {}
-    for number in sorted(number for number in literals if number > MAGNITUDE):
-        small += min(number - last, MAX_GAP)
-        images[number] = small
-        last = number
+    numbers = list_literals(model) | _list_ends_of_ranges(model)
+    large = sorted(number for number in numbers if number > MAGNITUDE)
+    copies: list[Copy] = []
+    if large and (needs_high_limits or large[-1] > LARGE):
+        taken = max([1, *numbers.difference(large)])
+        for images in _keep_order(large, taken), _keep_ratios(large, taken):
+            if max(images.values()) < min(large[-1], MAX_MAGNITUDE):
+                copies += _replace_in(given, images)
+    yield from copies
+    if not copies or large[-1] <= MAX_MAGNITUDE:
+        yield given, {}
+
+
+def _keep_order(large: list[int], taken: int) -> dict[int, int]:
+    """Numbers above `taken` in the same order. Neighbours stay neighbours."""
+    gaps = (min(number - last, MAX_GAP) for last, number in pairwise([taken, *large]))
+    return {number: taken + total for number, total in zip(large, accumulate(gaps), strict=True)}
+
+
+def _keep_ratios(large: list[int], taken: int) -> dict[int, int]:
+    """Numbers above `taken` with the same sums, as in 600 + 400 == 1000."""
+    unit = gcd(*large)
+    factor = taken // (large[0] // unit) + 1
+    return {number: number // unit * factor for number in large}
+
+
+def _replace_in(given: Instance, images: dict[int, int]) -> Iterator[Copy]:
+    """Yields the copy, if it is valid."""
+    model = given.model
     with suppress(SpecErrors, BindError):
         copy = load_model(replace(model.source, text=replace_numbers(model.source.text, images)))
         copy = replace(copy, instances=model.instances, quorums=model.quorums)
-        return bind(copy, given.name, given.sizes), {x: real for real, x in images.items()}
-    return given, {}
+        yield bind(copy, given.name, given.sizes), {x: real for real, x in images.items()}
+
+
+def _list_ends_of_ranges(model: Model) -> set[int]:
+    declared = (*model.types.values(), *(var.type for var in model.vars.values()))
+    ranges = [t for whole in declared for t in types.walk_type(whole) if isinstance(t, types.Int)]
+    ends = (getattr(end, "value", end) for t in ranges for end in (t.lo, t.hi))
+    return {abs(end) for end in ends if isinstance(end, int)}
 
 
 def replace_numbers(text: str, images: Mapping[int, int]) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Container, Iterable, Iterator
 from contextlib import suppress
 from math import prod
 
@@ -11,14 +11,15 @@ import numpy as np
 from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, seconds_left
 from spectrace.core.interface.spec import Instance, types
 from spectrace.proofs.lemmas import derived
-from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, read_atoms, type_check
+from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, SlotType, read_atoms, type_check
 from spectrace.proofs.lemmas.backward import Backward, Statistics
 from spectrace.proofs.lemmas.circuit import slice_states
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.families import find_thresholds, list_declared
 from spectrace.proofs.lemmas.instances import SmallInstance, bind_types, list_values
 from spectrace.proofs.lemmas.integers import can_be_written
-from spectrace.proofs.lemmas.patterns import Pattern
+from spectrace.proofs.lemmas.patterns import Pattern, is_element
+from spectrace.proofs.lemmas.phrases import find_constant_conditions
 from spectrace.proofs.lemmas.pool import ClausePool, Language, StateSets
 from spectrace.proofs.lemmas.quantities import Role, list_quantities
 from spectrace.proofs.lemmas.queries import InstanceQueries, TooHard
@@ -30,7 +31,9 @@ from spectrace.proofs.lemmas.relations import (
 )
 from spectrace.proofs.lemmas.vocabulary import Vocabulary
 from spectrace.proofs.lemmas.walks import MAX_STEPS, Sample
+from spectrace.proofs.smt.cti import Cti
 from spectrace.proofs.smt.induction import Induction
+from spectrace.proofs.smt.plan import Query
 from spectrace.proofs.smt.terms import TooLarge
 
 MAX_STATES = 30_000  # sampled from each instance
@@ -38,6 +41,7 @@ MAX_STATES = 30_000  # sampled from each instance
 FIRST_CONFLICTS = 3000  # in one query
 PATIENCE = 8  # the factor by which that grows
 BRIEF_STEPS = 100  # of the walks, with counters: these yield new states long after new behaviour
+LARGE_BITS = 200  # of a state; then more instances are added only after a proof has failed
 MAX_TERMS = 30_000  # of one atom
 SETUP_SHARE = 0.2  # of the remaining time, for encoding and sampling one
 
@@ -66,6 +70,7 @@ class ClauseSearch:
 
     keep_usable: selects the atoms that the proof can use.
     encode: builds the queries of an instance.
+    settled: the goals that are known to need no clause.
     """
 
     def __init__(
@@ -75,7 +80,9 @@ class ClauseSearch:
         encode: Callable[[Instance], Induction],
         statistics: Statistics,
         end: float,
+        settled: Container[Query] = (),
     ) -> None:
+        self.settled = settled
         self.vocabulary = vocabulary
         self.keep_usable = keep_usable
         self.atoms = keep_usable(read_atoms(vocabulary))
@@ -87,17 +94,25 @@ class ClauseSearch:
         self._plain_atoms: list[Atom] = []  # the first ones, without quorums
         self._lacks_aggregates = vocabulary.counts  # the relations with sizes of sets and sums
         self._equations: list[Pattern] = []  # those of them that are equations
+        self._constants = find_constant_conditions(vocabulary.model)
         self._samples: list[Sample] = []
-        self._slot_types: dict[str, types.Type] = {
+        self._slot_types: dict[str, SlotType] = {
             kind: slot_type
             for atom in self.atoms
             if isinstance(atom.meaning, Expression)
-            for kind, (_, slot_type) in zip(atom.types, atom.meaning.slots, strict=True)
+            for kind, slot_type in zip(atom.types, atom.meaning.domains, strict=True)
         }
         self._banned: set[Clause] = set()
         self._max_conflicts = FIRST_CONFLICTS
         self._too_hard: list[InstanceQueries] = []
         self._backward: Backward | None = None
+
+    @property
+    def is_large(self) -> bool:
+        return (
+            self.vocabulary.is_crowded
+            and len(self.instances[0].small.template.pre.bits) > LARGE_BITS
+        )
 
     def add_instances(self, instances: Iterable[Instance], count: int | None = None) -> bool:
         """Samples the new ones, or the first `count` of these. False if there is none.
@@ -135,13 +150,16 @@ class ClauseSearch:
 
     def _prepare(self, instance: Instance) -> tuple[InstanceQueries, Sample] | None:
         """Encodes and samples an instance; None if it has no initial state, or is of no use."""
-        slot_types = {name: types.Sort(name) for name in instance.model.sorts} | self._slot_types
+        slot_types: dict[str, SlotType] = {name: types.Sort(name) for name in instance.model.sorts}
+        slot_types |= self._slot_types
         sizes = {kind: len(list_values(t)) for kind, t in bind_types(instance, slot_types).items()}
-        counts = (prod(sizes[kind] for kind in atom.types) for atom in self.atoms)
+        counts = (prod(sizes.get(kind, 1) for kind in atom.types) for atom in self.atoms)
         if self.instances and not all(0 < count <= MAX_TERMS for count in counts):
             return None
         small = SmallInstance(self.encode(instance), slot_types, self.end)
-        queries = InstanceQueries(small)
+        if self.instances and not all(small.count_assignments(x.types) for x in self.atoms):
+            return None
+        queries = InstanceQueries(small, self.settled)
         initial = queries.sample_initial_states()
         if not len(initial):
             return None
@@ -177,7 +195,10 @@ class ClauseSearch:
         families = [family for family in families if any(small.list_quorums(family))]
         if families:
             first = len(self.atoms)
-            self.atoms += derived.QuorumAtoms(self._plain_atoms, small, sample).build(families)
+            is_crowded = self.vocabulary.is_crowded
+            self.atoms += derived.QuorumAtoms(self._plain_atoms, small, sample, is_crowded).build(
+                families
+            )
             self.atoms += derived.project_quorums(self.atoms, first)
 
     def _add_relations(self, with_aggregates: bool) -> bool:
@@ -212,7 +233,9 @@ class ClauseSearch:
         return [atom for atom in atoms if small.can_evaluate(atom, states)]
 
     def _is_allowed(self, clause: Clause) -> bool:
-        if clause in self._banned:
+        premises = {v for _, variables, sign in clause.literals if not sign for v in variables}
+        elements = {v for v, kind in enumerate(clause.types) if is_element(kind)}
+        if clause in self._banned or not elements <= premises:  # it would count empty positions
             return False
         return self.vocabulary.needs_any_int or can_be_written(clause, self.atoms)
 
@@ -281,12 +304,25 @@ class ClauseSearch:
         assert self._backward is not None
         if self._lacks_aggregates and self._add_relations(with_aggregates=True):
             self._backward.pool = self._make_pool()
+        equations, self._equations = self._equations, []
+        return self._want(equations)
+
+    def add_constants(self) -> bool:
+        """Likewise for the conditions on variables that never change, which instances know."""
+        assert self._backward is not None
+        constants, self._constants = self._constants, []
+        if added := self._read(constants):
+            self.atoms += added
+            self._backward.pool = self._make_pool()
+        return self._want(constants)
+
+    def _want(self, patterns: Container[Pattern]) -> bool:
+        assert self._backward is not None
         clauses = [
             Clause(atom.types, ((i, tuple(range(len(atom.types))), True),)).normalise()
             for i, atom in enumerate(self.atoms)
-            if isinstance(atom.meaning, Expression) and atom.meaning.pattern in self._equations
+            if isinstance(atom.meaning, Expression) and atom.meaning.pattern in patterns
         ]
-        self._equations = []
         if clauses:
             self._backward.want(list(filter(self._is_allowed, clauses)))
         return bool(clauses)
@@ -296,6 +332,13 @@ class ClauseSearch:
         assert self._backward is not None
         self._banned.update(clauses)
         self._backward.give_up(clauses)
+
+    def find_obstacle(self, end: float) -> tuple[Instance, Cti] | None:
+        """After Inexpressible, a small counterexample to induction that no clause excludes."""
+        assert self._backward is not None
+        for queries in self.instances:
+            queries.small.end = end
+        return self._backward.find_obstacle()
 
     def salvage(self, only_short: bool) -> Iterator[list[Clause]]:
         """After a failure, yields the clauses that are proved, each time more carefully.

@@ -28,7 +28,7 @@ from spectrace.proofs.lemmas.families import find_thresholds, list_declared
 from spectrace.proofs.lemmas.instances import list_values
 from spectrace.proofs.lemmas.integers import ANY_LENGTH, INNER_INT
 from spectrace.proofs.lemmas.patterns import ANY_INT, is_unbounded
-from spectrace.proofs.lemmas.quantities import adds_amounts, list_literals
+from spectrace.proofs.lemmas.quantities import adds_amounts, list_increments, list_literals
 from spectrace.proofs.lemmas.vocabulary import Vocabulary
 from spectrace.proofs.sampling import sample_traces
 from spectrace.proofs.sizes import Sizes, open_sizes
@@ -36,6 +36,7 @@ from spectrace.proofs.sizes import Sizes, open_sizes
 LEAST_SIZE = 2  # of a sort or the bound of a range, in the main instance
 MOST_SIZE = 3
 QUORUM_SIZE = 5  # of a quorum's sort in one more instance: counting arguments end about there
+MAX_CONFIGURED = 8  # of a sort or range, if the given sizes are to be sampled too
 MAX_ADJUSTED = 3  # how many sizes may be changed together so that the assumptions hold
 MAX_TRIES = 80  # for one instance
 WALK_UNITS = 50_000  # of work, to see which actions it enables
@@ -52,15 +53,19 @@ MAX_MASK_BITS = 2048
 
 
 class SizeChooser:
-    """Binds instances with the switches and faults of a given one."""
+    """Binds instances with the switches and faults of a given one.
 
-    def __init__(self, given: Instance, unbounded: bool) -> None:
+    is_scaled: whether small numbers stand for large ones, which are rarely steps.
+    """
+
+    def __init__(self, given: Instance, unbounded: bool, is_scaled: bool = False) -> None:
         self.given = given
         self.unbounded = unbounded
         self.model = given.model
-        self._most = _magnitude(list_literals(self.model))
+        step = _find_largest_step(self.model) if is_scaled else MAX_STEP
+        self._most = _magnitude(list_literals(self.model), step)
         # Those in messages and collections are listed for each variable of a lemma.
-        self._most_listed = _magnitude(list_literals(self.model, stored=True))
+        self._most_listed = _magnitude(list_literals(self.model, stored=True), step)
         self._most_inner = max([ELEMENTS, *list_literals(self.model, stored=True)])
         self._least = LEAST_NUMBER
         if self._most == MAGNITUDE and _has_pairs_of_numbers(self.model):
@@ -68,6 +73,8 @@ class SizeChooser:
             self._most_listed = self._most
         # A few comparisons tell a few positions apart, so lemmas about them need more.
         vocabulary = Vocabulary(self.model)
+        self.is_crowded = vocabulary.is_crowded
+        self._wide = set(map(types.show, vocabulary.elements))
         self._has_offsets = vocabulary.has_positions
         self._has_sums = adds_amounts(self.model)
         self._collections = list(vocabulary.collections.values())
@@ -101,6 +108,12 @@ class SizeChooser:
         for most in range(MOST_SIZE, 0, -1):
             yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
         yield self.given
+
+    def configured(self) -> Iterator[Instance]:
+        """Yields the instance with the given sizes, at which the user has seen the spec work."""
+        sizes = open_sizes(self.given)
+        if all(size <= MAX_CONFIGURED for name, size in sizes.items() if name in self._extents):
+            yield from self._nearest(sizes)
 
     @property
     def needs_high_limits(self) -> bool:
@@ -222,6 +235,9 @@ class SizeChooser:
                     seen.append(changed)
                     yield changed
 
+    def _can_be_mask(self, t: types.Set) -> bool:
+        return types.show(t.elem) not in self._wide and types.card(t.elem) <= MAX_MASK_BITS
+
     def _capacities(self, t: types.Type, most: int, elements: int) -> Iterator[tuple[str, int]]:
         """Yields small capacities for a type, but none for a set that can be a bit mask."""
         for capacity in (getattr(t, name, None) for name in ("cap", "lo", "hi")):
@@ -231,7 +247,7 @@ class SizeChooser:
                 yield capacity.name, self._least
             elif capacity.name.startswith(UPPER_PREFIX):
                 yield capacity.name, most
-            elif isinstance(t, types.Set) and types.card(t.elem) <= MAX_MASK_BITS:
+            elif isinstance(t, types.Set) and self._can_be_mask(t):
                 yield capacity.name, MAX_MASK_BITS
             else:
                 yield capacity.name, elements
@@ -257,10 +273,15 @@ def _has_pairs_of_numbers(model: Model) -> bool:
     return any(sum(map(is_unbounded, types.walk_type(t))) > 1 for t in cases)
 
 
-def _magnitude(literals: set[int]) -> int:
+def _find_largest_step(model: Model) -> int:
+    amounts = (x for action in model.actions for _, x in list_increments(model, action))
+    return max([1, *(abs(x.value) for x in amounts if isinstance(x, ir.Const))])
+
+
+def _magnitude(literals: set[int], step: int) -> int:
     """The largest number in an instance of a spec with these literals."""
     largest = max(literals, default=1)
-    return min(max(MAGNITUDE, largest + STEPS * min(largest, MAX_STEP)), MAX_MAGNITUDE)
+    return min(max(MAGNITUDE, largest + STEPS * min(largest, step, MAX_STEP)), MAX_MAGNITUDE)
 
 
 def _bounds_of_ranges(model: Model) -> set[str]:

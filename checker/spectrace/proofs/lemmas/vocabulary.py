@@ -23,6 +23,8 @@ from spectrace.core.interface.spec import (
     types,
     walk_with_definitions,
 )
+from spectrace.proofs.lemmas.elements import is_wide, list_records, list_sums, name_elements
+from spectrace.proofs.lemmas.flow import Flow
 from spectrace.proofs.lemmas.patterns import (
     ANY_INT,
     Pattern,
@@ -44,6 +46,8 @@ from spectrace.proofs.lemmas.terms import find_terms
 COMPUTED = re.compile(r"^\(| [<>]=? ")  # a sum, or a comparison with one
 SMALL_NUMBERS = ("< 0", "== 0", "> 0", "== 1", "> 1")
 MAX_ATOMS = 400
+MAX_NUMBERS = 12  # terms; of more, only those are compared that have to do with each other
+FRAMES = 2  # of a stack, the items on top that are terms of their own
 MAX_PATTERNS = 24  # `sent` atoms for one kind of message
 MAX_ENUM_KEYS = 4  # in a map over an enum with at most so many members, each is tried as a key
 
@@ -58,7 +62,13 @@ class Vocabulary:
         parts = [part for t in stored for part in types.walk_type(t)]
         self._keys = {t.key for t in parts if isinstance(t, types.MapOf)}
         # The collections inside messages, elements and options, by their text.
-        holders = [t.elem for t in parts if isinstance(t, types.Set | types.BagOf | types.Option)]
+        plain = [
+            part
+            for t in stored
+            if not any(map(is_wide, types.walk_type(t)))
+            for part in types.walk_type(t)
+        ]
+        holders = [t.elem for t in plain if isinstance(t, types.Set | types.BagOf | types.Option)]
         holders += [message.payload for message in model.messages.values()]
         nested = {slot_text(t) or "": t for whole in holders for t in types.walk_type(whole)}
         self.collections = {kind: t for kind, t in nested.items() if is_collection(kind)}
@@ -78,11 +88,26 @@ class Vocabulary:
         numbers = [*(t for whole in stored for t in _element_types(whole)), *self._sent]
         kinds = [*map(type_text, filter(_is_int, numbers)), *[ANY_INT] * self._has_int_slots]
         self.number_types = [kind for kind in dict.fromkeys(kinds) if kind and self.counts]
+        self._stacks = _list_stacks(model)
+        self._flow: Flow | None = None
+        self._list_terms()
+        self._wide = [t for t in self.terms if is_wide(t.type) and not (t.guard or t.cost)]
+        # The slots for the elements of these sets, by the type of the elements.
+        self.elements = {types.children(t.type)[0]: name_elements(t, model) for t in self._wide}
+        self.is_crowded = bool(self._wide) or sum(_is_int(t.type) for t in self.terms) > MAX_NUMBERS
+        if self.is_crowded:
+            self._flow = Flow(model)
+            self._list_terms()
+
+    def _list_terms(self) -> None:
         distinct: dict[tuple[str, tuple[str, ...]], TermTemplate] = {}
         for term in self._terms():
             distinct.setdefault((term.text, term.slots), term)
         self.sums = [term for term in distinct.values() if COMPUTED.search(term.text)]
         self.terms = [term for term in distinct.values() if term not in self.sums]
+
+    def _relates(self, a: Pattern, b: Pattern) -> bool:
+        return self._flow is None or self._flow.relates(a, b)
 
     def can_quantify(self, pattern: Pattern) -> bool:
         if not self.collections.keys() >= set(filter(is_collection, pattern.slots)):
@@ -108,7 +133,12 @@ class Vocabulary:
             ]
         )
         total = [with_guard(pattern) for pattern in patterns if self.can_quantify(pattern)]
-        return sorted(total, key=_rank)[:MAX_ATOMS]
+        if self._wide:  # the atoms about elements need the room
+            total = [pattern for pattern in total if pattern.slots.count(ANY_INT) <= 1]
+        about_elements = dict.fromkeys(map(with_guard, self._of_elements()))
+        return [
+            x for atoms in (total, about_elements) for x in sorted(atoms, key=_rank)[:MAX_ATOMS]
+        ]
 
     # terms
 
@@ -152,8 +182,10 @@ class Vocabulary:
             case types.Seq(e):
                 yield t
                 yield replace(t, text=f"len({t.text})", type=types.INT)
-                for item in self._items(t, e):
-                    yield from self.list_parts(item)
+                for part in chain.from_iterable(map(self.list_parts, self._items(t, e))):
+                    # A saved number often tells by accident which frame it is in.
+                    is_saved = t.type in self._stacks and _is_int(part.type)
+                    yield replace(part, cost=part.cost + is_saved)
             case types.Record(_, fs):
                 for f, e in fs:
                     yield from self.list_parts(replace(t, text=f"{t.text}.{f}", type=e))
@@ -168,11 +200,19 @@ class Vocabulary:
         sets = [x.cell for x in self.model.vars.values() if isinstance(x.cell, types.Set)]
         sent = set(map(type_text, chain(self._sent, *map(_scalar_types, sets))))
         slot = f"${len(t.slots)}"
-        positions = [(slot, kind, 0) for kind in self.number_types]
-        positions += [(f"{slot} - 1", kind, 1) for kind in self.number_types if kind in sent]
+        kinds = [
+            x for x in self.number_types if self._relates(Pattern("len("), Pattern("$0", (x,)))
+        ]
+        positions = [(slot, kind, 0) for kind in kinds]
+        positions += [(f"{slot} - 1", kind, 1) for kind in kinds if kind in sent]
+        is_stack = t.type in self._stacks
+        for n in range(FRAMES * is_stack):
+            guard = f"{t.guard}len({t.text}) > {n} and "
+            yield TermTemplate(f"{t.text}[{n}]", t.slots, t.cost, guard, e)
         for position, kind, cost in positions:
             guard = f"{t.guard}{position} in indices({t.text}) and "
-            yield TermTemplate(f"{t.text}[{position}]", (*t.slots, kind), t.cost + cost, guard, e)
+            cost += t.cost + is_stack
+            yield TermTemplate(f"{t.text}[{position}]", (*t.slots, kind), cost, guard, e)
 
     # atoms
 
@@ -182,26 +222,60 @@ class Vocabulary:
             return
         slots = [TermTemplate("$0", (kind,), 0) for kind in self.number_types]
         numbers = [t for t in self.terms if isinstance(t.type, types.Int)]
+        depths = range(1, 1 + (FRAMES if self._stacks else 1))
+        lengths = tuple(f"{relation} {n}" for n in depths for relation in ("==", ">"))
         for t in numbers:
-            tests = ("== 1", "> 1") if t.text.startswith("len(") else SMALL_NUMBERS
+            tests = lengths if t.text.startswith("len(") else SMALL_NUMBERS
             yield from (followed_by(t, test) for test in tests)
         yield from (a for t in self.sums if not _is_int(t.type) for a in self.list_tests(t))
         for total, t in product(self.sums, [*slots, *numbers]):
-            if _is_int(total.type) and (t.slots or t.text not in total.text):
+            if (
+                _is_int(total.type)
+                and (t.slots or t.text not in total.text)
+                and self._relates(total, t)
+            ):
                 bare = replace(total, text=total.text[1:-1])
                 yield from (join(t, relation, bare, 1) for relation in (" < ", " > "))
         sets = [t for t in self.terms if isinstance(t.type, types.Set) and _is_int(t.type.elem)]
-        yield from (join(t, " in ", s, 2) for t in numbers for s in sets if not t.guard)
+        yield from (
+            join(t, " in ", s, 2)
+            for t in numbers
+            for s in sets
+            if not t.guard and self._relates(t, s)
+        )
         for slot in slots:
             yield from (followed_by(slot, x) for x in ("< 0", "== 0"))
-            for t in (t for t in numbers if not t.guard):
+            for t in (t for t in numbers if not t.guard and self._relates(t, slot)):
                 yield from (join(t, relation, slot, 1) for relation in (" == ", " < ", " > "))
-            for other in slots:
+            for other in (other for other in slots if self._relates(slot, other)):
                 yield join(slot, " + 1 == ", other, 2)
                 if slot != other:
                     yield join(slot, " < ", other, 1)
                 if slot.slots < other.slots:
                     yield join(slot, " == ", other, 1)
+
+    def _of_elements(self) -> Iterator[Pattern]:
+        """The fields of the elements of wide sets, compared with each other and with the state."""
+        fields = []
+        for stored in self._wide:
+            (t,) = types.children(stored.type)
+            kind = name_elements(stored, self.model)
+            yield join(Pattern("$0", (kind,), 0), " in ", stored, 1)
+            for record in list_records(kind, t):
+                if record.guard:
+                    yield Pattern(record.guard.removesuffix(" and "), record.slots)
+                fields += [x for x in self.list_parts(record) if x.guard == record.guard]
+        sums = [*dict.fromkeys(list_sums(self.model, self.elements))] if self._wide else []
+        state = [t for t in self.terms if not (t.guard or t.cost)]
+        for field in (*fields, *sums):
+            if isinstance(field.type, types.Int):
+                yield from (followed_by(field, test) for test in ("< 0", "== 0"))
+            elif not isinstance(field.type, types.Seq):
+                yield from self.list_tests(field)
+            for other in (field, *state):
+                yield from (replace(x, cost=1) for x in self._compare(field, other))
+                if isinstance(other.type, types.Set) and other.type.elem == field.type:
+                    yield join(field, " in ", other, 1)
 
     def _of_slots(self) -> Iterator[Pattern]:
         """Comparisons of quantified variables."""
@@ -234,7 +308,7 @@ class Vocabulary:
                 yield from self._equal(t, t.type.elem)
             case types.Set(e) | types.Seq(e) | types.BagOf(e):
                 yield followed_by(t, "== []" if isinstance(t.type, types.Seq) else "== {}")
-                for x in self._values(e):
+                for x in () if is_wide(t.type) else self._values(e):
                     yield join(x, " in ", t, 1)
                 yield from self._whole(t, e)
             case types.Union(records):
@@ -292,7 +366,6 @@ class Vocabulary:
         for i, a in enumerate(terms):
             for b in terms[i:]:
                 t, u = (x.type.elem if isinstance(x.type, types.Option) else x.type for x in (a, b))
-                comparable = isinstance(t, types.Sort | types.Int) and type(t) is type(u)
                 trivial = a == b and not a.slots
                 if isinstance(t, types.Seq) and isinstance(u, types.Seq) and not trivial:
                     for whole, prefix in ((a, b), (b, a)):
@@ -300,17 +373,21 @@ class Vocabulary:
                         yield replace(both, text=f"starts_with({both.text})")
                 if isinstance(t, types.Set) and isinstance(u, types.Set) and _has_collection(b):
                     yield from (join(a, " subset ", b, 1), join(b, " subset ", a, 1))
-                if trivial or not comparable:
-                    continue
-                if a.guard or b.guard:
-                    if a.text.startswith("len(") or b.text.startswith("len("):
-                        continue
-                    yield join(a, " != ", b, 2)  # with a guard, this is not the negation of `==`
-                yield join(a, " == ", b, 2)
-                if isinstance(t, types.Int):
-                    yield join(a, " < ", b, 2)
-                    if a != b:
-                        yield join(b, " < ", a, 2)
+                has_length = a.text.startswith("len(") or b.text.startswith("len(")
+                if not (trivial or (has_length and (a.guard or b.guard))):
+                    yield from self._compare(a, b)
+
+    def _compare(self, a: TermTemplate, b: TermTemplate) -> Iterator[Pattern]:
+        t, u = (x.type.elem if isinstance(x.type, types.Option) else x.type for x in (a, b))
+        is_number = _is_int(t) and _is_int(u) and self._relates(a, b)
+        if is_number or (isinstance(t, types.Sort) and t == u):
+            if a.guard or b.guard:
+                yield join(a, " != ", b, 2)  # with a guard, this is not the negation of `==`
+            yield join(a, " == ", b, 2)
+        if is_number:
+            yield join(a, " < ", b, 2)
+            if a != b:
+                yield join(b, " < ", a, 2)
 
     def _of_suffixes(self, log: TermTemplate) -> Iterator[Pattern]:
         """What a sequence has from a counter on: another sequence, or an entry for some key."""
@@ -449,6 +526,16 @@ def _does_arithmetic(model: Model) -> bool:
                 targets.add(step.var if isinstance(step, ir.Assign) else "")
     ballots = {name for name, var in model.vars.items() if var.cell in sent}
     return len(targets) > 1 or not targets <= ballots
+
+
+def _list_stacks(model: Model) -> set[types.Type]:
+    """The types of the sequences that grow at the front, like the `stack` of PlusCal."""
+    stacks = set()
+    for node in walk_with_definitions(model, *model.actions):
+        match node:
+            case ir.Apply(op="concat", args=(ir.Apply(op="seq") | ir.Const(), rest)):
+                stacks.add(rest.type)
+    return stacks
 
 
 def _rank(pattern: Pattern) -> tuple[int, bool]:

@@ -11,9 +11,11 @@ from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.integers import find_domains
 from spectrace.proofs.lemmas.patterns import (
     ANY_INT,
+    ELEMENT,
     Pattern,
     declared_names,
     fresh_name,
+    is_element,
 )
 from spectrace.proofs.lemmas.phrases import NAME
 
@@ -48,9 +50,15 @@ class _Writer:
         by_number = [names[v] for v in range(len(clause.types))]
         domains = find_domains(clause, self.atoms)
         replaced = [literal for _, literal in domains.values()]
+        domains |= {
+            v: (kind.removeprefix(ELEMENT), None)
+            for v, kind in enumerate(clause.types)
+            if is_element(kind)
+        }
         self.ranges = [
             f"{names[v]} in {Pattern(text).fill(by_number)}" for v, (text, _) in domains.items()
         ]
+        replaced += [x for x in literals if self._is_range(x, by_number)]
         body = self._disjunction([x for x in literals if x not in replaced] or literals, by_number)
         if not names:
             return body
@@ -59,6 +67,14 @@ class _Writer:
         kinds = [integers if clause.types[v] == ANY_INT else clause.types[v] for v in typed]
         heads = [_declare([names[v] for v in typed], kinds)] if typed else []
         return f"forall {', '.join(heads + self.ranges)}. {body}"
+
+    def _is_range(self, literal: Literal, names: Sequence[str]) -> bool:
+        """Is it a premise that the quantifier states already?"""
+        atom, variables, sign = literal
+        meaning = self.atoms[atom].meaning
+        if sign or not isinstance(meaning, Expression):
+            return False
+        return meaning.pattern.fill(names[v] for v in variables) in self.ranges
 
     def _reserve_names(self, literals: Sequence[Literal]) -> None:
         """Keeps variables from being captured by the quantifiers inside atoms."""

@@ -293,7 +293,7 @@ def _bits(
         case types.Set(e) if is_flat(t):
             yield from (both(active, v.bits.get(k, False)) for k in types.values(e))
         case types.Set(e, int(cap)) | types.BagOf(e, int(cap)):
-            items = _compact(e, [(both(active, g), x) for g, x in v.items], origin)[:cap]
+            items = _compact(e, [(both(active, g), x) for g, x in v.items], origin, cap)
             for there, bits in items:
                 yield there
                 yield from bits
@@ -324,7 +324,7 @@ def _blank(t: types.Type) -> list[Bit]:
 
 
 def _compact(
-    elem: types.Type, items: list[tuple[Bit, Sym]], origin: Any
+    elem: types.Type, items: list[tuple[Bit, Sym]], origin: Any, cap: int
 ) -> list[tuple[Bit, list[Bit]]]:
     """Moves the items that are present to the front. Returns the guard and bits of each slot."""
     rows = [(guard, list(_bits(elem, x, True, origin))) for guard, x in items if guard is not False]
@@ -340,7 +340,7 @@ def _compact(
 
     width = len(rows[0][1]) if rows else 0
     compacted = []
-    for slot in slots:
+    for slot in slots[:cap]:
         is_used = any_of(lands for lands, _ in slot)
         content = [any_of(both(lands, bits[i]) for lands, bits in slot) for i in range(width)]
         compacted.append((is_used, content))

@@ -105,9 +105,13 @@ class Minimiser:
         return True
 
 
-def find_cti(induction: Induction, query: Query, seconds: float = 10.0) -> Cti | None:
+def find_cti(
+    induction: Induction, query: Query, seconds: float = 10.0, *assumed: z3.BoolRef
+) -> Cti | None:
     """The smallest counterexample that can be found in this time. Raises Disagreement (a bug)."""
-    model, minimal = Minimiser(induction, query, seconds).run()
+    minimiser = Minimiser(induction, query, seconds)
+    minimiser.solver.add(*assumed)
+    model, minimal = minimiser.run()
     if model is None:
         return None
     template = induction.template

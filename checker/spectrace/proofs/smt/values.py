@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import operator
 from collections.abc import Callable, Iterable
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import Any
 
 from spectrace.core.interface.spec import Value, types, variants
@@ -40,6 +40,7 @@ from spectrace.proofs.smt.terms import (
     product_of,
 )
 
+MAX_LAZY_ITEMS = 8
 ARITH: dict[str, Callable[[int, int], int]] = {
     "add": operator.add,
     "sub": operator.sub,
@@ -47,6 +48,37 @@ ARITH: dict[str, Callable[[int, int], int]] = {
     "div": operator.floordiv,
     "mod": operator.mod,
 }
+
+
+class _LazyMask(Mask):
+    """A few records. If they go into a set with slots, their thousands of cases are not needed."""
+
+    items: list[tuple[Bit, Sym]]
+
+    def __init__(self, items: list[tuple[Bit, Sym]]) -> None:
+        vars(self)["items"] = items
+
+    @cached_property
+    def bits(self) -> dict[Value, Bit]:
+        return _to_bits(self.items)
+
+
+def _to_bits(items: Iterable[tuple[Bit, Sym]]) -> dict[Value, Bit]:
+    conditions: dict[Value, list[Bit]] = {}
+    for guard, item in items:
+        for element, bit in cases(item):
+            conditions.setdefault(element, []).append(both(guard, bit))
+    bits = {element: any_of(alternatives) for element, alternatives in conditions.items()}
+    return {element: bit for element, bit in bits.items() if bit is not False}
+
+
+def _to_slots(items: Iterable[tuple[Bit, Sym]]) -> SlotList:
+    slots: list[tuple[Bit, Sym]] = []
+    for guard, item in items:
+        is_new = both(guard, negation(occurs(item, slots)))
+        if is_new is not False:
+            slots.append((is_new, item))
+    return SlotList(tuple(slots))
 
 
 class SymbolicOperations:
@@ -135,6 +167,9 @@ class SymbolicOperations:
 
     def set_merge(self, op: str, t: types.Type, a: Sym, b: Sym) -> Sym:
         """The union (op "or"), intersection ("and") or difference ("andnot"), of type t."""
+        if isinstance(a, SlotList | _LazyMask) and isinstance(b, _LazyMask) and is_flat(t):
+            merged = _merge_slots(op, self._keep_fitting(a, t), self._keep_fitting(b, t))
+            return _LazyMask(list(merged.items))
         a = self.convert(a, t)
         b = self.convert(b, t)
         return _merge_masks(op, a, b) if isinstance(a, Mask) else _merge_slots(op, a, b)
@@ -145,18 +180,11 @@ class SymbolicOperations:
     def set_of(self, t: types.Type, items: Iterable[tuple[Bit, Sym]]) -> Sym:
         """The set of the items whose guards are true."""
         if not is_flat(t):
-            slots: list[tuple[Bit, Sym]] = []
-            for guard, item in items:
-                is_new = both(guard, negation(occurs(item, slots)))
-                if is_new is not False:
-                    slots.append((is_new, item))
-            return SlotList(tuple(slots))
-        conditions: dict[Value, list[Bit]] = {}
-        for guard, item in items:
-            for element, bit in cases(item):
-                conditions.setdefault(element, []).append(both(guard, bit))
-        bits = {element: any_of(alternatives) for element, alternatives in conditions.items()}
-        return Mask({element: bit for element, bit in bits.items() if bit is not False})
+            return _to_slots(items)
+        listed = list(items)
+        is_compound = all(isinstance(x, Product | FiniteSequence) for _, x in listed)
+        is_lazy = is_compound and 0 < len(listed) <= MAX_LAZY_ITEMS
+        return _LazyMask(listed) if is_lazy else Mask(_to_bits(listed))
 
     def length(self, v: Any) -> OneHot:
         """How many elements a set, sequence or bag has."""
@@ -248,6 +276,8 @@ class SymbolicOperations:
     def fits(self, v: Any, t: types.Type) -> Bit:
         """Is it a value of type t?"""
         match v, t:
+            case _LazyMask(), types.Set() if not is_flat(t):
+                return self.fits(_to_slots(v.items), t)
             case OneHot(), types.Int(int(lo), int(hi)):
                 return negation(any_of(bit for n, bit in v.cases.items() if not lo <= n <= hi))
             case Maybe(), types.Option(e):
@@ -326,9 +356,15 @@ class SymbolicOperations:
             case FiniteSequence(), types.Seq(e, int(cap)):
                 length = OneHot({n: bit for n, bit in v.length.cases.items() if n <= cap})
                 return FiniteSequence(length, tuple(self.convert(x, e) for x in v.items[:cap]), e)
+            case _LazyMask(), types.Set() if not is_flat(t):
+                return self._keep_fitting(v, t)
             case ((Mask() | SlotList()), (types.Set(e) | types.BagOf(e))):
                 return self._convert_set(v, t, e)
         return v
+
+    def _keep_fitting(self, v: SlotList | _LazyMask, t: types.Type) -> SlotList:
+        (e,) = types.children(t)
+        return _to_slots((both(g, self.fits(x, e)), self.convert(x, e)) for g, x in v.items)
 
     def _convert_set(self, v: Mask | SlotList, t: types.Type, e: types.Type) -> Mask | SlotList:
         flat = is_flat(t)

@@ -33,6 +33,7 @@ FUNCTIONS = {  # of a and b; x and y are new names
     "elems": "{{{a}[{x}] : {x} \\in DOMAIN {a}}}",
     "values": "{{{a}[{x}] : {x} \\in DOMAIN {a}}}",
     "subsets": "SUBSET {a}",
+    "union": "UNION {a}",
     "only": "CHOOSE {x} \\in {a} : TRUE",
     "max": "CHOOSE {x} \\in {a} : \\A {y} \\in {a} : {x} >= {y}",
     "min": "CHOOSE {x} \\in {a} : \\A {y} \\in {a} : {x} <= {y}",

@@ -30,6 +30,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     some,
 )
 from spectrace.proofs.smt.unbounded.terms.shapes import (
+    Cut,
     Members,
     Numeral,
     SymbolicSequence,
@@ -122,7 +123,10 @@ def sliceable(theory: ValueOperations, s: SymbolicSequence, a: Value, b: Value) 
 
 def has_index(theory: ValueOperations, s: SymbolicSequence, index: Value) -> Formula:
     """0 <= index < len(s)"""
-    in_bounds: Formula = theory.with_term(position(theory, index), lambda i: theory.inside(i, s))
+    index = position(theory, index)
+    if isinstance(index, Cut):
+        return both(index.ge(z3.IntVal(0)), theory.less(NUMBER, index, s.length))
+    in_bounds: Formula = theory.with_term(index, lambda i: theory.inside(i, s))
     return in_bounds
 
 

@@ -74,6 +74,9 @@ class ValueOperations(Comparisons):
     def minus(self, a: Value, b: Value) -> Value:
         if isinstance(a, Numeral) and isinstance(b, Numeral):
             return Numeral(a.n - b.n)
+        if isinstance(a, Cut) and isinstance(b, Numeral) and a.sort == z3.IntSort():
+            # The solver cannot prove that a maximum exists, so it must not need a term for it.
+            return Cut(a.sort, lambda x: a.ge(x + b.n), lambda x: a.gt(x + b.n))
         return self.with_integers([a, b], lambda xs: Term(xs[0] - xs[1]))
 
     def with_entry(self, old: SymbolicMap, key: Value, value: Value) -> SymbolicMap:
