@@ -80,3 +80,17 @@ def test_a_signal_that_arrives_twice_counts_once(monkeypatch, number):
         seen.append("the rest of the block")
     assert seen == ["echo"]
     assert signal.getsignal(number) is before
+
+
+def test_time_passes_while_a_node_keeps_sending_to_itself(tmp_path):
+    spec = tmp_path / "echo.spec"
+    spec.write_text(
+        "protocol echo\nnetwork bag\ntype Node = 0..0\nmessage Ping\nprocess Node\n"
+        "    var begun: bool = false\n"
+        "    action Begin\n        require not begun\n        begun := true\n"
+        "        send Ping to self\n"
+        "    on Ping\n        send Ping to self\n"
+    )
+    result = spectrace.run(spec, duration=0.3)
+    assert result.verdict == "nothing_found"
+    assert 1000 < result.outcome.steps < 1400

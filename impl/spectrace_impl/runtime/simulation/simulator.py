@@ -60,6 +60,7 @@ class SimulatedNode:
     undelivered: list[Envelope] = field(default_factory=list)  # messages for the next start
     replica: Replica | None = None
     server: RequestServer | None = None
+    burst: tuple[float, int] = (0.0, 0)  # an instant, and the messages that bypassed the network
     timers: dict[str, int] = field(default_factory=dict)  # action → number of its current timer
 
 
@@ -432,7 +433,7 @@ class Simulator:
     def send(self, envelope: Envelope) -> None:
         """Sends a message. It may be lost or duplicated."""
         if self.is_local(envelope):
-            self.after(0.0, self._arrive, envelope)
+            self.after(self._local_delay(self.nodes[envelope.source]), self._arrive, envelope)
         elif self.plan.reliable:
             self._queue(envelope)
         elif self._is_partitioned(envelope) or self.rng.random() < self.faults.loss:
@@ -442,6 +443,14 @@ class Simulator:
             if self.rng.random() < self.faults.duplicate:
                 self.note("duplicated", envelope.target, id=envelope.id)
                 self.after(self.delay(envelope), self._arrive, envelope)
+
+    def _local_delay(self, node: SimulatedNode) -> float:
+        """Zero, until a node has been in a loop of such messages, which would stop the time."""
+        at, count = node.burst
+        if count < MAX_STEPS:
+            node.burst = self.now, count + 1 if at == self.now else 1
+            return 0.0
+        return RETRY_DELAY
 
     def is_local(self, envelope: Envelope) -> bool:
         """Does a message bypass the network?"""
