@@ -14,7 +14,7 @@ from spectrace import load
 from spectrace.core.base.spec_files import shipped_specs
 from spectrace.core.spec.typed.model import Model
 from spectrace_impl.local_instance import find_obstacles
-from spectrace_impl.runtime.run_file import read_run_file
+from spectrace_impl.settings import read_run_file
 
 # A spec belongs to the first topic whose pattern matches its whole name, or else to "Others".
 TOPICS = {

@@ -3,14 +3,38 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
+from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.errors import Error, SpecErrors, UsageError, suggest_name
-from spectrace.core.interface.files import TomlFile
-from spectrace.core.interface.spec import DomainTooLarge, Instance, NotLocal, types
+from spectrace.core.interface.files import TomlFile, read_toml, spec_files
+from spectrace.core.interface.spec import DomainTooLarge, Instance, Model, NotLocal, types
 from spectrace_impl.expressions import Expression, Fields, compile_text
 
 KINDS = {bool: "true or false", int: "a number", str: "a string", dict: "a table", list: "a list"}
+KEYS_OF_REQUESTS = ("requests", "data", "object", "workload", "timeout")
+KEYS = (
+    *("sizes", "timers", "other_timers", "reliable", "lossy_alone", "cumulative"),
+    *("detector", "peers", "leads", "instead"),
+    *KEYS_OF_REQUESTS,
+    *("accepts", "store"),
+    *("client_count", "operations", "begins", "replaces_leader", "one_machine", "fails"),
+    "compared_as",
+)
+
+
+def read_run_file(model: Model) -> str | None:
+    """The text of the run file beside a spec, if there is one. Raises UsageError."""
+    file = spec_files.run_file(model.source.name)
+    return read_toml(file) if file else None
+
+
+def parse_run_file(model: Model, text: str | None, is_strict: bool = True) -> Table:
+    """The top of a spec's run file. Raises UsageError."""
+    file = TomlFile(str(Path(model.source.name).with_suffix(spec_files.RUN_FILE)), text or "")
+    settings = Table(file, file.data(), is_strict=is_strict)
+    settings.check_names(settings.data, KEYS, "key")
+    return settings
 
 
 class Table:

@@ -151,6 +151,33 @@ def test_forged_replies_are_rejected(tmp_path: Path) -> None:
     assert "gives `n` another value" in str(validate(OWN / "tally.spec", tmp_path / "f", lines))
 
 
+def test_the_settings_beside_the_spec_count_before_the_first_line(tmp_path: Path) -> None:
+    text = 'object = "counter"\n' + (OWN / "tally.run.toml").read_text()
+    spec = with_settings(OWN / "tally.spec", tmp_path, text)
+    _, lines = record(spec, tmp_path / "r", duration=0.2)
+    del lines[0]["settings"]["object"]
+    assert "with other settings" in str(validate(spec, tmp_path / "f", lines))
+    lines[0]["settings"]["requests"]["read"]["reply"] = "0"
+    for call, reply in replies(lines):
+        reply |= {"result": 0} if call["op"] == "read" else {}
+    assert "should return" in str(validate(OWN / "tally.spec", tmp_path / "f", lines))
+    (tmp_path / "tally.run.toml").unlink()
+    assert validate(spec, tmp_path / "f", lines).verdict == "accept"
+
+
+def test_data_takes_no_size() -> None:
+    with pytest.raises(spectrace.UsageError, match="`Value` carries data"):
+        spectrace.run(OWN / "abd.spec", None, {"Value": 2}, clients=1, duration=0.1)
+
+
+@pytest.mark.slow
+def test_a_read_that_does_not_write_back_is_noticed() -> None:
+    options: dict[str, Any] = {"clients": 3, "duration": 10, "check": False}
+    sizes = {"write_back": False}
+    runs = [spectrace.run(OWN / "abd.spec", None, sizes, seed=n, **options) for n in range(6)]
+    assert [run.property for run in runs].count("Linearizable") >= 2
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, *(pytest.param(n, marks=pytest.mark.long) for n in (1, 2, 3))])
 @pytest.mark.parametrize("name", PROTOCOLS)

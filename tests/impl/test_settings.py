@@ -12,6 +12,7 @@ import pytest
 from called import REPO
 
 import spectrace
+from spectrace.core.interface.files import find_changed_data, record_data
 from spectrace_impl.runtime.folder import load_cluster_plan, require_config
 
 WITH_SETTINGS = sorted(path.parent.name for path in REPO.glob("specs/*/*.run.toml"))
@@ -111,3 +112,88 @@ def test_an_old_folder_keeps_the_settings_that_it_got_by_name(tmp_path: Path) ->
     for _ in range(2):
         spectrace.prepare_cluster(spec, data=data)
         assert load_cluster_plan(require_config(data)).protocol.service
+
+
+DIAL = """protocol dial
+type Hand = 0..1
+process Hand
+    var at: 0..3 = 0
+    action Turn(to: 1..3)
+        at := to
+    action Rest
+        at := 0
+single process Lamp
+    var lit: bool = false
+    action Flip
+        lit := not lit
+"""
+
+
+def write_dial(folder: Path, settings: str) -> Path:
+    (folder / "dial.run.toml").write_text(settings)
+    (folder / "dial.spec").write_text(DIAL)
+    return folder / "dial.spec"
+
+
+@pytest.mark.parametrize(
+    ("settings", "options", "subject"),
+    [
+        ('timers.Turn = { after = "9ms", unless = "at < 9" }', {}, "Turn"),
+        ('timers.Turn = { after = "200ms", resets = "Rest" }', {}, "Turn"),
+        ('timers.Turn = "9ms..999s"', {}, "Turn"),
+        ('timers.Turn = { after = "9ms", resets = "Flip" }', {}, "timers.Turn.resets"),
+        ('timers.Turn = { after = "9ms", backoff = 2 }', {}, "timers.Turn.backoff"),
+        ('peers = ["Hand", "Lamp"]', {}, "peers"),
+        ("", {"faults": "leader"}, "--faults leader"),
+        ("reliable = true", {"faults": "duplicate"}, "--faults duplicate"),
+        ("", {"workload": "lock"}, "--workload"),
+        ("", {"whole_state": True}, "--whole-state"),
+    ],
+)
+def test_what_had_no_effect_is_listed(
+    tmp_path: Path, settings: str, options: dict[str, Any], subject: str
+) -> None:
+    result = spectrace.run(write_dial(tmp_path, settings), duration=0.5, **options)
+    assert [entry.subject for entry in result.not_checked] == [subject]
+
+
+@pytest.mark.parametrize("choice", ['{"too": 1}', '{"to": "1"}'])
+def test_a_detector_cannot_choose_what_the_action_does_not_take(
+    tmp_path: Path, choice: str
+) -> None:
+    code = tmp_path / "pick.py"
+    detector = f"spectrace.Detector(choose={{'Turn': lambda *_: [{choice}]}})"
+    code.write_text(f"import spectrace\nDETECTOR = {detector}\n")
+    result = spectrace.run(write_dial(tmp_path, 'detector = "pick.py"'), duration=1, detector=code)
+    assert result.verdict == "spec_fault" and "fits no parameter" in str(result.message)
+
+
+def test_a_stored_run_depends_on_its_detector_and_its_object(tmp_path: Path) -> None:
+    code = tmp_path / "pick.py"
+    code.write_text("import spectrace\nDETECTOR = spectrace.Detector()\n")
+    knob = tmp_path / "knob.spec"
+    knob.write_text("protocol knob\nvar at: 0..3 = 0\naction Turn(to: 1..3)\n    at := to\n")
+    settings = 'detector = "pick.py"\nobject = "knob"\nrequests.turn.action = "Turn"'
+    for file in (code, knob):
+        with record_data() as hashes:
+            spectrace.run(write_dial(tmp_path, settings), duration=0.01, detector=code)
+        assert find_changed_data(hashes) is None
+        file.write_text(file.read_text() + "# edited\n")
+        assert file.name in str(find_changed_data(hashes))
+
+
+def test_a_first_line_cannot_replace_a_shipped_spec_or_its_store_unnoticed(tmp_path: Path) -> None:
+    file = tmp_path / "r"
+    spectrace.run("raft", clients=1, duration=0.5, record=file)
+    first, rest = file.read_text().split("\n", 1)
+    header = json.loads(first)
+
+    def validate(**changes: Any) -> Any:
+        file.write_text(json.dumps(header | changes) + "\n" + rest)
+        return spectrace.validate("raft", file)
+
+    assert "raft" not in [entry.subject for entry in validate().not_checked]
+    edited = validate(text=header["text"] + "# another\n")
+    assert "configuration raft" in [entry.title for entry in edited.not_checked]
+    assert '"return"' in rest
+    assert validate(service=header["service"] | {"log": "none"}).verdict == "accept"

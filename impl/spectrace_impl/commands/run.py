@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from spectrace_impl.runtime.cluster import ClusterOptions
     from spectrace_impl.runtime.plan import ClusterPlan
 
+RECORD_SIZE = "100M"
 ONLY_SIMULATED = ("clients", "bug", "faults", "timers")
 FLAGS = [
     reword("spec", "A path, `-`, or the name of a shipped protocol."),
@@ -86,7 +87,7 @@ def command(
     simulate: bool,
     sizes: list[str] | None,
     keeps_records: bool,
-    record_size: str = "100M",
+    record_size: str = RECORD_SIZE,
     data: Path | None = None,
     addresses: str | None = None,
     node: str | None = None,
@@ -100,6 +101,7 @@ def command(
     Exit codes: 0 no violation was found (which is not a proof), 12 violated, 14 the run diverged
     from the spec, 75 spec fault. A real cluster is checked from its records, when it ends.
     """
+    from spectrace_impl.runtime.account import list_idle
     from spectrace_impl.runtime.simulation.faults import parse_rates
     from spectrace_impl.runtime.timers import parse_timers
 
@@ -119,7 +121,10 @@ def command(
                 raise UsageError(f"{flag} is for real nodes", f"leave out --simulate, or {flag}")
         keywords["faults"] = parse_rates(keywords["faults"])
         keywords["timers"] = parse_timers(keywords["timers"])
-        return printer.print(run(**keywords, sizes=definitions), aside)
+        result = run(**keywords, sizes=definitions)
+        idle = list_idle([("--record-size", record_size != RECORD_SIZE, "real nodes")])
+        result.omissions += mark_intended(idle, keywords.get("not_checked", ()))
+        return printer.print(result, aside)
     for name in ONLY_SIMULATED:
         if keywords.get(name):
             raise UsageError(f"--{name} needs --simulate")
@@ -153,7 +158,9 @@ def command(
         summary = run_cluster(plan, options)
     else:
         summary = run_cluster(plan, options, lambda line: print_lines([line], aside))
-    entries = [] if summary.exit else summary.check.not_checked
+    defaults = {"seed": 0, "workload": "store"}
+    idle = list_idle((f"--{n}", keywords.get(n, x) != x, "--simulate") for n, x in defaults.items())
+    entries = [] if summary.exit else summary.check.not_checked + idle
     entries = mark_intended(entries, keywords.get("not_checked", ()) if options.check else ["*"])
     fails_strictly = keywords["strict"] and not all(entry.intended for entry in entries)
     code = int(Exit.UNKNOWN if fails_strictly else summary.exit)

@@ -146,6 +146,7 @@ class Clients:
 
     def __init__(self, service: Any, partial: bool = False) -> None:
         self.partial = partial
+        self.has_early_replies = False  # to requests from before the record
         self.process: str | None = None
         self.param = ""
         match service:
@@ -222,6 +223,7 @@ class Clients:
         name = str(client or node)
         requests = self.asked.get((node, client), Requests())
         if self._precedes_record(number, requests.requests):
+            self.has_early_replies = True
             return
         is_pending = requests.open and number == requests.last
         if number not in requests.requests or (client is None and not is_pending):

@@ -27,7 +27,7 @@ from spectrace_impl.records.versions import (
     sizes_from_json,
 )
 from spectrace_impl.requests.reading import read_interface
-from spectrace_impl.settings import Table
+from spectrace_impl.settings import Table, parse_run_file, read_run_file
 
 
 class HeaderFields(msgspec.Struct):
@@ -91,7 +91,11 @@ def clients_of(header: LogLine, reader: JsonDecoder) -> Clients:
 
     Raises UsageError if `service` does not name a sequence of commands.
     """
-    clients = Clients(header.data.get("service"), bool(header.data.get("part")))
+    service = header.data.get("service")
+    store = _read_settings(reader.instance.model).table("store", None)
+    if store.data and isinstance(service, dict):
+        service = service | {"log": store.require("log", str), "until": store.get("executed", str)}
+    clients = Clients(service, bool(header.data.get("part")))
     if clients.process is None:
         try:
             clients.use_decided(reader.instance, header.data.get("clients"))
@@ -131,12 +135,20 @@ def requests_of(
     settings = header.data.get("settings", {})
     if not isinstance(settings, dict):
         raise _damage_error(header, "`settings` should be an object")
-    interface = read_interface(Table(TomlFile(header.place, ""), settings), instance)
+    table = _read_settings(instance.model)
+    if not settings or "requests" not in table.data:
+        table = Table(TomlFile(header.place, ""), settings)
+    interface = read_interface(table, instance)
     if interface is None:
         return None
     identities = {name: (node.process, node.identity) for name, node in nodes.items()}
     is_partial = bool(header.data.get("part"))
     return RecordedRequests(interface, instance.model, identities, is_partial)
+
+
+def _read_settings(model: Model) -> Table:
+    """Those beside the spec, which count before what a record says about itself."""
+    return parse_run_file(model, read_run_file(model))
 
 
 def _damage_error(header: LogLine, why: str) -> UsageError:

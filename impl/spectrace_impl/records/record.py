@@ -22,6 +22,7 @@ from spectrace_impl.records.follower import Follower
 from spectrace_impl.records.lines import read_record
 from spectrace_impl.records.merge import merge_lines
 from spectrace_impl.records.replay import Replay
+from spectrace_impl.records.requests import PARTIAL
 from spectrace_impl.records.versions import is_shipped
 
 
@@ -47,6 +48,7 @@ class RecordResult:
     served: bool = False  # the record says how clients are served, so their answers were checked
     has_store: bool = False
     is_partial: bool = False  # the record does not begin with the run
+    answered: dict[str, bool] = field(default_factory=dict)  # as in `History`
     trace: Trace | None = None  # the last steps before a rejection
 
 
@@ -97,11 +99,14 @@ def validate_record(
                 f"the record was made with a version of {model.name} that differs from "
                 f"{model.source.name}"
             )
+        requests = replay.own_requests
+        if requests and requests.interface.settings != header.data["settings"]:
+            why.reasons.append("the record was made with other settings than those beside the spec")
         result.verdict = "reject"
         result.rejected = why
         follower = replay.follower
-        if replay.own_requests and replay.own_requests.history.culprit:
-            last, follower = _find_reply(model, logs, replay.own_requests.history.culprit)
+        if requests and requests.history.culprit:
+            last, follower = _find_reply(model, logs, requests.history.culprit)
         result.trace = follower.make_trace()
         result.place = last.place
         result.line = last.data
@@ -118,16 +123,25 @@ def validate_record(
     result.sampled = sorted(replay.follower.sampled)
     result.unchecked = replay.follower.unchecked()
     if not result.rejected:
-        partial = "the record does not begin with the run", "keep more of it with --record-size"
-        result.not_checked = list_unchecked_properties(replay.instance, replay.follower, *partial)
-        if replay.own_requests:
-            omissions = replay.own_requests.omissions
-            result.not_checked += mark_intended(omissions, replay.instance.intended)
-        if result.counts["return"] and not result.served:
-            reason = "nothing says where the requests of clients were executed"
-            entry = NotChecked(Unchecked.RESULT, "answers", reason, "use `spectrace linearizable`")
-            result.not_checked += mark_intended([entry], replay.instance.intended)
+        result.not_checked = list_unchecked_properties(replay.instance, replay.follower, *PARTIAL)
+        omissions = _list_omissions(model, replay, result)
+        result.not_checked += mark_intended(omissions, replay.instance.intended)
+        result.answered = replay.own_requests.history.answered if replay.own_requests else {}
     return result
+
+
+def _list_omissions(model: Model, replay: Replay, result: RecordResult) -> Iterator[NotChecked]:
+    if replay.instance.model.source.packed != model.source.packed:
+        reason = "the record has another text of this spec, and was checked against that"
+        remedy = "validate it with a copy of the spec's file"
+        yield NotChecked(Unchecked.CONFIGURATION, model.name, reason, remedy)
+    if replay.own_requests:
+        yield from replay.own_requests.omissions
+    if (replay.own_requests or replay.clients).has_early_replies:
+        yield NotChecked(Unchecked.RESULT, "answers", *PARTIAL)
+    elif result.counts["return"] and not result.served:
+        reason = "nothing says where the requests of clients were executed"
+        yield NotChecked(Unchecked.RESULT, "answers", reason, "use `spectrace linearizable`")
 
 
 def _find_reply(

@@ -11,7 +11,7 @@ from copy import copy
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.spec import Model, Value
 from spectrace_impl.expressions import State
 from spectrace_impl.records.clients import ClientMismatch
@@ -19,6 +19,8 @@ from spectrace_impl.requests.history import History, omit
 from spectrace_impl.requests.interface import Interface, Status
 from spectrace_impl.requests.pending import Key, Outcome, PendingRequests
 from spectrace_impl.requests.values import to_text
+
+PARTIAL = "the record does not begin with the run", "keep more of it with --record-size"
 
 
 class RecordedRequests:
@@ -54,6 +56,7 @@ class RecordedRequests:
         other.history = copy(self.history)
         other.history.calls = dict(self.history.calls)
         other.history.ends = dict(self.history.ends)
+        other.history.answered = dict(self.history.answered)
         return other
 
     def position(self) -> Any:
@@ -123,10 +126,7 @@ class RecordedRequests:
     def check_history(self) -> str | None:
         """Why the history is not linearizable, if it is not. Raises UsageError."""
         if self.partial:
-            gap = "the record does not begin with the run", "keep more of it with --record-size"
-            self.omissions = [omit(*gap)] if self.interface.object else []
-            if self.has_early_replies:
-                self.omissions.append(NotChecked(Unchecked.RESULT, "answers", *gap))
+            self.omissions = [omit(*PARTIAL)] if self.interface.object else []
             return None
         violation, self.omissions = self.history.check()
         return violation

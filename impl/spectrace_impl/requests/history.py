@@ -9,13 +9,12 @@ from __future__ import annotations
 import json
 import re
 import tempfile
-from collections.abc import Collection
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.files import note_file, spec_files
 from spectrace.core.interface.loading import load
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.spec import Model, ir
@@ -33,7 +32,10 @@ def load_object(named: SequentialObject, model: Model) -> Model:
     if path is None:
         hint = f"name a shipped object such as `register`, or a spec beside {model.source.name}"
         raise UsageError(f"there is no object `{named.spec}`", hint)
-    return load(str(path))
+    spec = load(str(path))
+    for source in (spec.source, *spec.source.imported):
+        note_file(source.name)
+    return spec
 
 
 def check_object(interface: Interface, model: Model) -> None:
@@ -59,22 +61,18 @@ class History:
         self.calls: dict[tuple[str, Key], tuple[Request, State, float]] = {}
         self.ends: dict[tuple[str, Key], tuple[Outcome, float]] = {}
         self.culprit: tuple[str, Key] | None = None  # the request whose reply `check` has refuted
-
-    def list_unanswered(self, answered: Collection[str]) -> list[NotChecked]:
-        """The kinds of request that have never had a reply."""
-        reason = "no client got a reply to this request"
-        remedy = "see that its action can be enabled, and that `reply` and `workload` are right"
-        names = [name for name in self.interface.requests if name not in answered]
-        return [NotChecked(Unchecked.ACTION, name, reason, remedy) for name in names]
+        self.answered: dict[str, bool] = {}  # by each kind of request so far: has one had a reply?
 
     def begin(self, node: str, key: Key, request: Request, arguments: State, at: float) -> None:
-        if self.interface.object and request.in_history:
-            self.calls[node, key] = request, arguments, at
+        self.answered.setdefault(request.name, False)
+        self.calls[node, key] = request, arguments, at
 
     def end(self, node: str, key: Key, outcome: Outcome, at: float) -> None:
-        if outcome.status is Status.REFUSED:
-            self.calls.pop((node, key), None)
-        elif outcome.status is Status.OK and (node, key) in self.calls:
+        request, _, _ = self.calls[node, key]
+        self.answered[request.name] |= outcome.status is Status.OK
+        if outcome.status is Status.REFUSED or not (self.interface.object and request.in_history):
+            del self.calls[node, key]
+        elif outcome.status is Status.OK:
             self.ends[node, key] = outcome, at
 
     def check(self) -> tuple[str | None, list[NotChecked]]:
@@ -89,7 +87,8 @@ class History:
             return None, [omit("no client got a reply", "let clients call, as with --clients")]
         spec = load_object(named, self.model)
         has_keys = any(ir.base_name(n) == "key" for a in spec.actions for n, _ in a.params)
-        lines = [self._describe(call, not has_keys) for call in self.calls]
+        calls = [call for call, (request, _, _) in self.calls.items() if request.in_history]
+        lines = [self._describe(call, not has_keys) for call in calls]
         with tempfile.TemporaryDirectory(prefix="spectrace-") as folder:
             file = Path(folder, "history.ndjson")
             file.write_text("".join(json.dumps(line) + "\n" for line in lines))
@@ -103,7 +102,7 @@ class History:
                 raise UsageError(f"the requests do not fit their `object`: {text}") from None
         assert isinstance(result, HistoryResult)
         if result.witness:
-            self.culprit = list(self.calls)[result.witness.operation["call"] - 1]
+            self.culprit = calls[result.witness.operation["call"] - 1]
             return self._explain(self.culprit), []
         if result.verdict != "accept":
             reason = result.reason or "the search reached its limit"

@@ -21,9 +21,8 @@ from spectrace.core.interface.spec import (
 from spectrace_impl.expressions import Expression, Fields, list_variables
 from spectrace_impl.requests.interface import Ending, Interface, Request, SequentialObject, Status
 from spectrace_impl.requests.values import ValueConverter
-from spectrace_impl.settings import Table
+from spectrace_impl.settings import KEYS_OF_REQUESTS, Table
 
-KEYS = ("requests", "data", "object", "workload", "timeout")  # of the file
 ENDINGS = {"reply": Status.OK, "refused": Status.REFUSED, "unknown": Status.UNKNOWN}
 REQUEST_KEYS = (
     *("action", "process", "arguments", "given", *ENDINGS),
@@ -37,7 +36,7 @@ def read_interface(settings: Table, instance: Instance) -> Interface | None:
     """The requests in a file, if it has any. Raises UsageError."""
     tables = settings.table("requests", None)
     if not tables.data:
-        for key in filter(settings.data.__contains__, KEYS):
+        for key in filter(settings.data.__contains__, KEYS_OF_REQUESTS):
             raise settings.error(key, "this needs a table [requests.NAME]")
         return None
     requests = {
@@ -54,7 +53,7 @@ def read_interface(settings: Table, instance: Instance) -> Interface | None:
         _read_object(settings),
         _read_workload(settings, list(requests)),
         timeout,
-        {key: value for key, value in settings.data.items() if key in KEYS},
+        {key: value for key, value in settings.data.items() if key in KEYS_OF_REQUESTS},
     )
 
 

@@ -1,8 +1,8 @@
-"""The actions of a spec, minus those that a run has taken or has tried in every way."""
+"""The actions, requests and settings of a spec, minus those that a run has tried or used."""
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 
 from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
 from spectrace_impl.requests.history import LINEARIZABLE
@@ -10,13 +10,51 @@ from spectrace_impl.runtime.plan import ClusterPlan
 
 
 def list_untried_actions(
-    plan: ClusterPlan, taken: Container[str], seconds: float, others: Sequence[NotChecked]
+    plan: ClusterPlan,
+    taken: Container[str],
+    answered: Mapping[str, bool],
+    seconds: float,
+    others: Sequence[NotChecked],
 ) -> list[NotChecked]:
-    """seconds: the length of the run. others: the entries so far, which may be about requests."""
+    """answered: whether each request that was made has had a reply. others: the entries so far."""
     entries = list(_list_untried(plan, taken, seconds))
-    if any(x.kind is Unchecked.ACTION or x.subject == LINEARIZABLE for x in others):
+    if answered or any(x.subject == LINEARIZABLE for x in others):
         entries = [x for x in entries if not plan.protocol.needs_client(x.subject)]
-    return mark_intended(entries, plan.nodes.instance.intended)
+    reason = "no client got a reply to this request"
+    remedy = "see that its action can be enabled, and that `reply` and `workload` are right"
+    for name in plan.protocol.interface.requests if plan.protocol.interface and answered else ():
+        if not answered.get(name):
+            is_intended = name not in answered  # the user's own clients have not made it
+            entries.append(NotChecked(Unchecked.ACTION, name, reason, remedy, None, is_intended))
+    return mark_intended([*entries, *_list_idle_settings(plan)], plan.nodes.instance.intended)
+
+
+def list_idle(conditions: Iterable[tuple[str, object, str]]) -> list[NotChecked]:
+    """From flags or keys, each with whether it has had no effect, and with what it needs."""
+    return [
+        NotChecked(
+            Unchecked.CONFIGURATION, name, f"it has no effect without {need}", "leave it out"
+        )
+        for name, is_idle, need in conditions
+        if is_idle
+    ]
+
+
+def _list_idle_settings(plan: ClusterPlan) -> list[NotChecked]:
+    protocol = plan.protocol
+    conditions: list[tuple[str, object, str]] = [
+        ("peers", protocol.together and not protocol.pulse, "a detector with a `pulse`"),
+        ("cumulative", protocol.cumulative and plan.reliable, "a network that may lose messages"),
+    ]
+    for process in plan.nodes.processes.values():
+        steps = {a.name for a in plan.nodes.instance.model.actions if a.process == process.name}
+        for name in filter(protocol.timers.__contains__, process.spontaneous):
+            timer = protocol.timer(name)
+            is_foreign = not steps.issuperset(timer.resets)
+            is_steady = timer.backoff and not (timer.unless or timer.choose)
+            conditions.append((f"timers.{name}.resets", is_foreign, f"a step of {process.name}"))
+            conditions.append((f"timers.{name}.backoff", is_steady, "`unless` or a detector"))
+    return list_idle(conditions)
 
 
 def _list_untried(plan: ClusterPlan, taken: Container[str], seconds: float) -> Iterator[NotChecked]:
@@ -31,11 +69,15 @@ def _list_untried(plan: ClusterPlan, taken: Container[str], seconds: float) -> I
                 reason = "only a request of a client takes it, and none has"
                 remedy = "use --clients in a simulation, or `spectrace client`"
                 is_intended = True
-            elif not timer.eager and timer.low > seconds:
-                reason = "its timer is longer than the run"
+            elif not timer.eager and timer.high > seconds:
+                reason = "its timer can be longer than the run"
                 remedy = "run for longer, or shorten the timer"
                 is_intended = name in protocol.timers
-            elif action.sampled and not (timer.given or timer.choose):
+            elif timer.unless or timer.choose or set(timer.resets) - {name}:
+                reason = "never taken, and the settings can hold its timer back"
+                remedy = "inject the faults that it waits for"
+                is_intended = True
+            elif action.sampled and not timer.given:
                 names = ", ".join(f"`{parameter}`" for parameter in action.sampled)
                 reason = f"not enabled for any value that was drawn for {names}"
                 remedy = "compute the value in the action, or let it range over fewer values"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import tempfile
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 from typing import TypeVar
@@ -40,6 +40,7 @@ class RunCheck:
     steps: int = 0  # that were checked, without the starts of nodes
     not_checked: list[NotChecked] = field(default_factory=list)
     taken: frozenset[str] | None = None  # the actions, if all steps are known
+    answered: dict[str, bool] = field(default_factory=dict)  # as in `History`
 
 
 def skip_check(plan: ClusterPlan, reason: str, remedy: str) -> RunCheck:
@@ -88,7 +89,8 @@ def _judge(result: RecordResult, plan: ClusterPlan) -> RunCheck:
     steps = result.steps - len(plan.addresses)
     if rejected is None:
         taken = None if result.is_partial else frozenset(result.actions)
-        return RunCheck(result.instance, steps=steps, not_checked=result.not_checked, taken=taken)
+        check = RunCheck(result.instance, steps=steps, not_checked=result.not_checked)
+        return replace(check, taken=taken, answered=result.answered)
     name = rejected.property or (LINEARIZABLE if rejected.about == "client" else None)
     verdict = "spec_fault" if rejected.is_fault else "violated" if name else "diverged"
     message = "; ".join(rejected.reasons).removesuffix(" after this step")

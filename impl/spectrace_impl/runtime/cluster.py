@@ -396,7 +396,7 @@ def run_cluster(
         check = _check_run(cluster, options, patience)
     if check.taken is not None:
         check.not_checked.extend(
-            list_untried_actions(plan, check.taken, seconds, check.not_checked)
+            list_untried_actions(plan, check.taken, check.answered, seconds, check.not_checked)
         )
     return _summarize(cluster, reports, options, check)
 

@@ -19,7 +19,11 @@ from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.spec import EvaluationError, Model
+from spectrace.core.interface.files import note_file
+from spectrace.core.interface.spec import EvaluationError, types
+from spectrace_impl.expressions import Fields
+from spectrace_impl.runtime.compiled import CompiledProcesses
+from spectrace_impl.runtime.drawing import MAX_TRIED
 from spectrace_impl.runtime.protocol import Protocol, Snapshot
 from spectrace_impl.runtime.wire import DECODER, ENCODER
 from spectrace_impl.settings import Table
@@ -50,6 +54,10 @@ class Detector:
     """The parameters of each attempt, given the snapshot, the identity and those of its process."""
     resets_if: Mapping[str, Callable[[str, dict[str, Any]], bool]] = field(default_factory=dict)
     """Whether a step in `resets` restarts the timer, given its name and the variables after it."""
+
+    def __post_init__(self) -> None:
+        if not all(isinstance(x, Mapping) for x in (self.unless, self.choose, self.resets_if)):
+            raise TypeError("unless, choose and resets_if are dicts of functions, by action")
 
 
 @contextmanager
@@ -90,13 +98,15 @@ def check_used(files: str | Path | Iterable[str | Path], protocols: Iterable[Pro
             raise UsageError(f"--detector {file}: no settings name this file", hint)
 
 
-def add_detector(protocol: Protocol, settings: Table, model: Model) -> Protocol:
+def add_detector(protocol: Protocol, settings: Table, nodes: CompiledProcesses) -> Protocol:
     """The protocol with the detector that its settings name, if any. Raises UsageError."""
     name = settings.get("detector", str)
     if name is None:
         return protocol
     detector = _run_file(settings, name) if name.endswith(".py") else _import(settings, name)
-    timed = [a.name for a in model.actions if not a.receive and protocol.is_timed(a.name)]
+    model = nodes.instance.model
+    actions = {n: a for p in nodes.processes.values() for n, a in p.spontaneous.items()}
+    timed = {n: dict(a.params) for n, a in actions.items() if protocol.is_timed(n)}
     timers = dict(protocol.timers)
 
     def guard(function: Callable[..., Any]) -> Callable[..., Any]:
@@ -113,8 +123,8 @@ def add_detector(protocol: Protocol, settings: Table, model: Model) -> Protocol:
         for action, function in getattr(detector, kind).items():
             if action not in timed and settings.is_strict:
                 raise settings.error("detector", f"it needs an action `{action}` with a timer")
-            checked = partial(_list_choices, function) if kind == "choose" else function
-            changes: dict[str, Any] = {kind: guard(checked)}
+            checked = partial(_list_choices, function, timed.get(action, {}))
+            changes: dict[str, Any] = {kind: guard(checked if kind == "choose" else function)}
             timers[action] = replace(timers.get(action, protocol.default), **changes)
     pulse = detector.pulse and guard(partial(_compute_pulse, detector.pulse))
     return replace(protocol, timers=timers, pulse=pulse, detector=Path(name).name)
@@ -125,8 +135,19 @@ def _compute_pulse(pulse: Callable[[dict[str, Any]], Any], state: dict[str, Any]
     return DECODER.decode(ENCODER.encode(pulse(state)))
 
 
-def _list_choices(choose: Callable[..., Any], *args: Any) -> list[dict[str, Any]]:
-    return [dict(parameters) for parameters in choose(*args)]
+def _list_choices(choose: Callable[..., Any], known: Fields, *args: Any) -> list[dict[str, Any]]:
+    choices = [dict(parameters) for parameters in choose(*args)]
+    for name, value in (item for choice in choices for item in choice.items()):
+        if name not in known or not _has_type(value, known[name]):
+            raise ValueError(f"{name} = {value!r} fits no parameter of the action")
+    return choices
+
+
+def _has_type(value: Any, t: types.Type) -> bool:
+    """A number out of range only disables the action."""
+    if isinstance(t, types.Int):
+        return type(value) is int
+    return value in types.values(t) if types.card(t) <= MAX_TRIED else types.is_member(value, t)
 
 
 def _import(settings: Table, name: str) -> Detector:
@@ -143,6 +164,7 @@ def _run_file(settings: Table, name: str) -> Detector:
     if path is None:
         hint = f"pass --detector {name}, or set {VARIABLE} to its path"
         raise settings.error("detector", "Python runs only if you name it yourself", hint)
+    note_file(path)
     try:
         detector = runpy.run_path(str(path)).get("DETECTOR")
     except (Exception, SystemExit) as why:

@@ -50,7 +50,8 @@ from spectrace_impl.runtime.membership import (
 )
 from spectrace_impl.runtime.plan import ClusterPlan, make_plan, plan_for
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
-from spectrace_impl.runtime.run_file import protocol_for, read_run_file
+from spectrace_impl.runtime.run_file import protocol_for
+from spectrace_impl.settings import read_run_file
 
 HINT = "give an empty folder with --data"
 # The keys of a folder that cannot change, and how the user gives them.

@@ -16,7 +16,8 @@ from spectrace.core.interface.spec import Id, Instance, Model, Rec, Value, rende
 from spectrace_impl.local_instance import bind_local
 from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
 from spectrace_impl.runtime.protocol import Protocol
-from spectrace_impl.runtime.run_file import protocol_for, read_run_file
+from spectrace_impl.runtime.run_file import protocol_for
+from spectrace_impl.settings import read_run_file
 
 MAX_NODES = 10_000  # of one kind in a cluster
 

@@ -9,18 +9,17 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
-from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.commands import validate_sizes
 from spectrace.core.interface.errors import Error, UsageError
-from spectrace.core.interface.files import TomlFile, read_toml, spec_files
+from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.spec import Def, Model, Value, types
 from spectrace_impl.expressions import Expression, compile_definition, list_variables
 from spectrace_impl.records.clients import DECIDED, Entries, find_command, find_definition
 from spectrace_impl.records.clients import read_decided as read_decided_entries
-from spectrace_impl.requests import reading
 from spectrace_impl.requests.history import check_object
+from spectrace_impl.requests.reading import read_interface
 from spectrace_impl.runtime.compiled import CompiledProcesses
 from spectrace_impl.runtime.detector import add_detector
 from spectrace_impl.runtime.protocol import (
@@ -35,16 +34,8 @@ from spectrace_impl.runtime.protocol import (
     installed_protocol,
     parse_interval,
 )
-from spectrace_impl.settings import Table
+from spectrace_impl.settings import Table, parse_run_file
 
-KEYS = (
-    *("sizes", "timers", "other_timers", "reliable", "lossy_alone", "cumulative"),
-    *("detector", "peers", "leads", "instead"),
-    *reading.KEYS,
-    *("accepts", "store"),
-    *("client_count", "operations", "begins", "replaces_leader", "one_machine", "fails"),
-    "compared_as",
-)
 TIMER_KEYS = ("after", "resets", "resets_if", "each", "unless", "backoff")
 OPERATIONS = ("acquire", "release", "commit", "read", "write")
 NEVER = 1e9  # seconds
@@ -52,25 +43,17 @@ LEADS = "leads"
 Condition = Callable[[dict[str, Any], Any], bool]  # of the variables and the identity of a node
 
 
-def read_run_file(model: Model) -> str | None:
-    """The text of the run file beside a spec, if there is one. Raises UsageError."""
-    file = spec_files.run_file(model.source.name)
-    return read_toml(file) if file else None
-
-
 def protocol_for(model: Model, text: str | None = None, is_strict: bool = True) -> Protocol:
     """The Protocol of a spec with this run file. `is_strict`: as for `Table`. Raises UsageError."""
-    return RunFile(model, text or "", is_strict).read()
+    return RunFile(model, text, is_strict).read()
 
 
 class RunFile:
     """The methods raise UsageError."""
 
-    def __init__(self, model: Model, text: str, is_strict: bool) -> None:
+    def __init__(self, model: Model, text: str | None, is_strict: bool) -> None:
         self.model = model
-        file = TomlFile(str(Path(model.source.name).with_suffix(spec_files.RUN_FILE)), text)
-        self.settings = Table(file, file.data(), is_strict=is_strict)
-        self.settings.check_names(self.settings.data, KEYS, "key")
+        self.settings = parse_run_file(model, text, is_strict)
         self.steps = {action.name: action for action in reversed(model.actions)}
         # the actions that timers or clients trigger
         self.actions = list(dict.fromkeys(a.name for a in model.actions if a.receive is None))
@@ -115,7 +98,10 @@ class RunFile:
         settings = self.settings
         if self.base.complete:
             protocol = self.base.complete(protocol, nodes)
-        interface = reading.read_interface(settings, nodes.instance)
+        interface = read_interface(settings, nodes.instance)
+        for name in interface.values.data if interface and settings.is_strict else ():
+            if nodes.instance.sizes[name] != COMMANDS:
+                raise settings.error("data", f"`{name}` carries data, so it takes no size")
         try:
             if interface and settings.is_strict:
                 check_object(interface, self.model)
@@ -136,7 +122,7 @@ class RunFile:
         )
         for name in filter(protocol.needs_client, own_timers):
             raise timers.error(name, "clients call this action, so it has no timer")
-        return add_detector(protocol, settings, self.model)
+        return add_detector(protocol, settings, nodes)
 
     # ── sizes and timers ──
 

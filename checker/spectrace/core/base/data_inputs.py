@@ -26,6 +26,11 @@ def note_data(hashes: dict[str, str], name: str) -> None:
             each[name] = _hash_data(name)
 
 
+def note_file(path: str | Path) -> None:
+    """Records a file that belongs to no model."""
+    note_data({}, f"{FILE}{os.path.abspath(path)}")
+
+
 @contextmanager
 def record_data() -> Iterator[dict[str, str]]:
     """The inputs of all models that are evaluated in a block."""

@@ -92,6 +92,7 @@ def run(
 
     Raises the same errors as `bind`.
     """
+    from spectrace_impl.runtime.account import list_idle
     from spectrace_impl.runtime.records.record import Recorder
     from spectrace_impl.runtime.records.states import StateCollector
     from spectrace_impl.runtime.simulation.bugs import simulator_class
@@ -153,4 +154,12 @@ def run(
         raise
     except OSError as why:
         raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
+    is_led = plan.protocol.leads or plan.protocol.service
+    idle = [
+        ("--faults leader", injected.leader and not is_led, "`[leads]` in the settings"),
+        ("--faults duplicate", injected.duplicate and plan.reliable, "a network that may do that"),
+        ("--workload", workload != "store" and not clients, "clients of the store"),
+        ("--whole-state", whole_state and not recorder, "--record FILE.ndjson"),
+    ]
+    outcome.omissions += list_idle(idle)
     return result_of(plan, outcome, shadow, bug, str(path) if path else None, not_checked)

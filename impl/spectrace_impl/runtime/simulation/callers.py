@@ -19,10 +19,10 @@ from spectrace_impl.requests.interface import Interface, Request, Status
 from spectrace_impl.requests.pending import Outcome
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.serving import Call
-from spectrace_impl.runtime.simulation.clients import PAUSE
 
 MAX_RANGE = 64  # numbers and identities are drawn from this many
 MOVE = 0.2  # the probability that a client uses another node in the next round
+PAUSE = 0.01  # mean seconds between two rounds; short, so that requests overlap
 RETRY_DELAY = 0.005  # seconds between a refusal and the next attempt
 # It yields a node and what to call there, or seconds to wait, and gets the outcome.
 Round = Generator[tuple[str, Request, dict[str, Value], float] | float, Any, Any]
@@ -54,7 +54,6 @@ class Caller:
         self.seen: dict[str, Value] = {}  # data sort → the value that it last sent or got
         self.node: str | None = None  # the node that it asked last
         self.latencies: list[float] = []
-        self.answered: set[str] = set()  # the names of those requests
 
     def begin(self) -> None:
         self.resume(self._work(), None)
@@ -118,7 +117,6 @@ class Caller:
             outcome = yield str(self.node), request, arguments, left
             if outcome.status is Status.OK:
                 self.latencies.append(simulation.now - begun)
-                self.answered.add(request.name)
                 # so that a later compare-and-set can succeed
                 if outcome.typed and isinstance(outcome.typed[1], Id):
                     self.seen[outcome.typed[1].sort] = outcome.typed[1]

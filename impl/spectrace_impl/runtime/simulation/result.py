@@ -206,7 +206,9 @@ def result_of(
     omissions = list_unchecked_properties(plan.nodes.instance, shadow, reason)
     omissions = mark_intended(omissions, intended if shadow else ["*"])
     omissions += mark_intended(outcome.omissions, [*intended, *plan.nodes.instance.intended])
-    untried = list_untried_actions(plan, outcome.counts, outcome.seconds, omissions)
+    untried = list_untried_actions(
+        plan, outcome.counts, outcome.answered, outcome.seconds, omissions
+    )
     omissions += mark_intended(untried, intended)
     return Run(
         verdict,

@@ -41,6 +41,10 @@ from spectrace_impl.runtime.store.locks import Script
 RESEND_DELAY = 0.05  # seconds until a reliable network repeats a lost message
 RETRY_DELAY = 0.001  # seconds until a busy node is asked again
 MAX_STEPS = 1000  # steps of one node at one instant; more are a loop of eager actions
+# With clients of a spec's own requests, some messages of a broadcast lag far behind the others.
+# Only then can one client overtake the half-done request of another.
+LAG_CHANCE = 0.2  # for each step that sends several messages
+LAG_FACTOR = 30
 
 
 @dataclass
@@ -82,6 +86,8 @@ class RunOutcome:
     latencies: list[float] = field(default_factory=list)
     # What the check of the history of a spec's own requests has left out.
     omissions: list[NotChecked] = field(default_factory=list)
+    # Whether each of those requests that clients could make has had a reply.
+    answered: dict[str, bool] = field(default_factory=dict)
 
 
 class Simulator:
@@ -123,6 +129,7 @@ class Simulator:
         # node → its side of the current partition; empty without one
         self.sides: dict[str, int] = {}
         self.channels: dict[tuple[str, str], deque[Envelope]] = {}
+        self.lagging: list[Envelope] = []  # among the messages of the last step
         timed = {
             p.name: [(n, plan.protocol.timer(n)) for n in p.spontaneous]
             for p in plan.nodes.processes.values()
@@ -205,8 +212,8 @@ class Simulator:
         if self.history:
             why, self.outcome.omissions = self.history.check()
             if self.callers:
-                answered = {name for caller in self.callers for name in caller.answered}
-                self.outcome.omissions += self.history.list_unanswered(answered)
+                self.outcome.answered = dict.fromkeys(self.history.interface.requests, False)
+                self.outcome.answered |= self.history.answered
             if why:
                 self.outcome.finding = PropertyFinding("service", LINEARIZABLE, why)
             return
@@ -321,6 +328,9 @@ class Simulator:
             for name in self.resets.get((node.address.process, ready.name), ()):
                 if self.plan.protocol.timer(name).resets_if(ready.name, ready.state):
                     self._arm(node, name)
+        self.lagging = []
+        if self.callers and len(ready.send) > 1 and self.rng.random() < LAG_CHANCE:
+            self.lagging = self.rng.sample(ready.send, self.rng.randrange(1, len(ready.send)))
         if send:
             for envelope in ready.send:
                 self.send(envelope)
@@ -458,7 +468,8 @@ class Simulator:
 
     def delay(self, envelope: Envelope | None = None) -> float:
         """Seconds that a message takes (None: one from or to a client)."""
-        return 0.0002 + self.rng.expovariate(1 / self.faults.delay) if self.faults.delay else 0.0
+        mean = self.faults.delay * (LAG_FACTOR if envelope in self.lagging else 1)
+        return 0.0002 + self.rng.expovariate(1 / mean) if mean else 0.0
 
     def _is_partitioned(self, envelope: Envelope) -> bool:
         return bool(self.sides) and self.sides[envelope.source] != self.sides[envelope.target]
