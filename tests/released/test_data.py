@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import json
 import re
+import shutil
 import sqlite3
 from contextlib import closing
 from pathlib import Path
@@ -116,6 +117,7 @@ def test_a_shipped_spec_may_change(tmp_path: Path, monkeypatch: pytest.MonkeyPat
     changed = tmp_path / "paxos" / "paxos.spec"
     changed.parent.mkdir()
     changed.write_text(text.replace("promised", "pledged"))
+    shutil.copy(Path(load("paxos").source.name).with_suffix(".run.toml"), changed.parent)
     monkeypatch.setattr("spectrace.core.base.spec_files.shipped_folder", lambda: tmp_path)
     test_records_are_accepted(DATA / "records" / "paxos.ndjson.gz")
     assert_restarts("killed_paxos", tmp_path)
