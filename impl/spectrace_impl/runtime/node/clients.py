@@ -57,9 +57,11 @@ class ClientHandler:
         service = core.plan.protocol.service
         self.replica = Replica(service, core.process) if service else None
         interface = None if service else core.plan.protocol.interface
-        self.own = interface and RequestHandler(
-            interface, core, recorder, take, guard, lambda: self.explain_fullness(False)
-        )
+        self.own: RequestHandler | None = None
+        if interface:
+            self.own = RequestHandler(
+                interface, core, recorder, take, guard, lambda: self.explain_fullness(False)
+            )
         self.leads = False  # the node accepts commands now
         # which size limit keeps the node from accepting more commands
         self.exhausted: str | None = None
