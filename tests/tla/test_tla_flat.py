@@ -36,7 +36,10 @@ def eager(monkeypatch: pytest.MonkeyPatch) -> None:
     """Tiny searches split whatever can be split, and get flat code from a few states."""
     monkeypatch.setattr(searching, "FIRST_SLICE", 4)
     monkeypatch.setattr(searching.MemorySearch, "_adapt_slice", lambda *_: None)
-    monkeypatch.setattr(search, "MIN_REMAINING", 0)
+    for name in ("MIN_REMAINING", "UNOPTIMISED_SECONDS", "SEARCH_PER_OPTIMISING"):
+        monkeypatch.setattr(search, name, 0)
+    for name in ("MANY_INITIAL_STATES", "REHEARSED_STATES"):
+        monkeypatch.setattr(search, name, 3)
     for module in (search, run):
         monkeypatch.setattr(module, "TRIAL_SECONDS", 1e6)
     monkeypatch.setattr(linker, "MIN_RETRIES", 20)
@@ -175,6 +178,13 @@ def test_a_saved_search_keeps_its_parts(tmp_path: Path, settings: str) -> None:
     assert found.verdict == expected.verdict
     assert found.distinct_states == expected.distinct_states
     assert found.generated_states == expected.generated_states
+
+
+@pytest.mark.slow
+def test_a_constant_key_outside_a_split_domain() -> None:
+    module = POST.replace("Append(seen, 0)", "[seen EXCEPT ![7] = 1]")
+    exploration = compare(module, CONFIG, EAGER)
+    assert exploration and exploration.machine.partitions.listed
 
 
 def test_pivots_survive_json() -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ctypes
 import hashlib
+import time
 import weakref
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, nullcontext
@@ -196,6 +197,7 @@ class Machine:
         self._shapes = Shapes(self.heap, self.units, self._constants.data.__getitem__, self._fold)
         self.is_flat = tuning.flat and self.may_flatten and not self.units.is_stateful
         """Will busy units get flat code?"""
+        self.optimising_seconds = 0.0
         self.labels_steps = False
         """Will a context ask for the action of each row? Set it before `compile`."""
         self._linker = Linker(
@@ -481,9 +483,11 @@ class Machine:
         records = np.sum([context.records[:count] for context in contexts], axis=0)
         with self.fallback.lock:
             if self._linker.is_due(records, busy_runs):
+                started = time.thread_time()
                 states = np.concatenate([context.samples for context in contexts]).view(np.uint32)
                 self._shapes.observe(states[states[:, self.layout.places[0]] != 0].tolist())
                 self._linker.optimise(records, busy_runs)
+                self.optimising_seconds += time.thread_time() - started
 
     # contexts
 

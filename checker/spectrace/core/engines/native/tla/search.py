@@ -24,13 +24,14 @@ from spectrace.core.system.clocks import perf_counter
 
 EXIT_SECONDS = 1.0  # for finishing the level in which the spec evaluates `TLCSet("exit", TRUE)`
 OPTIMISING_GROWTH = 1.2  # of a search between two reports, after which busy code is looked for
-UNOPTIMISED_SECONDS = 0.2
+UNOPTIMISED_SECONDS = 0.15
+SEARCH_PER_OPTIMISING = 2  # the least ratio of their durations
 MANY_INITIAL_STATES = 200_000  # these are checked at once, so the code is optimised before
 REHEARSED_STATES = 10_000
 TRIAL_SECONDS = 1.0  # a search that has taken longer does not start again to split variables
 LATE_FACTOR = 5  # nor one with so many times `split_after` states
 MIN_REMAINING = 0.5  # nor one with less work to do, as a multiple of the work that is done
-MUCH_REMAINING = 8  # with this much, a small gain is worth it too
+MUCH_REMAINING = 8  # with this much, a smaller gain is worth it too
 
 
 class TlaMemorySearch(MemorySearch):
@@ -124,8 +125,12 @@ class TlaMemorySearch(MemorySearch):
 
     @property
     def may_optimise(self) -> bool:
-        """Not while the code may soon be discarded."""
-        return self.split_after is None or self._measure_spent() > UNOPTIMISED_SECONDS
+        """Has the search taken long enough to pay for more? Split variables need flat code."""
+        optimised = self._machine.optimising_seconds
+        searched = self._measure_spent() - optimised
+        if self._machine.partitions.listed:
+            searched += UNOPTIMISED_SECONDS
+        return max(searched, 0) >= max(UNOPTIMISED_SECONDS, SEARCH_PER_OPTIMISING * optimised)
 
     def _run_round(self) -> int | None:
         """The counts end at the first error, so one thread repeats a round that has gone beyond."""

@@ -15,9 +15,8 @@ from spectrace.core.engines.native.tla.partition import Partition
 
 # A variable with more states for each of its values is better left whole.
 STATES_PER_COLLECTION = 3
-STATES_PER_FUNCTION = 5  # whose domain is constant, so that its parts cost little
-PATIENCE = 3  # a long search allows so many times as many of these
-MIN_HEAP_BYTES = 30  # for each state; with less, a collection is not split
+STATES_PER_FUNCTION = 8  # whose domain is constant, so that its parts cost little
+MIN_HEAP_BYTES = 40  # for each state; with less, only the functions of a long search are split
 MAX_PARTS = 6
 MAX_SAMPLED = 1500  # values of a variable
 MAX_ITEMS = 200  # of a value, on average
@@ -34,24 +33,23 @@ def choose_partitions(machine: Machine, rows: Rows, is_long: bool) -> list[Parti
     """The rows must have no split variable."""
     ids = np.ascontiguousarray(rows[:, machine.key_words :]).view(np.uint32)
     is_filling = machine.heap.words[h.TOP] >= MIN_HEAP_BYTES * len(rows)
-    most = STATES_PER_FUNCTION * (PATIENCE if is_long else 1)
-    found: dict[int, Partition | None] = {}  # by the number of values
-    partitions = []
+    columns = [sorted(set(ids[:, place].tolist())) for place in machine.layout.places]
+    most = max(columns, key=len)
+    is_urgent = is_filling and len(most) * STATES_PER_COLLECTION >= len(rows)
+    is_urgent &= is_long or not machine.model.action_properties  # these would take most of the time
+    partitions = {}
     with machine.borrow() as context:
-        for index, place in enumerate(machine.layout.places):
-            values = sorted(set(ids[:, place].tolist()))
+        for index, values in enumerate(columns if is_urgent or is_long else []):
             sample = values[:: 1 + len(values) // MAX_SAMPLED]
-            if len(values) * most < len(rows) or any(value & h.SCALAR_BITS for value in sample):
+            if any(value & h.SCALAR_BITS for value in sample):
                 continue
             is_constant = len({_keys_of(machine.heap, value) for value in sample}) == 1
-            is_varied = is_filling and len(values) * STATES_PER_COLLECTION >= len(rows)
-            partition = None
-            if is_constant or is_varied:
-                partition = _choose_partition(machine, context, index, sample)
-            found[len(values)] = partition
-            partitions += [partition] if partition else []
-    # Little is gained while the variable with the most values stays whole.
-    return partitions if found and found[max(found)] else []
+            share = STATES_PER_FUNCTION if is_constant else STATES_PER_COLLECTION
+            if len(values) * share >= len(rows) and (is_constant or is_urgent):
+                partitions[index] = _choose_partition(machine, context, index, sample)
+    # Little is gained while a variable with many values stays whole.
+    is_gain = partitions.get(columns.index(most)) and (is_long or all(partitions.values()))
+    return list(filter(None, partitions.values())) if is_gain else []
 
 
 def _choose_partition(
