@@ -155,6 +155,8 @@ def test_the_settings_beside_the_spec_count_before_the_first_line(tmp_path: Path
     text = 'object = "counter"\n' + (OWN / "tally.run.toml").read_text()
     spec = with_settings(OWN / "tally.spec", tmp_path, text)
     _, lines = record(spec, tmp_path / "r", duration=0.2)
+    bare = [lines[0] | {"settings": {}}, *lines[1:]]
+    assert "with other settings" in str(validate(spec, tmp_path / "f", bare))
     del lines[0]["settings"]["object"]
     assert "with other settings" in str(validate(spec, tmp_path / "f", lines))
     lines[0]["settings"]["requests"]["read"]["reply"] = "0"

@@ -147,6 +147,7 @@ def write_dial(folder: Path, settings: str) -> Path:
         ("", {"faults": "leader"}, "--faults leader"),
         ("reliable = true", {"faults": "duplicate"}, "--faults duplicate"),
         ("", {"workload": "lock"}, "--workload"),
+        ("", {"bug": "stale_read"}, "--bug"),
         ("", {"whole_state": True}, "--whole-state"),
     ],
 )

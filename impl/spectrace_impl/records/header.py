@@ -27,7 +27,7 @@ from spectrace_impl.records.versions import (
     sizes_from_json,
 )
 from spectrace_impl.requests.reading import read_interface
-from spectrace_impl.settings import Table, parse_run_file, read_run_file
+from spectrace_impl.settings import KEYS_OF_REQUESTS, Table, parse_run_file, read_run_file
 
 
 class HeaderFields(msgspec.Struct):
@@ -144,6 +144,12 @@ def requests_of(
     identities = {name: (node.process, node.identity) for name, node in nodes.items()}
     is_partial = bool(header.data.get("part"))
     return RecordedRequests(interface, instance.model, identities, is_partial)
+
+
+def has_other_requests(header: LogLine, model: Model) -> bool:
+    """Do the settings beside the spec declare other requests than the record?"""
+    beside = {k: v for k, v in _read_settings(model).data.items() if k in KEYS_OF_REQUESTS}
+    return bool(beside) and beside != header.data.get("settings")
 
 
 def _read_settings(model: Model) -> Table:

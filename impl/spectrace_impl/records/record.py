@@ -19,6 +19,7 @@ from spectrace.logs.files.records import first_line
 from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.records.checks import LineRejected
 from spectrace_impl.records.follower import Follower
+from spectrace_impl.records.header import has_other_requests
 from spectrace_impl.records.lines import read_record
 from spectrace_impl.records.merge import merge_lines
 from spectrace_impl.records.replay import Replay
@@ -99,13 +100,12 @@ def validate_record(
                 f"the record was made with a version of {model.name} that differs from "
                 f"{model.source.name}"
             )
-        requests = replay.own_requests
-        if requests and requests.interface.settings != header.data["settings"]:
+        if has_other_requests(header, replay.instance.model):
             why.reasons.append("the record was made with other settings than those beside the spec")
         result.verdict = "reject"
         result.rejected = why
         follower = replay.follower
-        if requests and requests.history.culprit:
+        if (requests := replay.own_requests) and requests.history.culprit:
             last, follower = _find_reply(model, logs, requests.history.culprit)
         result.trace = follower.make_trace()
         result.place = last.place

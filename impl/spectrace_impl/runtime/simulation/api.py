@@ -95,7 +95,7 @@ def run(
     from spectrace_impl.runtime.account import list_idle
     from spectrace_impl.runtime.records.record import Recorder
     from spectrace_impl.runtime.records.states import StateCollector
-    from spectrace_impl.runtime.simulation.bugs import simulator_class
+    from spectrace_impl.runtime.simulation.bugs import needs_store, simulator_class
     from spectrace_impl.runtime.simulation.callers import list_standstill
     from spectrace_impl.runtime.simulation.clients import WORKLOADS
     from spectrace_impl.runtime.simulation.faults import make_fault_rates
@@ -159,6 +159,7 @@ def run(
         ("--faults leader", injected.leader and not is_led, "`[leads]` in the settings"),
         ("--faults duplicate", injected.duplicate and plan.reliable, "a network that may do that"),
         ("--workload", workload != "store" and not clients, "clients of the store"),
+        ("--bug", needs_store(bug) and not cluster.clients, "clients of the store"),
         ("--whole-state", whole_state and not recorder, "--record FILE.ndjson"),
     ]
     outcome.omissions += list_idle(idle)

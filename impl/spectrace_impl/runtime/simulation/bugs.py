@@ -406,6 +406,11 @@ BUGS: dict[str, type[Any]] = {
 }
 
 
+def needs_store(bug: str | None) -> bool:
+    """Is it a bug of the store, or of its clients?"""
+    return bug is not None and not issubclass(BUGS[bug], Simulator | Core)
+
+
 def simulator_class(bug: str | None) -> type[Simulator]:
     """The simulator with a bug (None: without one). Raises UsageError."""
     if bug is None:
