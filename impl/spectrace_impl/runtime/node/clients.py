@@ -56,9 +56,8 @@ class ClientHandler:
         self.guard = guard
         service = core.plan.protocol.service
         self.replica = Replica(service, core.process) if service else None
-        interface = None if service else core.plan.protocol.interface
         self.own: RequestHandler | None = None
-        if interface:
+        if not service and (interface := core.plan.protocol.interface):
             self.own = RequestHandler(
                 interface, core, recorder, take, guard, lambda: self.explain_fullness(False)
             )
