@@ -21,6 +21,7 @@ from spectrace.core.base.limits import Limits
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.searching import search as searching
 from spectrace.core.engines.native.tla import linker, run, search, splitting
+from spectrace.core.engines.native.tla.heap import Heap
 from spectrace.core.engines.native.tla.machine import Tuning
 from spectrace.core.engines.native.tla.partition import Partition
 from spectrace.core.engines.native.tla.run import TlaExploration
@@ -185,6 +186,36 @@ def test_a_constant_key_outside_a_split_domain() -> None:
     module = POST.replace("Append(seen, 0)", "[seen EXCEPT ![7] = 1]")
     exploration = compare(module, CONFIG, EAGER)
     assert exploration and exploration.machine.partitions.listed
+
+
+WHEEL = module_text(r"""
+VARIABLES x, y
+Marks(p) == Cardinality({q \in 0..x : q % (p + 1) = 0})
+Left(p) == (x + y) % 5 # p /\ x' = (3 * x + p) % 13 /\ y' = Marks(p) % 3
+Right(p) == (x + y) % 7 # p /\ x' = (5 * x + p) % 13 /\ y' = (Marks(p) + p) % 9
+Turn == \E p \in 1..3 : Left(p) \/ Right(p)
+Init == x = 0 /\ y = 0
+Next == y < 99 /\ Turn
+CanTurn == ENABLED Turn
+Both == Turn /\ CanTurn
+Turns == [][CanTurn]_<<x, y>>
+Spokes == <<{}, {1}, {1, 2}>>
+Spread == \E p \in 1..3 : x' = (3 * x + p) % 41 /\ y' = <<{x + q : q \in Spokes[p]}>>
+""")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("memos", [True, False])
+@pytest.mark.parametrize("rest", ["Both", "Next CONSTRAINT CanTurn", "Next PROPERTY Turns"])
+def test_enabled_within_a_step_of_the_same_action(rest: str, memos: bool) -> None:
+    assert compare(WHEEL, f"INIT Init NEXT {rest}", Tuning(memos=memos, busy_runs=1))
+
+
+@pytest.mark.slow
+def test_the_image_of_an_empty_set_in_a_crowded_heap(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(Heap, "has_room", False)
+    module = WHEEL.replace("x = 0 /\\ y = 0", "x = 0 /\\ y = <<>>")
+    assert compare(module, "INIT Init NEXT Spread", EAGER)
 
 
 def test_pivots_survive_json() -> None:

@@ -7,7 +7,7 @@ general code of the unit runs instead, or for steps that of the whole state.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
@@ -46,7 +46,10 @@ class Profile:
 class FlatEmitter(Emitter, ShapeWriter):
     """write_body: writes the code of a unit with this emitter."""
 
-    _revocable = (*ShapeWriter._revocable, "unit", "written", "inlined", "called", "_stop_label")
+    _revocable = (
+        *ShapeWriter._revocable,
+        *("unit", "written", "inlined", "called", "_stop_label", "_saved"),
+    )
 
     def __init__(
         self,
@@ -71,6 +74,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         self._open: tuple[Unit, ...] = (unit,)
         self._overwritten: dict[Term, None] = {}
         self._stop_label = ""
+        self._saved: dict[Term, Operand] = {}  # what a jump to that label has to restore
         self._state = {make(Kind.VARIABLE, data=variable) for variable in units.variables}
         self._cells: dict[tuple[object, ...], Operand] = {}  # for the values of units
 
@@ -103,7 +107,16 @@ class FlatEmitter(Emitter, ShapeWriter):
 
     def _save(self, names: list[Term]) -> dict[Term, Operand]:
         self._overwritten |= dict.fromkeys(names)
-        return super()._save(names)
+        saved = super()._save(names)
+        self._saved = saved | self._saved
+        return saved
+
+    @contextmanager
+    def preserve(self, names: Iterable[Term]) -> Iterator[None]:
+        outer = self._saved
+        with super().preserve(names):
+            yield
+        self._saved = outer
 
     # what is known about operands
 
@@ -141,7 +154,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         result = super().call(kernel, *arguments)
         self.add_work(KERNEL_WORK if self._name_kernel(kernel).startswith("@") else CALL_WORK)
         if kernel == "stop":
-            self.leave_unless(0, self._stop_label)
+            self._stop_if(1)
         return result
 
     def check(self, kernel: str, *arguments: Operand) -> Operand:
@@ -155,9 +168,10 @@ class FlatEmitter(Emitter, ShapeWriter):
         write = partial(super().build, kernel, items, argument)
         if len(items) > shortcuts.MAX_BUILT:
             return write()
-        return self.fold(kernel, items, [argument]) or self.look_up(
-            kernel, [argument, *items], write
-        )
+        if folded := self.fold(kernel, items, [argument]):
+            return folded
+        # Without items, the operands may be the zeros of an unused entry.
+        return self.look_up(kernel, [argument, *items], write) if items else write()
 
     def map_items(
         self,
@@ -178,13 +192,21 @@ class FlatEmitter(Emitter, ShapeWriter):
 
     @contextmanager
     def until_stopped(self) -> Iterator[None]:
-        outer = self._stop_label
+        outer = self._stop_label, self._saved
         label = self._stop_label = self._new_label()
+        self._saved = {}
         with self.region():
             yield
         self._jump(label)
         self._start(label)
-        self._stop_label = outer
+        self._stop_label, self._saved = outer
+
+    def _stop_if(self, condition: Operand) -> None:
+        """The action of an ENABLED may be the one that is being taken, with the same names."""
+        with self.when(condition):
+            for name, value in self._saved.items():
+                self.assign(name, value)
+            self.leave_unless(0, self._stop_label)
 
     # steps
 
@@ -310,9 +332,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         self.called.add(unit)
         super().enter(unit)
         if unit.goal.is_test:
-            self.leave_unless(
-                self.compare("eq", self.load(self.word(h.STATUS)), 0), self._stop_label
-            )
+            self._stop_if(self.compare("ne", self.load(self.word(h.STATUS)), 0))
 
     def _inline(self, unit: Unit, lines: float, work: float) -> Operand | None:
         """Writes the code of a unit in place, if it is short enough."""
