@@ -93,6 +93,17 @@ def test_random_specs(chunk: int) -> None:
         compare(module, config + "CHECK_DEADLOCK FALSE\n", Tuning(busy_runs=1, split_after=3))
 
 
+def test_a_listed_set_is_built_even_if_no_value_is_looked_up_in_it() -> None:
+    module = r"""---- MODULE Random ----
+VARIABLE x
+Init == x = "a"
+Next == UNCHANGED x
+Inv == <<>> \in [{} -> {x, {x}}]
+====
+"""
+    compare(module, "INIT Init NEXT Next INVARIANT Inv", Tuning())
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(10))
 def test_networks_on_disk(chunk: int, tmp_path: Path) -> None:

@@ -54,7 +54,9 @@ def _evaluate_parts(code: Emitter, elements: Term) -> None:
         return
     operator = operator_of(elements)
     parts = elements.operands
-    if operator in (INTERVAL, Kind.SET):
+    if operator is Kind.SET:
+        code.value(elements)  # its elements may not be comparable with each other
+    elif operator == INTERVAL:
         for part in parts:
             code.value(part)
     elif not code.analysis.is_lazy(elements):
