@@ -386,12 +386,24 @@ class Finder:
         timeout = min(self.settings.timeout or FIRST_TIMEOUT, FIRST_TIMEOUT)
         configured = self.sizes.configured() if not self.real_numbers else iter(())
         refutations = bans = 0
+        has_varied = False
         while True:
             clauses = self._find_clauses(search)
             self._name_lemmas(clauses)
             proof = self._prove(replace(self.settings, timeout=timeout))
             if proof.verdict is Verdict.HOLDS:
                 return None
+            if not (has_varied or search.level or self.model.quorums) and self._is_stuck(proof):
+                # Which lemmas are found is partly chance, and others may suit the solver better.
+                has_varied = True
+                if others := search.find_without(self._blame(proof)):
+                    self._name_lemmas(others)
+                    if (
+                        self._prove(replace(self.settings, timeout=timeout)).verdict
+                        is Verdict.HOLDS
+                    ):
+                        return None
+                    self._name_lemmas(clauses)
             if search.add_constants() and set(self._find_clauses(search)) != set(clauses):
                 continue
             if self.sizes.may_overfit and proof.status("refuted"):
@@ -416,6 +428,11 @@ class Finder:
             if not clauses or bans > MAX_BANS:
                 return UNPROVED
             search.ban([self._blame(proof)])
+
+    def _is_stuck(self, proof: Proof) -> bool:
+        """Has the solver left a query about a found lemma undecided?"""
+        targets = [answer.query.target for answer in proof.status("unknown")]
+        return not proof.status("refuted") and any(x in self.names for x in targets[:1])
 
     def _try_larger(
         self, search: ClauseSearch, larger: Iterator[Instance], clauses: list[Clause], proof: Proof

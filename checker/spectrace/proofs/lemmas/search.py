@@ -12,7 +12,7 @@ from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline
 from spectrace.core.interface.spec import Instance, types
 from spectrace.proofs.lemmas import derived
 from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, SlotType, read_atoms, type_check
-from spectrace.proofs.lemmas.backward import Backward, Statistics
+from spectrace.proofs.lemmas.backward import Backward, Inexpressible, Statistics
 from spectrace.proofs.lemmas.circuit import slice_states
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.families import find_thresholds, list_declared
@@ -326,6 +326,16 @@ class ClauseSearch:
         if clauses:
             self._backward.want(list(filter(self._is_allowed, clauses)))
         return bool(clauses)
+
+    def find_without(self, clause: Clause) -> list[Clause]:
+        """Clauses from a fresh search that avoids one, if it succeeds. This search is unchanged."""
+        self._banned.add(clause)
+        try:
+            return Backward(self._make_pool(), self.statistics).run(self._solvable())
+        except (Inexpressible, TooHard):
+            return []
+        finally:
+            self._banned.remove(clause)
 
     def ban(self, clauses: Collection[Clause]) -> None:
         """Keeps clauses out of all further proofs."""
