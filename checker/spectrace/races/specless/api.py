@@ -19,6 +19,7 @@ from spectrace.drivers.models.opening import open_driven
 from spectrace.drivers.player import Player
 from spectrace.drivers.runner import DriveOptions
 from spectrace.drivers.saved import DEFAULT_FOLDER, FailureStore
+from spectrace.races.aliases import ALIASES
 from spectrace.races.specless.driver import AsyncCallsDriver, CallsDriver, NeedsLoop, Subject
 from spectrace.races.specless.orders import OrderSearcher
 from spectrace.races.specless.rehearsal import list_project_packages, rehearse
@@ -94,7 +95,7 @@ def race(
         graph = InputGraph(DriverMethods(type("race", (base,), members), spec, True))
         return OrderSearcher(Player(graph, Runtime(step_timeout), {}), subject)
 
-    with keeping_random_state():
+    with keeping_random_state(), ALIASES:  # to find the aliases takes long, so it is done once
         base = CallsDriver
         try:
             modules, unrepeated = rehearse(make_searcher(base))
