@@ -40,7 +40,7 @@ def store(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(
         requests,
         "Session",
-        lambda folder: SimpleNamespace(ask=ask, close=lambda: None, leader=None),
+        lambda *_: SimpleNamespace(ask=ask, close=lambda: None, leader=None),
     )
 
 
