@@ -223,6 +223,21 @@ def test_enabled_within_a_step_of_the_same_action(rest: str, memos: bool) -> Non
 
 
 @pytest.mark.slow
+def test_enabled_ends_when_a_recursive_action_has_a_step() -> None:
+    module = module_text(r"""
+VARIABLES x, y
+RECURSIVE Reset(_), Rest(_)
+Reset(n) == IF n = 0 THEN y' = 0 ELSE Reset(n - 1)
+Rest(n) == IF n >= 500 THEN {} ELSE Rest(n + 500)
+IsIdle == Rest(x) = {} \/ Rest(x + 100) = {}
+Init == x = 0 /\ y = 1
+Next == \E p \in 1..3 : x' = (3 * x + p) % 61 /\ y' = p
+Inv == \A i \in 0..y : ENABLED ((i = 0 /\ Reset(i)) \/ (IsIdle /\ y' = i))
+""")
+    assert compare(module, "INIT Init NEXT Next INVARIANT Inv", Tuning(busy_runs=1))
+
+
+@pytest.mark.slow
 def test_the_image_of_an_empty_set_in_a_crowded_heap(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Heap, "has_room", False)
     module = WHEEL.replace("x = 0 /\\ y = 0", "x = 0 /\\ y = <<>>")

@@ -215,6 +215,9 @@ class Emitter(Writer):
         """A block whose rest may be skipped once an ENABLED has found a step."""
         return nullcontext()
 
+    def skip_if_stopped(self) -> None:
+        """Follows a call in that block of a unit which may have found the step."""
+
     def _peek(self, path: Term) -> Operand:
         """The value of a path, or 0 if it has none."""
         is_selection = operator_of(path) == SELECTION

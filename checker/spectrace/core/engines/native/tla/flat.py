@@ -201,6 +201,9 @@ class FlatEmitter(Emitter, ShapeWriter):
         self._start(label)
         self._stop_label, self._saved = outer
 
+    def skip_if_stopped(self) -> None:
+        self._stop_if(self.compare("ne", self.load(self.word(h.STATUS)), 0))
+
     def _stop_if(self, condition: Operand) -> None:
         """The action of an ENABLED may be the one that is being taken, with the same names."""
         with self.when(condition):
@@ -332,7 +335,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         self.called.add(unit)
         super().enter(unit)
         if unit.goal.is_test:
-            self._stop_if(self.compare("ne", self.load(self.word(h.STATUS)), 0))
+            self.skip_if_stopped()
 
     def _inline(self, unit: Unit, lines: float, work: float) -> Operand | None:
         """Writes the code of a unit in place, if it is short enough."""

@@ -251,6 +251,8 @@ def _solve_call(code: Emitter, call: Term, rest: Conjuncts, goal: Goal) -> None:
     with code.bind(dict(zip(function.parameters, arguments, strict=True))):
         code.call("call", unit.number)
     code.store(counter, depth)
+    if goal.is_test:
+        code.skip_if_stopped()
 
 
 def _solve_composition(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
