@@ -198,3 +198,14 @@ def test_a_first_line_cannot_replace_a_shipped_spec_or_its_store_unnoticed(tmp_p
     assert "configuration raft" in [entry.title for entry in edited.not_checked]
     assert '"return"' in rest
     assert validate(service=header["service"] | {"log": "none"}).verdict == "accept"
+
+
+def test_a_text_that_no_release_has_shipped_is_listed(tmp_path) -> None:
+    record = tmp_path / "run.ndjson"
+    spectrace.run("two_phase_commit", duration=1, record=record)
+    first, *others = record.read_text("utf-8").splitlines()
+    header = json.loads(first)
+    header["text"] += "\n# edited"
+    record.write_text("\n".join([json.dumps(header), *others]), "utf-8")
+    listed = spectrace.validate("two_phase_commit", record).not_checked
+    assert any("another text" in entry.reason for entry in listed)

@@ -24,7 +24,7 @@ from spectrace_impl.records.lines import read_record
 from spectrace_impl.records.merge import merge_lines
 from spectrace_impl.records.replay import Replay
 from spectrace_impl.records.requests import PARTIAL
-from spectrace_impl.records.versions import is_shipped
+from spectrace_impl.records.versions import is_released_text, is_shipped
 
 
 @dataclass
@@ -131,7 +131,8 @@ def validate_record(
 
 
 def _list_omissions(model: Model, replay: Replay, result: RecordResult) -> Iterator[NotChecked]:
-    if replay.instance.model.source.packed != model.source.packed:
+    text = replay.instance.model.source.packed
+    if text != model.source.packed and not is_released_text(model, text):
         reason = "the record has another text of this spec, and was checked against that"
         remedy = "validate it with a copy of the spec's file"
         yield NotChecked(Unchecked.CONFIGURATION, model.name, reason, remedy)

@@ -15,6 +15,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import Source, spec_files
+from spectrace.core.interface.loading import RELEASES, find_released_text
 from spectrace.core.interface.spec import Instance, Model, Value, types
 
 FORMAT = 3  # the latest version, in which long identities have short names
@@ -75,6 +76,13 @@ def model_as_recorded(model: Model, data: dict[str, Any], of: str) -> Model:
     if text is None or text == model.source.packed:
         return model
     return load_stored_model(model.name, text, of)
+
+
+def is_released_text(model: Model, text: str) -> bool:
+    """Has any release shipped the spec with this text?"""
+    if text == texts_of_format_0().get(model.name):
+        return True
+    return any(text == find_released_text(model, release) for release in RELEASES)
 
 
 def load_stored_model(name: str, text: str, of: str) -> Model:
