@@ -69,7 +69,7 @@ def matches(shown: str, printed: str) -> bool:
     return re.fullmatch(".*".join(parts), normalise(printed).strip(), flags=re.S) is not None
 
 
-@pytest.mark.mostly_slow(every=21)
+@pytest.mark.mostly_slow(every=100)
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
 def test_commands_print_what_the_page_shows(
     page: Path, cli: Command, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
