@@ -222,6 +222,54 @@ def test_enabled_within_a_step_of_the_same_action(rest: str, memos: bool) -> Non
     assert compare(WHEEL, f"INIT Init NEXT {rest}", Tuning(memos=memos, busy_runs=1))
 
 
+def draw_nested_actions(rng: random.Random) -> tuple[str, str]:
+    """Actions that use each other, also within ENABLED and in the constraints on their own steps."""
+
+    def draw(depth: int, names: list[str], earlier: int) -> str:
+        p, other = rng.choice(names), f"A{rng.randrange(earlier or 1)}"
+        kind = rng.choice(["step", "reset"] + ["or", "exists", "or", "guard"] * depth)
+        if kind == "step":
+            value = rng.choice([f"Marks({p})", f"Cardinality({{x + q : q \\in 2..{p}}})", p])
+            guard = f"(x + y) % {rng.choice([3, 5, 7])} # {p}"
+            return f"({guard} /\\ x' = ({rng.randint(2, 5)} * x + {p}) % 13 /\\ y' = {value} % 5)"
+        if kind == "reset":
+            return f"{other}({p})" if earlier else f"(x' = {p} /\\ Reset({p}))"
+        if kind == "exists":
+            name = f"p{depth}"
+            return f"(\\E {name} \\in 1..3 : {draw(depth - 1, [*names, name], earlier)})"
+        first, second = (draw(depth - 1, names, earlier) for _ in range(2))
+        if kind == "or":
+            return f"({first} \\/ {second})"
+        parts = [first, f"{rng.choice(['', '', '~'])}(ENABLED {second})"]
+        return "(" + " /\\ ".join(rng.sample(parts, 2)) + ")"
+
+    lines = [f"A{i}(a) == {draw(rng.randint(1, 3), ['a'], i)}" for i in range(3)]
+    condition = rng.choice(
+        ["ENABLED Next", "ENABLED A2(1) \\/ x < 9", "\\E b \\in 1..3 : ENABLED A1(b)"]
+    )
+    module = module_text(rf"""
+VARIABLES x, y
+RECURSIVE Reset(_)
+Reset(n) == IF n = 0 THEN y' = 0 ELSE Reset(n - 1)
+Marks(p) == Cardinality({{q \in 0..x : q % (p + 1) = 0}})
+{chr(10).join(lines)}
+Init == x \in 0..2 /\ y = 0
+Next == \E a \in 1..3 : A1(a) \/ A2(a)
+Can == {condition}
+Always == [][Can]_<<x, y>>
+""")
+    use = rng.choice(["", "CONSTRAINT Can", "ACTION_CONSTRAINT Can", "PROPERTY Always"])
+    return module, f"INIT Init NEXT Next CHECK_DEADLOCK FALSE {use}"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(10))
+def test_random_nested_actions(chunk: int) -> None:
+    for seed in range(30 * chunk, 30 * chunk + 30):
+        rng = random.Random(seed)
+        compare(*draw_nested_actions(rng), Tuning(memos=rng.random() < 0.5, busy_runs=1))
+
+
 @pytest.mark.slow
 def test_enabled_ends_when_a_recursive_action_has_a_step() -> None:
     module = module_text(r"""

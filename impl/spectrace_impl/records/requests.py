@@ -20,7 +20,10 @@ from spectrace_impl.requests.interface import Interface, Status
 from spectrace_impl.requests.pending import Key, Outcome, PendingRequests
 from spectrace_impl.requests.values import to_text
 
-PARTIAL = "the record does not begin with the run", "keep more of it with --record-size"
+PARTIAL = (
+    "the record does not begin with the run",
+    "keep more of it with --record-size, unless a node was replaced",
+)
 
 
 class RecordedRequests:
