@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import json
 import re
+import shutil
 from functools import cache
 from pathlib import Path
 from typing import Any
 
 import pytest
 import recorded
+from called import REPO
 
 from spectrace.core.checking.walk_options import PLAIN_DEPTH, PLAIN_TRACES
 from spectrace.proofs.options import DEFAULT_DEPTH, DEFAULT_K
@@ -47,6 +49,9 @@ def load_commands() -> dict[str, list[Any]]:
 @pytest.mark.mostly_slow(every=12)
 @pytest.mark.parametrize("line", load_commands())
 def test_a_command_line(line: str, tmp_path: Path, ask: recorded.Ask):
+    if line.startswith("spectrace run commit.spec"):  # it used to get these settings by its name
+        settings = REPO / "specs" / "two_phase_commit" / "two_phase_commit.run.toml"
+        shutil.copy(settings, tmp_path / "commit.run.toml")
     now = ask("run_line", line, tmp_path)
     is_random = re.match(r"spectrace (simulate|drive .* --threads) ", line)
     for before in load_commands()[line]:
