@@ -8,6 +8,7 @@ import pytest
 
 from spectrace.core.engines.native.kernels import kernel_code
 from spectrace.core.engines.native.kernels.kernel_code import (
+    KernelModule,
     generated_file,
     hash_sources,
     read_generated_ir,
@@ -71,6 +72,38 @@ def test_kernels_outside_the_package_depend_on_the_files_that_they_import(tmp_pa
         (package / "numbers.py").write_text(f"ONE = {value}\n")
         hashes.add(hash_sources(tmp_path / "loops.py"))
     assert len(hashes) == 2
+
+
+def test_only_what_a_kernel_calls_is_compiled_and_only_once(tmp_path, monkeypatch) -> None:
+    compiled = []
+    emit = kernel_code.emit_object_code
+    monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
+    monkeypatch.setattr(
+        kernel_code, "emit_object_code", lambda ir, target: compiled.append(ir) or emit(ir, target)
+    )
+    for _ in range(2):
+        kernels = KernelModule(kernel_code.HERE / "heap" / "operators.py")
+        assert kernels.defines("union") and not kernels.defines("onion")
+        kernels.load("search", "pair")  # they share a function
+    assert 3 <= len(compiled) == len(set(compiled)) <= 6
+    assert all(ir.count("\ndefine ") == 1 for ir in compiled)
+
+
+def test_interrupted_linking_is_finished_with_the_next_kernel(monkeypatch) -> None:
+    kernels = KernelModule(kernel_code.HERE / "heap" / "operators.py")
+    [callee] = kernels._parts.list_callees("search")
+    compile_function = kernels._compile
+
+    def interrupt(name: str) -> bytes:
+        if name == callee:
+            raise KeyboardInterrupt
+        return compile_function(name)
+
+    with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt):
+        patch.setattr(kernels, "_compile", interrupt)
+        kernels.load("search")
+    kernels.load("close_blocks")  # LLVM would abort for a missing function
+    assert kernels._linked == {"search", callee, "close_blocks"}
 
 
 @pytest.mark.slow

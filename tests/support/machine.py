@@ -29,7 +29,9 @@ class System(KernelModule):
 
     @cached_property
     def memory(self) -> Any:
-        return np.ctypeslib.as_array((ctypes.c_int64 * WORDS).from_address(self.address("memory")))
+        self.load("two_phase_check")  # the first function brings the variable
+        address = self._engine.get_global_value_address("memory")
+        return np.ctypeslib.as_array((ctypes.c_int64 * WORDS).from_address(address))
 
 
 class TypedKernels:

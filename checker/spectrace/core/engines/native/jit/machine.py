@@ -86,28 +86,42 @@ def compile_with(ir: str, effort: Effort) -> bytes:
     return bytes(target.emit_object(module))
 
 
-def emit_object_code(ir: str) -> bytes:
+def emit_object_code(ir: str, target: Any = None) -> bytes:
     """Object code for a module that is optimised already."""
     module = llvm.parse_assembly(ir)
     module.verify()
-    return bytes(create_target_machine(opt=3).emit_object(module))
+    return bytes((target or create_target_machine(opt=3)).emit_object(module))
 
 
 def create_engine(*objects: bytes) -> Any:
     """An engine with this object code; None if it is damaged."""
+    try:
+        engine = create_empty_engine()
+        for code in objects:
+            add_object_code(engine, code)
+        finish_linking(engine)
+    except RuntimeError:
+        return None
+    return engine
+
+
+def create_empty_engine() -> Any:
     # it only links, so any processor will do
     target = _target().create_target_machine()
     empty = llvm.parse_assembly("")
-    try:
-        engine = llvm.create_mcjit_compiler(empty, target)
-        engine.remove_module(empty)  # compiling it would take longer than linking
-        for code in objects:
-            engine.add_object_file(llvm.ObjectFileRef.from_data(code))
-        engine.finalize_object()
-    except RuntimeError:
-        return None
-    synchronise_code()  # before any thread can learn an address
+    engine = llvm.create_mcjit_compiler(empty, target)
+    engine.remove_module(empty)  # compiling it would take longer than linking
     return engine
+
+
+def add_object_code(engine: Any, code: bytes) -> None:
+    engine.add_object_file(llvm.ObjectFileRef.from_data(code))
+
+
+def finish_linking(engine: Any) -> None:
+    """Makes the object code that was added ready to run."""
+    engine.finalize_object()
+    synchronise_code()  # before any thread can learn an address
 
 
 def machine_key() -> str:

@@ -2,7 +2,8 @@
 
 The kernels of a file are C functions. Their LLVM IR is kept in the folder `generated`
 beside it, so only the choice of instructions is left to do on the user's machine, and the object
-code is cached (base/cache.py). Numba is needed only after a change of the sources.
+code is cached (base/cache.py). That takes seconds for all functions, so a run compiles only those
+that it uses. Numba is needed only after a change of the sources.
 """
 
 from __future__ import annotations
@@ -25,7 +26,14 @@ from spectrace.core.base.exits import Error
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.installing import suggest_install
 from spectrace.core.base.python_process import python_command
-from spectrace.core.engines.native.jit.machine import create_engine, emit_object_code, machine_key
+from spectrace.core.engines.native.jit.machine import (
+    add_object_code,
+    create_empty_engine,
+    create_target_machine,
+    emit_object_code,
+    finish_linking,
+    machine_key,
+)
 
 HERE = Path(__file__).parent
 # the dots, the module and the names of a `from` import
@@ -33,6 +41,9 @@ IMPORT = re.compile(r"^from (\.*)([\w.]*) import (\([^)]*|.*)", re.MULTILINE)
 NOT_COMPILED = "kernel_code"  # an imported file that does not affect the compiled code
 # starts the first line of a generated file; a hash of the sources follows
 MADE_FROM = "; made from "
+COMMENT = re.compile(r"\n;.*")
+NUMBERED = re.compile(r"@(\d+)")  # an internal function or constant, which needs a name for linking
+CALLEE = re.compile(r"@(\w+)\(")  # not the intrinsics, whose names have dots
 
 
 # The environment for Numba, which must not use features of this machine's processor.
@@ -81,11 +92,13 @@ def to_words(arguments: tuple[Any, ...]) -> list[int]:
 
 
 class KernelModule:
-    """The compiled kernels of a file, as attributes."""
+    """The kernels of a file, as attributes. Each is compiled when it is first used."""
 
     def __init__(self, source: Path) -> None:
         self._source = source
-        self._loaded: Any = None
+        self._engine: Any = None
+        self._linked: set[str] = set()  # the functions in the engine
+        self._wanted: list[str] = []  # a limit may interrupt linking, and the next call finishes it
         self._addresses: dict[str, int] = {}
         self._lock = threading.Lock()
 
@@ -105,50 +118,90 @@ class KernelModule:
         words = list(map(ctypes.c_int64, to_words(args)))
         return lambda: int(function(*words))
 
-    def load(self) -> None:
-        """Loads the kernels, or compiles them."""
-        self._engine  # noqa: B018
+    def load(self, *names: str) -> None:
+        """Loads or compiles these kernels, or else all."""
+        for name in names or self._parts.functions:
+            self.address(name)
 
     def address(self, name: str) -> int:
-        """The address of the C function, or of a global variable."""
+        """The address of the C function."""
         if name not in self._addresses:  # LLVM's lock may be held by a thread that compiles
-            self._addresses[name] = int(self._engine.get_function_address(name))
-        if not self._addresses[name]:
-            raise AttributeError(name)
+            if not self.defines(name):
+                raise AttributeError(name)
+            with self._lock:
+                self._addresses[name] = self._link(name)
         return self._addresses[name]
 
     def defines(self, name: str) -> bool:
-        return bool(self._engine.get_function_address(name))
+        return name in self._parts.functions
 
     def read_ir(self) -> str:
         """The LLVM IR of the kernels."""
-        text = read_generated_ir(self._source, hash_sources(self._source))
-        return text or compile_with_numba(self._source)
+        made_from = hash_sources(self._source)
+        if text := read_generated_ir(self._source, made_from):
+            return text
+        return _make_once(made_from, lambda: compile_with_numba(self._source).encode()).decode()
 
-    @property
-    def _engine(self) -> Any:
-        """Made once: the addresses in an engine are invalid as soon as another replaces it."""
-        if self._loaded is None:
-            with self._lock:
-                self._loaded = self._loaded or self._load_engine()
-        return self._loaded
+    @functools.cached_property
+    def _parts(self) -> _SplitModule:
+        return _SplitModule(self.read_ir())
 
-    def _load_engine(self) -> Any:
-        key = f"{self._source.stem} {hash_sources(self._source)} {machine_key()}"
-        engine = self._load_cached(key)
-        if engine is None:
-            with cache.lock_entry(key):
-                engine = self._load_cached(key) or self._compile(key)
-        return engine
+    def _link(self, kernel: str) -> int:
+        """Adds a kernel to the engine, with the functions that it calls. Returns its address."""
+        self._engine = self._engine or create_empty_engine()
+        self._wanted.append(kernel)
+        while self._wanted:
+            name = self._wanted[0]
+            if name not in self._linked:
+                self._wanted += self._parts.list_callees(name)
+                add_object_code(self._engine, self._compile(name))
+                self._linked.add(name)
+            del self._wanted[0]
+        finish_linking(self._engine)
+        return int(self._engine.get_function_address(kernel))
 
-    def _load_cached(self, key: str) -> Any:
-        code = cache.read(key)
-        return create_engine(code) if code else None
+    def _compile(self, name: str) -> bytes:
+        ir = self._parts.isolate(name)
+        key = f"{hashlib.sha256(ir.encode()).hexdigest()} {machine_key()}"
+        return _make_once(key, lambda: emit_object_code(ir, self._target))
 
-    def _compile(self, key: str) -> Any:
-        code = emit_object_code(self.read_ir())
-        cache.write(key, code)
-        return create_engine(code)
+    @functools.cached_property
+    def _target(self) -> Any:
+        return create_target_machine(opt=3)  # takes as long as compiling a short function
+
+
+class _SplitModule:
+    """The functions of a module of LLVM IR, for compiling them one by one."""
+
+    def __init__(self, ir: str) -> None:
+        self.functions: dict[str, str] = {}
+        self._shared = ""  # constants and the declarations of intrinsics
+        for part in ir.split("\n}\n"):
+            before, start, rest = f"\n{part}".partition("\ndefine ")
+            self._shared += COMMENT.sub("", before)
+            if start:
+                name = rest[rest.index("@") + 1 : rest.index("(", rest.index("@"))]
+                self.functions[name] = rest.removeprefix("internal ")
+
+    def list_callees(self, name: str) -> list[str]:
+        return sorted({*CALLEE.findall(self.functions[name])} - {name})
+
+    def isolate(self, name: str) -> str:
+        """A module with one function."""
+        headers = (self.functions[x].partition(" {\n")[0] for x in self.list_callees(name))
+        lines = [self._shared, *(f"declare {header}" for header in headers)]
+        lines.append(f"define {self.functions[name]}\n}}")
+        return NUMBERED.sub(r"@internal.\1", "\n".join(lines))
+
+
+def _make_once(key: str, make: Callable[[], bytes]) -> bytes:
+    """An entry of the cache. Of the processes that miss it, one makes it and the others wait."""
+    if data := cache.read(key):
+        return data
+    with cache.lock_entry(key):
+        if not (data := cache.read(key)):
+            cache.write(key, data := make())
+    return data
 
 
 def hash_sources(source: Path) -> str:

@@ -138,7 +138,7 @@ class MemorySearch(MemoryLevels):
         self.memory = memory
         self.threads = self.partition.pool.threads = count_workers(self.partition, threads)
         self._rounds = Rounds(self.partition)
-        KERNELS.load()  # now, not within the time limit
+        KERNELS.load("absorb", "explore")  # now, not within the time limit
         TABLE_KERNELS.load()
         self._checkpoint = checkpoint
         self._slice = FIRST_SLICE  # adapted to SLICE_SECONDS

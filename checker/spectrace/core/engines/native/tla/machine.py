@@ -340,8 +340,8 @@ class Machine:
         shared[h.STATE_WORDS] = self.state_words
         shared[h.KEY_WORDS] = self.key_words
         shared[h.HAS_LEVEL] = int(self.has_level)
-        shared[h.CANONICAL] = OPERATORS.address("canonical")
         shared[h.GROUP] = group = self._encode_group()
+        shared[h.CANONICAL] = OPERATORS.address("canonical") if group else 0
         shared[h.IDENTITY] = self.heap.items(group)[0] if group else 0  # it is the least
         shared[h.RANKED_VARIABLES] = len(self._variable_order)
         shared[h.VARIABLE_ORDER] = address_of(self._variable_order)

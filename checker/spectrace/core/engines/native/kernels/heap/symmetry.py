@@ -250,7 +250,7 @@ def find_least_function(context, function, tied, is_exact):
     return pack_ids(least, intern(context, first, np.int64(0)))
 
 
-@called
+@njit(forceinline=False, **CALLED)  # or Numba passes the option of the caller on
 def find_least_variable(context, value, tied, is_exact):
     if length_of(context, tied) == 1:
         return pack_ids(rename(context, value, get32(items_of(context, tied), 0)), tied)

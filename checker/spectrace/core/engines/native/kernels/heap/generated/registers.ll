@@ -1,4 +1,4 @@
-; made from aa5c0d512e394ba57ea518a2854d06557b28da4bb5989c8d3cfb3a028f5831e6
+; made from eb67c46ff0ca173d98846f80015c455bea58c5aefd8293b16e74541ec5e58b60
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1

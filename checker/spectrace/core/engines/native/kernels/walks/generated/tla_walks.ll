@@ -1,4 +1,4 @@
-; made from a1c21a72da59b323b7edf41a3ed09379ddd3b6f91d334e9618b5fc862b55a6ef
+; made from 1f49a938449166c052793ed45b748faa8c8c527228e0d1ace3faf99b5a893ade
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
