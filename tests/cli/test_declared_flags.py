@@ -72,7 +72,7 @@ def test_the_defaults_are_those_of_the_library(call, name):
     parameters = inspect.signature(getattr(spectrace, name)).parameters
     received = call(name, "lock.spec")
     differing = {key for key, value in received.items() if value != parameters[key].default}
-    expected = {"threads", "disk"} if name == "check" else set()
+    expected = {"threads", "disk", "engine"} if name == "check" else set()
     assert differing - {"spec", "driver", "progress", "on_print"} == expected
 
 

@@ -39,7 +39,7 @@ def check(
     reduce: bool = False,
     deadlock: bool = True,
     threads: int | None = 1,
-    engine: Literal["native", "compiled", "python"] = "native",
+    engine: Literal["native", "compiled", "python", "auto"] = "native",
     max_states: int | None = None,
     max_depth: int | None = None,
     max_memory: int | None = None,
@@ -76,6 +76,7 @@ def check(
     - threads: The number of threads. None, as in the command: all cores once the search is large.
     - engine: "python" is the slow reference interpreter. "native" is machine code, except for TLA+
       models that take less time to explore than to compile; "compiled" makes no such exception.
+      "auto" also makes it for a small `.spec`, if the counts and the counterexample are the same.
     - max_states: A limit. At any limit the verdict is "unknown", unless a violation was found.
     - witnesses: The `reachable` properties whose traces go into `result.witness_traces`.
     - every: Continue after the first violation; the others are in `result.others`.
@@ -111,6 +112,8 @@ def check(
         limits=Limits(max_states, max_depth, max_memory, time_limit),
         threads=threads or (1 if ray else choose_threads(max_memory)),
         all_cores=threads is None,
+        engine="native" if engine == "auto" else engine,
+        tries_interpreter=engine == "auto",
         witnesses=tuple(witnesses),
         watch=tuple(watch),
         audit=parse_budget(audit),

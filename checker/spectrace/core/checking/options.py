@@ -34,6 +34,8 @@ class SearchOptions:
     engine: Literal["native", "compiled", "python"] = "native"
     """Only TLA+ has "compiled": machine code even if the reference evaluator would end sooner."""
 
+    tries_interpreter: bool = False
+    """The reference interpreter may search a small `.spec` in place of the native engine."""
     witnesses: tuple[str, ...] = ()
     """The `reachable` properties whose traces are wanted."""
 

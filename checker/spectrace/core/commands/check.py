@@ -26,7 +26,9 @@ FLAGS = [
     reword("max_memory", "Use this much memory, then continue on disk: 500M, 4G."),
     Flag(
         "--engine ENGINE",
-        "native, python (the slow reference), or compiled (TLA+: small models too).",
+        "native, python (the slow reference), compiled (TLA+: small models too), or auto (python "
+        "for a small spec). Default: auto, but native with --json, --verbose or --html.",
+        default=None,
     ),
     SHARED["witness"]._replace(keyword="witnesses", parse=lambda name: [name]),
     Flag("--crosscheck", "Cross-check a sample of the states with the SMT solver."),
@@ -56,6 +58,8 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
     keeps_files = any(map(keywords.get, ("save", "resume", "disk", "ray")))
     # Unlike the library, the command uses all cores and the disk unless it is told otherwise.
     keywords = {"threads": None, "disk": True, "on_print": printer.relay_prints()} | keywords
+    if not (printer.json or printer.verbose or printer.html):  # these also describe the engine
+        keywords.setdefault("engine", "auto")
     run = partial(printer.run, lambda progress: check(**keywords, progress=progress))
     if not follow:
         return run()

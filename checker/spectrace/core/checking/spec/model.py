@@ -68,6 +68,11 @@ class SpecModel(CheckedModel[SpecConclusion]):
     # ── search ──
 
     def search(self, options: SearchOptions, end: float | None) -> SpecConclusion:
+        if options.tries_interpreter:
+            from spectrace.core.checking.spec.small import search_small
+
+            if conclusion := search_small(self.instance, options, end):
+                return conclusion
         from spectrace.core.checking.spec.search import run_search
 
         is_reduced = options.reduce and not (self.instance.temporal or self.instance.refinements)
@@ -77,10 +82,12 @@ class SpecModel(CheckedModel[SpecConclusion]):
     def complete(
         self, conclusion: SpecConclusion, options: SearchOptions, end: float | None
     ) -> SpecConclusion:
-        from spectrace.core.checking.spec.hidden_ghosts import confirm_with_ghosts
         from spectrace.core.engines.order import nothing_failed
 
-        conclusion = confirm_with_ghosts(self.instance, conclusion, options)
+        if self.instance.unhidden:
+            from spectrace.core.checking.spec.hidden_ghosts import confirm_with_ghosts
+
+            conclusion = confirm_with_ghosts(self.instance, conclusion, options)
         result = conclusion.result
         if conclusion.instance.scenarios and nothing_failed(result):
             from spectrace.core.models.spec.scenarios import check_scenarios

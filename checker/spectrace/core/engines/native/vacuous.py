@@ -19,9 +19,10 @@ from spectrace.core.engines.native.searching.states import StateStore
 from spectrace.core.engines.results import Result
 from spectrace.core.spec.lower.packing import StateLayout
 from spectrace.core.spec.lower.program import Program
+from spectrace.core.spec.typed.antecedents import list_antecedents
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Expr, If, Let, Quant, Require
-from spectrace.core.spec.typed.operators.table import TRUE, apply
+from spectrace.core.spec.typed.ir import Expr, Quant, Require
+from spectrace.core.spec.typed.operators.table import apply
 from spectrace.core.spec.typed.traversal import free_names
 from spectrace.core.spec.typed.types import BOOL
 
@@ -40,32 +41,13 @@ class ActionGuard:
 
 
 def find_antecedents(instance: Instance) -> Iterator[tuple[str, Expr]]:
-    """For each invariant or lemma `forall … . A implies B`: its name, and `exists … . A`.
-
-    An A that is constant, or whose evaluation can fail, is left out.
-    """
+    """The antecedents whose evaluation cannot fail, with the names of their invariants."""
     from spectrace.core.spec.lower.lowering import Lowering
 
     lowering = Lowering(instance)
-    for prop in instance.properties:
-        if prop.kind not in ("invariant", "lemma"):
-            continue
-        antecedent = _extract_antecedent(prop.expr)
-        if antecedent is not None and not lowering.checks(antecedent) and free_names(antecedent):
-            yield prop.name, lowering.total(antecedent)
-
-
-def _extract_antecedent(e: Expr) -> Expr | None:
-    match e:
-        case Quant(kind="forall"):
-            inner = _extract_antecedent(e.body)
-            return None if inner is None else Quant(BOOL, "exists", e.name, e.domain, inner)
-        case Let():
-            inner = _extract_antecedent(e.body)
-            return None if inner is None else Let(BOOL, e.name, e.value, inner)
-        case If() if e.orelse == TRUE:
-            return e.cond
-    return None
+    for name, antecedent in list_antecedents(instance):
+        if not lowering.checks(antecedent):
+            yield name, lowering.total(antecedent)
 
 
 def describe_vacuous(result: Result, instance: Instance, names: Sequence[str]) -> list[NotChecked]:

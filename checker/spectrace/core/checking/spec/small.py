@@ -1,0 +1,182 @@
+"""Searches a small instance with the reference interpreter, before machine code is loaded.
+
+Importing NumPy and LLVM takes longer than that, and the audit would explore such an instance too.
+The result is used only if the native search would give the same verdict, counts and counterexample.
+Otherwise the cache notes that the instance needs the native search.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+from functools import cached_property
+from typing import Any
+
+from spectrace.core.base import cache
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.checking.auditing.budget import Budget
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.spec.conclusion import SpecConclusion
+from spectrace.core.engines.python.explore import Key, ReferenceSearch
+from spectrace.core.engines.replay import can_list_initial_values
+from spectrace.core.engines.results import AuditSummary, Limits, Result, Verdict
+from spectrace.core.sizing.widening import with_unlimited_capacities
+from spectrace.core.spec.semantics.interpreter import (
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+)
+from spectrace.core.spec.typed.antecedents import list_antecedents
+from spectrace.core.spec.typed.cache_keys import get_cache_key
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Expr
+from spectrace.core.spec.typed.renaming import close_under_renamings, find_orbits
+from spectrace.core.spec.typed.values import Id
+
+WORK = 120_000  # units of the meter: a few hundredths of a second
+# It gives up early if more than this is predicted, with some descendants for each waiting state.
+MAX_PREDICTED_WORK = 160_000
+DESCENDANTS = 4
+UNITS_PER_STEP = 20  # for storing a successor, which the interpreter does not count
+MAX_RENAMED = 2000  # states, in the count of orbits
+MAX_SECONDS = 1.0  # a single operator can be very slow
+LIMITS = Limits(time_limit=MAX_SECONDS, max_memory=1 << 27)
+
+
+def search_small(
+    instance: Instance, options: SearchOptions, end: float | None
+) -> SpecConclusion | None:
+    """None if the native search is needed."""
+    if instance.view or instance.unhidden or instance.refinements or not _is_plain(options):
+        return None
+    note = f"not small {get_cache_key(instance)} {options.symmetry} {options.deadlock}"
+    if cache.read(note):
+        return None
+    with suppress(Exception):  # the native search or its audit will report any error
+        search = _SmallSearch(with_unlimited_capacities(instance), options)
+        if result := search.decide():
+            return SpecConclusion(result, search.instance, end=end)
+    if get_cache_key(instance):
+        cache.write(note, b"yes")
+    return None
+
+
+def _is_plain(options: SearchOptions) -> bool:
+    """Do the options ask for nothing that only the native search does?"""
+    limits = options.limits
+    has_time = limits.time_limit is None or limits.time_limit > 2 * MAX_SECONDS
+    has_limits = not has_time or replace(limits, time_limit=None) != Limits()
+    has_files = options.save or options.resume or options.ray or not isinstance(options.disk, bool)
+    has_extras = options.reduce or options.profile or options.witnesses or options.crosscheck
+    return not (has_limits or has_files or has_extras) and options.audit in (None, Budget())
+
+
+class _SmallSearch(ReferenceSearch):
+    """Explores all states without symmetry, and then counts as a search with symmetry does."""
+
+    def __init__(self, instance: Instance, options: SearchOptions) -> None:
+        super().__init__(instance, LIMITS, options.deadlock)
+        self._is_audited = options.audit is not None
+        self._symmetry = options.symmetry and any(n > 1 for n in instance.sorts.values())
+        self._meter = Meter(WORK)
+        self._counts: dict[Key, tuple[int, int]] = {}  # of the transitions of a state: all, and cut
+        self._depths: dict[Key, int] = {}
+        self._edges: list[tuple[Key, Key]] = []  # those on shortest paths
+
+    def decide(self) -> Result | None:
+        """The result, if it is that of the native search. Raises WorkLimitExceeded."""
+        with self._meter.running():
+            result = self.run()
+            if result.stopped_by == "interrupt":
+                return result
+            if result.trace is not None:
+                return self._count_orbits(result) if self._is_only_counterexample() else None
+            if result.verdict is not Verdict.HOLDS or self.excluded or self._needs_warning(result):
+                return None
+            if self.instance.temporal:
+                from spectrace.core.engines.python.graph_checks import check_liveness
+
+                self._meter.limit = self._meter.spent + WORK  # it builds the graph again
+                result = check_liveness(self.instance, result, LIMITS)
+        if result.stopped_by == "interrupt":
+            return result
+        if result.verdict is not Verdict.HOLDS:
+            return None
+        if self._is_audited:
+            result.audit = AuditSummary(len(self.states), self.depth, 0, 0, True, True)
+        return self._count_orbits(result)
+
+    def _expand(self, state: State) -> list[State]:
+        transitions, cut = self.transitions, self.cut
+        new = super()._expand(state)
+        self._counts[self.key(state)] = self.transitions - transitions, self.cut - cut
+        expanded = len(self._counts)
+        predicted = expanded + DESCENDANTS * (len(self.states) - expanded)
+        if self._meter.spent * predicted / expanded > MAX_PREDICTED_WORK:
+            raise WorkLimitExceeded
+        return new
+
+    def _visit(self, state: State, parent: Key | None, step: Any, depth: int) -> bool:
+        self._meter.spend(UNITS_PER_STEP)
+        key = self.key(state)
+        if self._depths.setdefault(key, depth) == depth and parent is not None:
+            self._edges.append((parent, key))
+        return super()._visit(state, parent, step, depth)
+
+    @cached_property
+    def _representatives(self) -> dict[Key, Key]:
+        """For each state, the first of its orbit."""
+        keys = list(self.states)
+        swaps = [
+            {Id(sort, i - 1): Id(sort, i), Id(sort, i): Id(sort, i - 1)}
+            for sort, size in self.instance.sorts.items()
+            for i in range(1, size if self._symmetry else 0)
+        ]
+        # With an identity as a parameter, the orbits also have states that are not reachable.
+        closure, images = close_under_renamings(keys, swaps, MAX_RENAMED)
+        if len(images) < len(closure):
+            raise WorkLimitExceeded
+        return {closure[i]: closure[orbit[0]] for orbit in find_orbits(images) for i in orbit}
+
+    def _count_orbits(self, result: Result) -> Result:
+        firsts = set(self._representatives.values())
+        counts = [self._counts[key] for key in firsts if key in self._counts]
+        return result.with_(
+            symmetry=self._symmetry,
+            distinct_states=len(firsts),
+            transitions=sum(transitions for transitions, _ in counts),
+            cut=sum(cut for _, cut in counts),
+            witness_traces={},
+        )
+
+    def _is_only_counterexample(self) -> bool:
+        """Is there a single shortest one, up to symmetry? The engines may choose different ones."""
+        first = min(finding.key for finding in self.findings)
+        findings = [finding for finding in self.findings if finding.key == first]
+        if findings[0].rank not in (findings[0].RANKS[x] for x in ("invariant", "deadlock")):
+            return False
+        if not can_list_initial_values(self.instance):
+            return False
+        orbit_of = self._representatives
+        level = {orbit_of[self.key(finding.state)] for finding in findings}
+        while len(level) == 1:
+            level = {orbit_of[parent] for parent, key in self._edges if key in level}
+        return not level
+
+    def _needs_warning(self, result: Result) -> bool:
+        """Is an action dead, or does an invariant hold vacuously?"""
+        if unused := [name for name, count in result.fired.items() if count == 0]:
+            from spectrace.core.spec.instantiate.switches import find_disabled_actions
+
+            result.switched_off = find_disabled_actions(self.instance, unused)
+        if any(name not in result.switched_off for name in unused):
+            return True
+        return not all(self._is_ever_true(e) for _, e in list_antecedents(self.instance))
+
+    def _is_ever_true(self, condition: Expr) -> bool:
+        for _, _, state in reversed(self.states.values()):
+            with suppress(EvaluationError):
+                if evaluate(condition, {}, EvaluationScope(self.instance, state)):
+                    return True
+        return False
