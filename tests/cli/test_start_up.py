@@ -26,7 +26,9 @@ action Add
 invariant Low: x < 5
 """
 NEVER = ["typer", "rich", "lark", "pydantic", "z3", "numba", "subprocess", "traceback"]
-NOT_FOR_TLA = ["numpy", "llvmlite", "pickle", "hashlib", "shutil", "spectrace.core.spec.typed.ir"]
+# `dataclasses` imports `inspect`. Use `field` and `replace` of base/fast_dataclass.py instead.
+NOT_FOR_SMALL = ["numpy", "llvmlite", "dataclasses", "inspect"]
+NOT_FOR_TLA = [*NOT_FOR_SMALL, "pickle", "hashlib", "shutil", "spectrace.core.spec.typed.ir"]
 NOT_FOR_SPEC = ["tree_sitter", "spectrace.core.tla", "spectrace.core.spec.lower.lowering"]
 
 
@@ -50,10 +52,13 @@ def test_a_small_module(tmp_path, command, invariant, code):
 
 
 @pytest.mark.slow
-def test_a_small_spec_that_was_checked_before(tmp_path):
+@pytest.mark.parametrize(
+    ("flags", "avoided", "most"), [([], NOT_FOR_SMALL, 160), (["--engine", "native"], [], 230)]
+)
+def test_a_small_spec_that_was_checked_before(tmp_path, flags, avoided, most):
     (tmp_path / "small.spec").write_text(SPEC)
-    list_imports(tmp_path, "check", "small.spec")
-    found, modules, count = list_imports(tmp_path, "check", "small.spec")
+    list_imports(tmp_path, "check", "small.spec", *flags)
+    found, modules, count = list_imports(tmp_path, "check", "small.spec", *flags)
     assert found == 0
-    assert not modules & {*NEVER, *NOT_FOR_SPEC}
-    assert 100 < count <= 230
+    assert not modules & {*NEVER, *NOT_FOR_SPEC, *avoided}
+    assert 100 < count <= most

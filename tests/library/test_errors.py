@@ -32,7 +32,10 @@ CALLS_AND_COMMANDS: dict[str, tuple[Callable[[], Any], str]] = {
         lambda: s.bind(SPECS / "counter.spec", sizes={"top": 0}),
         f"check {SPECS / 'counter.spec'} -D top=0",
     ),
-    "too wide": (lambda: s.check(SPECS / "too_wide.spec"), f"check {SPECS / 'too_wide.spec'}"),
+    "too wide": (
+        lambda: s.check(SPECS / "too_wide.spec"),
+        f"check {SPECS / 'too_wide.spec'} --engine native",
+    ),
     "method": (lambda: s.prove(LOCK, method="magic"), f"prove {LOCK} --method magic"),
     "method and flag": (
         lambda: s.prove(LOCK, method="bmc", unbounded=True),

@@ -5,7 +5,6 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import field
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -15,7 +14,7 @@ from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.errors import Error, UsageError
 from spectrace.core.base.exits import Exit, describe_error
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.version import __version__
 from spectrace.tlc_cli.flags import Settings, parse_arguments

@@ -6,13 +6,12 @@ import os
 import re
 from collections import deque
 from collections.abc import Callable, Sequence
-from dataclasses import field
 from pathlib import Path
 from typing import Any, NamedTuple, get_args
 
 from spectrace.core.base.arguments import MAX_COUNT, MAX_THREADS, suggest_name
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.models.loading.tla_options import PlusCalChoice
 
 MAIN_CLASS = "tlc2.TLC"

@@ -5,11 +5,10 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import field
 from pathlib import Path
 
 from spectrace.core.base.errors import Diagnostic, SpecErrors, UsageError
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.source import Source, Span
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.base.version import __version__

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import time
 from contextlib import suppress
-from dataclasses import replace
 from pathlib import Path
 from typing import cast
 
 from spectrace.core.base.deadline import enforce_deadline
 from spectrace.core.base.errors import AssumptionFails, UsageError
 from spectrace.core.base.exits import Exit
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.stops import format_bugs
 from spectrace.core.checking.auditing.budget import Budget
 from spectrace.core.checking.interface import make_report

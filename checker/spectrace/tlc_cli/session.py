@@ -6,12 +6,12 @@ import os
 import threading
 import time
 from collections.abc import Callable
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from spectrace.core.base.arguments import choose_seed
 from spectrace.core.base.errors import SpecErrors, UsageError
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked, mark_intended
 from spectrace.core.checking.options import find_end

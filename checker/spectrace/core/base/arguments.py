@@ -8,7 +8,6 @@ ranges. They take arguments by keyword, and the keyword names the flag in errors
 from __future__ import annotations
 
 import builtins
-import inspect
 import os
 import reprlib
 import sys
@@ -28,11 +27,12 @@ from typing import (
     cast,
     get_args,
     get_origin,
-    get_type_hints,
 )
 
 from spectrace.core.base import RESULT_OBSERVERS
 from spectrace.core.base.exits import UsageError, system_error
+from spectrace.core.base.field_tables import read_fields
+from spectrace.core.base.parameters import REQUIRED, Parameters, SpelledOut
 from spectrace.core.base.thread_stack import with_deep_stack
 
 P = ParamSpec("P")
@@ -72,23 +72,20 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
     Keywords that several functions share are written `**keywords: Unpack[T]`. Each key of `T` is
     then a parameter like any other, also for `inspect.signature`, and its default is None.
     """
-    signature = cache(lambda: evaluate_signature(function))
+    parameters = Parameters(function)
 
     @wraps(function)
     @with_deep_stack
-    def call(*args: P.args, **kwargs: P.kwargs) -> R:
-        parameters = signature().parameters
-        try:
-            bound = signature().bind(*args, **kwargs)
-        except TypeError as error:
-            unknown = [name for name in kwargs if name not in parameters]
-            hint = suggest_name(unknown[0], parameters) if unknown else None
-            raise InvalidArgumentError(f"{function.__qualname__}(): {error}", hint) from None
-        for name, value in bound.arguments.items():
-            bound.arguments[name] = _convert_parameter(parameters, name, value)
+    def call(*args: Any, **kwargs: Any) -> R:
+        if not parameters.takes(args, kwargs):
+            _check_call(call, parameters, args, kwargs)
+        names = [*parameters.positional, *parameters.variadic * len(args)]
+        args = tuple(_convert_parameter(parameters, name, x) for name, x in zip(names, args))
+        kwargs = {name: _convert_parameter(parameters, name, x) for name, x in kwargs.items()}
+        strict = (dict(zip(names, args)) | kwargs).get("strict")
         callers_error = sys.exception()
         try:
-            result = function(*bound.args, **bound.kwargs)
+            result = function(*args, **kwargs)
         except UsageError as error:
             cause = error.__cause__ or (error.__context__ if error.__suppress_context__ else None)
             is_from_system = isinstance(cause, OSError) and cause is not callers_error
@@ -101,54 +98,47 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
             if error.errno is None:  # it is not from a system call
                 raise
             raise system_error(error) from error
-        if bound.arguments.get("strict"):
+        if strict:
             cast(Any, result).strict = True
         for observe in RESULT_OBSERVERS[-1:]:
             caller = sys._getframe(2).f_globals.get("__name__", "")  # beyond `with_deep_stack`
-            observe(result, bound.arguments.get("strict"), caller)
+            observe(result, strict, caller)
         return result
 
-    if group := _find_keyword_group(function):
-        written = {name: kind.__forward_arg__ for name, kind in group.__annotations__.items()}
-        vars(call)["__signature__"] = _spell_out(inspect.signature(function), written)
+    if parameters.group:
+        vars(call)["__wrapped__"] = SpelledOut(function)
     return call
 
 
-def _find_keyword_group(function: Callable[..., Any]) -> Any:
-    """The TypedDict `T` of a parameter `**keywords: Unpack[T]`, or None."""
-    for annotation in map(str, function.__annotations__.values()):
-        if annotation.startswith("Unpack["):
-            return function.__globals__[annotation.removeprefix("Unpack[").removesuffix("]")]
-    return None
+def _check_call(
+    function: Callable[..., Any], parameters: Parameters, args: Any, kwargs: dict[str, Any]
+) -> None:
+    """Raises InvalidArgumentError if arguments are missing or unknown."""
+    from inspect import signature
+
+    try:
+        signature(function).bind(*args, **kwargs)
+    except TypeError as error:
+        unknown = [name for name in kwargs if name not in parameters.defaults]
+        hint = suggest_name(unknown[0], parameters.defaults) if unknown else None
+        raise InvalidArgumentError(f"{function.__qualname__}(): {error}", hint) from None
 
 
-def _spell_out(signature: inspect.Signature, kinds: Mapping[str, Any]) -> inspect.Signature:
-    """Replaces the last parameter by a keyword for each annotation."""
-    *named, last = signature.parameters.values()
-    for name, kind in kinds.items():
-        named.append(last.replace(name=name, kind=last.KEYWORD_ONLY, default=None, annotation=kind))
-    return signature.replace(parameters=named)
-
-
-def _convert_parameter(parameters: Mapping[str, inspect.Parameter], name: str, value: Any) -> Any:
+def _convert_parameter(parameters: Parameters, name: str, value: Any) -> Any:
     """Converts the value of one parameter. Raises InvalidArgumentError."""
-    parameter = parameters[name]
-    default = parameter.default
-    kind = parameter.annotation
-    if value is default or kind is parameter.empty or parameter.kind is parameter.VAR_KEYWORD:
+    default = parameters.defaults.get(name, value)  # `**keywords` takes anything
+    if value is default or name not in parameters.annotations:
         return value
     try:
-        if parameter.kind is parameter.VAR_POSITIONAL:
-            return tuple(convert_argument(name, x, kind) for x in value)
-        return convert_argument(name, value, kind)
+        return convert_argument(name, value, evaluate_annotation(parameters, name))
     except InvalidArgumentError as error:
         # For a switch that is on by default, None could also mean False.
-        if value is None and default is not parameter.empty and default is not True:
+        if value is None and default is not REQUIRED and default is not True:
             return default
         # such as progress=False, or sizes=()
         if isinstance(value, bool | tuple | list) and not value and not default:
             return default
-        if "sizes" in parameters and name in ("instance", "protocols", "steps"):
+        if "sizes" in parameters.defaults and name in ("instance", "protocols", "steps"):
             values = value if isinstance(value, tuple) else [value]
             mappings = [x for x in values if isinstance(x, Mapping)]
             if mappings:
@@ -347,12 +337,14 @@ class _Names(dict[str, Any]):
         return self.module.get(name) or getattr(builtins, name, None) or _NotImported(name, (), {})
 
 
-def evaluate_signature(function: Callable[..., Any]) -> inspect.Signature:
-    """The signature with types as annotations, without importing what they name."""
-    names = _Names(inspect.unwrap(function).__globals__)
-    signature = inspect.signature(function, eval_str=True, locals=names)
-    group = _find_keyword_group(function)
-    return _spell_out(signature, get_type_hints(group)) if group else signature
+@cache
+def evaluate_annotation(parameters: Parameters, name: str) -> Any:
+    """The type of a parameter, without importing what it names."""
+    kind = parameters.annotations[name]
+    module = parameters.globals
+    if parameters.group and name in parameters.group.__annotations__:
+        module = vars(sys.modules[parameters.group.__annotations__[name].__forward_module__])
+    return eval(kind, module, _Names(module)) if isinstance(kind, str) else kind
 
 
 # ── values ──
@@ -363,7 +355,7 @@ def gather(kind: type[R], given: Mapping[str, Any], **computed: Any) -> R:
 
     Each field that is not in `computed` is the argument of its name, or else has its default.
     """
-    fields = cast(Any, kind).__dataclass_fields__
+    fields = read_fields(kind)
     return kind(**{name: given[name] for name in fields if name in given} | computed)
 
 

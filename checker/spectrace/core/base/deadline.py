@@ -11,9 +11,9 @@ the end of the block raises what is still deferred.
 from __future__ import annotations
 
 import gc
+import sys
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
-from inspect import CO_GENERATOR, currentframe
 from itertools import islice
 from types import FrameType
 
@@ -26,6 +26,7 @@ from spectrace.core.system.memory import memory_in_use
 RETRY_SECONDS = 0.02  # until the next alarm, if the block continues after its limit
 DEFER_SECONDS = 0.0005  # until the next alarm, if this one could not raise its exception
 MIN_LOADING_SECONDS = 5
+CO_GENERATOR = 0x20  # as in `inspect`, which is slow to import
 MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
 # Python ignores exceptions in these functions (`cb`: in importlib), or wraps them in another.
@@ -145,7 +146,7 @@ def enforce_limits(end: float | None, memory: int | None) -> Iterator[None]:
 
 def _owner_of_block() -> FrameType | None:
     """The innermost frame that stays on the stack while a block that is being entered runs."""
-    for frame in islice(_callers(currentframe()), 1, None):
+    for frame in islice(_callers(sys._getframe()), 1, None):
         is_generator = frame.f_code.co_flags & CO_GENERATOR
         if not is_generator and frame.f_globals.get("__name__") != "contextlib":
             return frame

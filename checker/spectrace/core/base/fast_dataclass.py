@@ -3,18 +3,18 @@
 The standard decorator compiles up to six methods per class at every start, and `frozen` slows down
 construction. Here only `__init__` is generated, the other methods are shared, and only the type
 checker enforces `frozen`. Public classes that must reject assignments use `strict_dataclass`. The
-standard one makes a short check take noticeably longer.
+standard one makes a short check take noticeably longer, and so does importing its module.
 """
 
 from __future__ import annotations
 
-import dataclasses
-from collections.abc import Callable
-from dataclasses import MISSING
+from collections.abc import Callable, Collection
 from functools import cache, partial
 from operator import attrgetter
 from types import CodeType, FunctionType
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
+
+from spectrace.core.base.field_tables import MISSING, Field, add_fields, read_fields
 
 T = TypeVar("T")
 
@@ -23,9 +23,15 @@ INIT_FIELDS: dict[type, tuple[str, ...]] = {}
 FIELD_GETTERS: dict[type, Callable[[Any], Any]] = {}
 
 if TYPE_CHECKING:
-    from dataclasses import dataclass, replace
+    from dataclasses import asdict, dataclass, field, replace
     from dataclasses import dataclass as strict_dataclass
 else:
+    field = Field
+
+    def asdict(record: Any) -> dict[str, Any]:
+        import dataclasses
+
+        return dataclasses.asdict(record)
 
     def dataclass(
         cls: type | None = None, *, frozen: bool = False, eq: bool = True, **options: bool
@@ -34,9 +40,9 @@ else:
 
         def decorate(cls: type) -> type:
             members = vars(cls)
-            # otherwise `dataclass` generates one from the signature
             cls.__doc__ = cls.__doc__ or cls.__name__
-            result = dataclasses.dataclass(init=False, eq=False, repr=False, **options)(cls)
+            result = add_fields(cls, **options)
+            result.__replace__ = replace
             if "__init__" not in members:
                 result.__init__ = _LazyInit(result)
             if eq and "__eq__" not in members:
@@ -54,7 +60,7 @@ else:
 
         def decorate(cls: type) -> type:
             result = dataclass(cls, frozen=frozen)
-            result.__dataclass_params__.frozen = frozen  # subclasses use the standard decorator
+            result.__is_strict__ = frozen
             if frozen:
                 result.__setattr__ = result.__delattr__ = _refuse_change
             return result
@@ -86,7 +92,7 @@ class _LazyInit:
         return init.__get__(instance, owner)
 
     def _interpret(self, instance: Any, /, *args: Any, **keywords: Any) -> None:
-        fields = dataclasses.fields(self._class)
+        fields = fields_of(self._class)
         given = dict(zip((f.name for f in fields if f.init and not f.kw_only), args, strict=False))
         given |= {f.name: keywords[f.name] for f in fields if f.init and f.name in keywords}
         others = [f for f in fields if f.name not in given]
@@ -105,29 +111,29 @@ class _LazyInit:
 
 def _make_init(cls: Any) -> FunctionType:
     """Generates `__init__` with numbered names, so that similar classes share its compilation."""
-    fields = {f"x{i}": f for i, f in enumerate(dataclasses.fields(cls))}
+    fields = {f"x{i}": f for i, f in enumerate(fields_of(cls))}
     scope: dict[str, Any] = {"__name__": cls.__module__, "MISSING": MISSING}
     defaults: dict[str, object] = {}
     values: dict[str, str] = {}
-    for x, field in fields.items():
-        if field.default_factory is not MISSING:
-            scope[f"make_{x}"] = field.default_factory
+    for x, f in fields.items():
+        if f.default_factory is not MISSING:
+            scope[f"make_{x}"] = f.default_factory
             defaults[x] = MISSING
             values[x] = f"make_{x}() if {x} is MISSING else {x}"
-        elif field.default is not MISSING:
-            defaults[x] = field.default
+        elif f.default is not MISSING:
+            defaults[x] = f.default
             values[x] = x
-        elif field.init:
+        elif f.init:
             values[x] = x
-        if not field.init and x in defaults:  # a global stands in for the parameter
-            scope[field.name] = defaults[x]
+        if not f.init and x in defaults:  # a global stands in for the parameter
+            scope[f.name] = defaults[x]
     body = [f"self.{x} = {value}" for x, value in values.items()]
     if cls.__setattr__ is _refuse_change:
         scope["assign"] = object.__setattr__
         body = [f"assign(self, {fields[x].name!r}, {value})" for x, value in values.items()]
     body.append("self.__post_init__()" if hasattr(cls, "__post_init__") else "pass")
-    positional = [x for x, field in fields.items() if field.init and not field.kw_only]
-    keywords = [x for x, field in fields.items() if field.init and field.kw_only]
+    positional = [x for x, f in fields.items() if f.init and not f.kw_only]
+    keywords = [x for x, f in fields.items() if f.init and f.kw_only]
     parameters = ", ".join([*positional, "*", *keywords] if keywords else positional)
     code = _compile_function(f"def __init__(self, {parameters}): {'; '.join(body)}")
 
@@ -147,9 +153,13 @@ def _compile_function(source: str) -> CodeType:
     return next(x for x in compile(source, "<string>", "exec").co_consts if isinstance(x, CodeType))
 
 
+def fields_of(cls: type) -> Collection[Field]:
+    return read_fields(cls).values()
+
+
 def _init_fields(cls: type) -> tuple[str, ...]:
     """The names of the fields that `__init__` takes."""
-    names = INIT_FIELDS[cls] = tuple(f.name for f in dataclasses.fields(cls) if f.init)
+    names = INIT_FIELDS[cls] = tuple(f.name for f in fields_of(cls) if f.init)
     return names
 
 
@@ -157,14 +167,16 @@ def content(cls: type) -> Callable[[Any], Any]:
     """A getter for the fields that equality compares."""
     getter = FIELD_GETTERS.get(cls)
     if getter is None:
-        names = [f.name for f in dataclasses.fields(cls) if f.compare]
+        names = [f.name for f in fields_of(cls) if f.compare]
         getter = FIELD_GETTERS[cls] = attrgetter(*names) if names else lambda _: ()
     return getter
 
 
 def _refuse_change(self: Any, name: str, *value: object) -> None:
-    if _refuse_change is vars(type(self)).get("__setattr__") or name in self.__dataclass_fields__:
-        raise dataclasses.FrozenInstanceError(f"cannot change the field {name!r}")
+    if _refuse_change is vars(type(self)).get("__setattr__") or name in read_fields(type(self)):
+        from dataclasses import FrozenInstanceError
+
+        raise FrozenInstanceError(f"cannot change the field {name!r}")
     # A subclass may have further attributes.
     (object.__setattr__ if value else object.__delattr__)(self, name, *value)
 
@@ -185,7 +197,7 @@ def _hash(self: Any) -> int:
 
 
 def _repr(self: Any) -> str:
-    parts = (f"{f.name}={getattr(self, f.name)!r}" for f in dataclasses.fields(self) if f.repr)
+    parts = (f"{f.name}={getattr(self, f.name)!r}" for f in fields_of(type(self)) if f.repr)
     return f"{type(self).__qualname__}({', '.join(parts)})"
 
 
@@ -202,4 +214,4 @@ class Same(Generic[T]):
         return id(self.value)
 
 
-__all__ = ["Same", "content", "dataclass", "replace", "strict_dataclass"]
+__all__ = ["Same", "asdict", "content", "dataclass", "field", "replace", "strict_dataclass"]

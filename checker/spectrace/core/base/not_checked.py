@@ -8,12 +8,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import asdict, field, replace
 from enum import StrEnum
 from typing import Any
 
 from spectrace.core.base.escaping import one_line
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import asdict, dataclass, field, replace
 
 MAX_SUBJECTS = 8  # that one line of text names; JSON has all
 MAX_DECLARATIONS = 3  # that the line of `--strict` shows

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import codecs
-from dataclasses import field
 from functools import cached_property
 from pathlib import PurePath
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 
 MARKS = {
     codecs.BOM_UTF8: "utf-8-sig",

@@ -13,7 +13,6 @@ import os
 import re
 import sys
 from collections.abc import Callable, Iterator
-from dataclasses import field
 from functools import cache, lru_cache
 from pathlib import Path
 from typing import TextIO
@@ -22,7 +21,7 @@ from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.escaping import escape_controls
 from spectrace.core.base.exits import describe_error, not_a_file, system_error
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.files import exists, is_dir, is_file, replace
 from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import LEMMAS_ENDING, Source, decode_text

@@ -11,11 +11,10 @@ import struct
 import threading
 import time
 from contextlib import suppress
-from dataclasses import replace
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any, Self
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.base.threads import start_thread, wait_for_item
 from spectrace.core.checking.interface import CheckedModel, Discovery

@@ -10,10 +10,10 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext, suppress
-from dataclasses import replace
 from typing import Generic
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.checking.background_walks import LIMITS, SearchAbandoned
 from spectrace.core.checking.interface import C, CheckedModel

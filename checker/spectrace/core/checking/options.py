@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
 from spectrace.core.base.deadline import enforce_limits, memory_limit, seconds_left
 from spectrace.core.base.exits import require_posix
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.checking.auditing.budget import Budget
 from spectrace.core.system.clocks import perf_counter

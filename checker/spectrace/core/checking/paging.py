@@ -5,10 +5,10 @@ from __future__ import annotations
 import gc
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Progress
 from spectrace.core.checking.interface import C
 from spectrace.core.checking.options import SearchOptions

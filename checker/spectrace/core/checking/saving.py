@@ -6,11 +6,11 @@ Each records the spec and the settings, so that a different search cannot resume
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.version import __version__
 
 if TYPE_CHECKING:

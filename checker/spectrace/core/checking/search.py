@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.checking.background_walks import BackgroundWalks
 from spectrace.core.checking.early_liveness import EarlyLiveness
 from spectrace.core.checking.interface import C, CheckedModel

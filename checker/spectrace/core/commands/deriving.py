@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from inspect import Parameter, signature
 from typing import Any
 
+from spectrace.core.base.parameters import REQUIRED, Parameters
 from spectrace.core.commands.flags import INHERITED, SHARED, Flag
 from spectrace.core.commands.printing import Printer
 
@@ -26,15 +26,13 @@ def derive_flags(
     known = SHARED | own
 
     def decorate(command: Command) -> Command:
-        named = _read_defaults(command)
+        named = Parameters(command).defaults
         printing = [name for name in Printer._fields if name == "json" or name in own]
         has_printer = named.pop("printer", None) is not None
-        inherited = _read_defaults(function) if function else {}
+        inherited = Parameters(function).defaults if function else {}
         defaults = {name: default for name, default in inherited.items() if name in known}
         # A parameter of the command without a default keeps that of the library.
-        defaults |= {
-            k: x for k, x in named.items() if x is not Parameter.empty or k not in defaults
-        }
+        defaults |= {k: x for k, x in named.items() if x is not REQUIRED or k not in defaults}
         defaults |= dict.fromkeys(printing if has_printer else ())
         assert own.keys() <= defaults.keys(), "a flag has no parameter"
         declared = {name: _resolve_default(known[name], x) for name, x in defaults.items()}
@@ -53,11 +51,6 @@ def derive_flags(
     return decorate
 
 
-def _read_defaults(function: Callable[..., object]) -> dict[str, Any]:
-    parameters = signature(function).parameters.values()
-    return {each.name: each.default for each in parameters if each.kind is not each.VAR_KEYWORD}
-
-
 def _resolve_default(flag: Flag, default: Any) -> Flag:
     """The flag with its default on the command line, given that of its parameter."""
     if flag.default is not INHERITED:
@@ -65,7 +58,7 @@ def _resolve_default(flag: Flag, default: Any) -> Flag:
     if not flag.metavar:
         return flag._replace(default=False)
     can_be_typed = type(default) in (int, str) and default != "" and not flag.parse
-    return flag._replace(default=default if can_be_typed or default is Parameter.empty else None)
+    return flag._replace(default=default if can_be_typed or default is REQUIRED else None)
 
 
 def _convert(flag: Flag, given: Any) -> Any:

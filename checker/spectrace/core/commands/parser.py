@@ -14,6 +14,7 @@ from typer.core import TyperGroup
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit
+from spectrace.core.base.parameters import REQUIRED
 from spectrace.core.base.version import __version__
 from spectrace.core.commands.flags import Flag
 from spectrace.core.commands.help import GroupedCommand
@@ -136,9 +137,8 @@ def _to_parameter(flag: Flag) -> Parameter:
         *flag.spellings, metavar=flag.metavar or None, help=flag.help, min=flag.least, max=flag.most
     )
     annotation = Annotated[kind | None if flag.default is None else kind, declaration]  # type: ignore[valid-type]
-    return Parameter(
-        flag.parameter, Parameter.KEYWORD_ONLY, default=flag.default, annotation=annotation
-    )
+    default = Parameter.empty if flag.default is REQUIRED else flag.default
+    return Parameter(flag.parameter, Parameter.KEYWORD_ONLY, default=default, annotation=annotation)
 
 
 def _with_fast_conversion(command: Any, types: dict[str, Any]) -> Any:

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping, Sequence
-from inspect import Parameter
 from pathlib import Path
 from typing import Any, Literal, get_args, get_origin
 
+from spectrace.core.base.parameters import REQUIRED
 from spectrace.core.commands.flags import Flag
 
 MAX_DIGITS = 18
@@ -62,7 +62,7 @@ def _split_words(
 def _read_values(flag: Flag, texts: list[str] | None) -> Any:
     kind = flag.given_type
     if texts is None:
-        if flag.default is Parameter.empty:
+        if flag.default is REQUIRED:
             raise UnusualWords
         return _read_value(flag, kind, flag.default) if type(flag.default) is str else flag.default
     if get_origin(kind) is list:

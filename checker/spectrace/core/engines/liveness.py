@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Iterable
 from contextlib import suppress
-from dataclasses import replace
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.engines.replay import (
     Disagreement,

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import field, replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, overload
 
 from spectrace.core.base.arguments import InvalidArgumentError
 from spectrace.core.base.command_result import CommandResult, embed_page
 from spectrace.core.base.exits import VERDICTS, Exit
-from spectrace.core.base.fast_dataclass import dataclass, strict_dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field, replace, strict_dataclass
 from spectrace.core.base.limits import Limits as Limits
 from spectrace.core.base.limits import Progress as Progress
 from spectrace.core.base.not_checked import NotChecked

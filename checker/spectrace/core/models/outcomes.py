@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 
+from spectrace.core.base.fast_dataclass import strict_dataclass
 from spectrace.core.engines.results import Trace
 from spectrace.core.models.machine import ModelError, Property, State, StateMachine
 from spectrace.core.spec.typed.model import Scenario
@@ -12,7 +12,7 @@ from spectrace.core.spec.typed.model import Scenario
 UNDECLARED = Scenario("", ())  # stands for steps that a user has typed
 
 
-@dataclass(frozen=True)
+@strict_dataclass(frozen=True)
 class Violation:
     """A property that fails along a trace."""
 
@@ -24,7 +24,7 @@ class Violation:
     """Whether it fails with an evaluation error, rather than being false."""
 
 
-@dataclass(frozen=True)
+@strict_dataclass(frozen=True)
 class ScenarioOutcome:
     """Whether a scenario can be followed, and if not, where and why it is blocked."""
 

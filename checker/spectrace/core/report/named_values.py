@@ -8,9 +8,9 @@ before an engine sees it.
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import Any
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.engines.results import State, Step, Trace
 from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 

@@ -5,11 +5,10 @@ Then `trace[-1].state["phase"]["alice"]` and `trace[-1].received.term` work.
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import cached_property
 from typing import overload
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.engines.results import Step, Trace
 from spectrace.core.report.display import Display
 from spectrace.core.report.named_values import (

@@ -9,11 +9,11 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Iterator, Sequence
-from dataclasses import asdict
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.base.fast_dataclass import asdict
 from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
 from spectrace.core.base.source import LINES_PER_MODULE
 from spectrace.core.base.stops import format_bugs, recording_bugs

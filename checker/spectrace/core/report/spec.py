@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import field
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import VERDICTS, Exit
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.source import LINES_PER_MODULE
 from spectrace.core.base.stops import recording_bugs

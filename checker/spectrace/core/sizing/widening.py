@@ -18,13 +18,12 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base import cache
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.engines.results import Limits, Result, State, Verdict
 from spectrace.core.spec.language import model_cache
 from spectrace.core.spec.semantics.initial import InitialOverflowError

@@ -9,9 +9,9 @@ the fairness, or in what makes the graph. An operator that is not listed here al
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 from functools import cached_property
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.terms import TRUE, Function, Kind, Term, make, walk

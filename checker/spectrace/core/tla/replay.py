@@ -7,11 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import replace
 from itertools import pairwise
 from typing import Literal
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.tla.effects import LEVEL, list_effects, name_effect, writes_file
 from spectrace.core.tla.semantics.errors import EvaluationError, SetTooLarge
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step

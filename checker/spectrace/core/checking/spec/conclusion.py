@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.field_tables import read_fields
 from spectrace.core.checking.interface import Conclusion
 from spectrace.core.engines.results import Limits, Result
 
@@ -51,5 +52,5 @@ class SpecReporter:
     def __call__(self, result: Result) -> CommandResult:
         from spectrace.core.report.spec import SpecReport
 
-        settings = {name: getattr(self, name) for name in self.__dataclass_fields__}
+        settings = {name: getattr(self, name) for name in read_fields(type(self))}
         return SpecReport(result=result, **settings)

@@ -6,13 +6,13 @@ What a plain check does not need is imported on demand, to keep start-up fast.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.deadline import limit_loading
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.checking.interface import ModelLoader, ModelTest
 from spectrace.core.checking.options import SearchOptions

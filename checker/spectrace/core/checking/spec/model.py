@@ -6,7 +6,6 @@ The search and the walks are imported on demand, to keep start-up fast.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -16,6 +15,7 @@ from spectrace.core.base.deadline import (
     raise_if_stopped,
 )
 from spectrace.core.base.errors import AuditError
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.stops import STOPS, name_stop

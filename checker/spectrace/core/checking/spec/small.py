@@ -8,11 +8,11 @@ Otherwise the cache notes that the instance needs the native search.
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
 from spectrace.core.base import cache
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.checking.auditing.budget import Budget
 from spectrace.core.checking.options import SearchOptions

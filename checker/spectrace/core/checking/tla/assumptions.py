@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import replace
 from functools import partial
 
 from spectrace.core.base.deadline import MemoryLimitExceeded
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.models.loading.tla import OpenModel

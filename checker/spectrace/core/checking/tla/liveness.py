@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.deadline import (
@@ -13,6 +12,7 @@ from spectrace.core.base.deadline import (
     memory_limit,
 )
 from spectrace.core.base.errors import Disagreement
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.checking.auditing.budget import FINISHING_FACTOR, deadline

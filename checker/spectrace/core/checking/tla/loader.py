@@ -6,12 +6,12 @@ A model should hold, unless a comment in its configuration expects something els
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import decode_text
 from spectrace.core.base.spec_files import find_configs, load_bytes

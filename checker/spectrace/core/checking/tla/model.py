@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from copy import copy
-from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.conclusion import TlaConclusion

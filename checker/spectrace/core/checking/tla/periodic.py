@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from dataclasses import replace
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Progress
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.conclusion import TlaConclusion

@@ -10,11 +10,11 @@ import math
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
-from dataclasses import replace
 from typing import TYPE_CHECKING, cast
 
 from spectrace.core.base.deadline import enforce_limits, memory_limit
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked, Unchecked

@@ -5,11 +5,10 @@ from __future__ import annotations
 import time
 from collections import Counter, deque
 from collections.abc import Callable, Hashable, Iterable
-from dataclasses import field, replace
 from heapq import nlargest
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.limits import Progress
 from spectrace.core.base.meter import WorkLimitExceeded
 from spectrace.core.system.memory import memory_in_use

@@ -6,12 +6,12 @@ The command line calls them, too.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from spectrace.core.base import arguments
 from spectrace.core.base.deadline import enforce_limits, memory_limit, seconds_left
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.system.clocks import perf_counter
 
 if TYPE_CHECKING:

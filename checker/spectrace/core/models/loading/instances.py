@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import replace
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import BindError, UsageError
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language.settings import validate_instance_name
 from spectrace.core.spec.typed.ir import Const
 from spectrace.core.spec.typed.model import FaultDecl, InstanceDecl, Model

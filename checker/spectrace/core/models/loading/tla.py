@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from contextlib import nullcontext, suppress
-from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.errors import AssumptionFails, BindError, UndefinedAssumption
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.tla.algorithms.loading import load_with_algorithms

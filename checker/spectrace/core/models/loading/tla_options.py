@@ -7,12 +7,11 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import field
 from pathlib import Path
 from typing import Literal, NamedTuple, TypedDict
 
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.fast_dataclass import strict_dataclass
+from spectrace.core.base.fast_dataclass import field, strict_dataclass
 from spectrace.core.base.files import is_dir
 from spectrace.core.base.spec_files import (
     find_configured_module,

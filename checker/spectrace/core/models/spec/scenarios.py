@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Any
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.engines.python.explore import ReferenceSearch
 from spectrace.core.engines.results import Limits, Result, State, Step, Trace, Verdict
 from spectrace.core.models.outcomes import ScenarioOutcome, Violation, list_violations

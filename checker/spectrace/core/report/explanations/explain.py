@@ -12,6 +12,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.base.field_tables import read_fields
 from spectrace.core.engines.results import Trace
 from spectrace.core.report.display import Display
 from spectrace.core.report.explanations.reasons import (
@@ -333,7 +334,7 @@ def _free_locals(e: ir.Expr) -> list[ir.Local]:
         if isinstance(node, ir.Local) and node.name in names:
             occurrences.setdefault(node.name, node)
         elif isinstance(node, ir.Expr):
-            fields = (name for name in node.__dataclass_fields__ if name not in ("span", "type"))
+            fields = (name for name in read_fields(type(node)) if name not in ("span", "type"))
             queue.extend(getattr(node, name) for name in fields)
         elif isinstance(node, tuple):
             queue.extend(node)

@@ -11,9 +11,9 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator
 from contextlib import suppress
-from dataclasses import replace
 from itertools import islice
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.engines.results import Trace
 from spectrace.core.spec.semantics import liveness

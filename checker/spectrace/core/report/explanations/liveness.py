@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from itertools import pairwise
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.engines.results import Result, State, Trace
 from spectrace.core.report.display import Display
 from spectrace.core.report.explanations.fairness_hint import (

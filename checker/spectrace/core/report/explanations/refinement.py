@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import replace
 
 from spectrace.core.base.deadline import TimeLimitExceeded
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.engines.results import State, Step, Trace
 from spectrace.core.report.changes import StateChange
 from spectrace.core.report.display import Display

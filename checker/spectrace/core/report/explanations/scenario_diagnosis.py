@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
+from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.engines.results import State
 from spectrace.core.report.explanations.explain import Explainer
 from spectrace.core.report.explanations.reasons import format_pairs

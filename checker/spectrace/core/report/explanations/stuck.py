@@ -7,10 +7,9 @@ control flow itself, to see where the others end.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from itertools import product
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.source import Span, line_name
 from spectrace.core.engines.results import State, Step
 from spectrace.core.report.display import Display

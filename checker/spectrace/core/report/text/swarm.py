@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import asdict
 from typing import Any
 
+from spectrace.core.base.fast_dataclass import asdict
 from spectrace.core.engines.results import Result, SwarmSummary
 from spectrace.core.report.forecast import round_estimate
 from spectrace.core.report.units import format_count

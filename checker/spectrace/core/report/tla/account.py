@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator
 from contextlib import suppress
-from dataclasses import replace
 from functools import partial
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.engines.results import Result

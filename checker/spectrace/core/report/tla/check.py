@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import field
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import VERDICTS, Exit
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.stops import recording_bugs

@@ -5,11 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import field, replace
 from itertools import accumulate, islice
 from pathlib import PurePath
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.report.explanations.reasons import (
     MAX_SNIPPET_LENGTH,
     BlockedAction,

@@ -11,9 +11,9 @@ protocol, and is stuttering here. So a counterexample to liveness is one of the 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable
-from dataclasses import replace
 
 from spectrace.core.base.errors import BindError
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.semantics.liveness import reachable_from
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.model import InstanceDecl, Model, VarDecl

@@ -5,11 +5,10 @@ The quorums of a small sort stay a constant set, in which the engines look a val
 
 from __future__ import annotations
 
-from dataclasses import replace
 from itertools import chain, takewhile
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.spec.instantiate.recursion import find_recursive_definitions
 from spectrace.core.spec.instantiate.subsets import least_size
 from spectrace.core.spec.typed import ir, types

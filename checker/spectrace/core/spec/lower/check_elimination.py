@@ -16,11 +16,10 @@ does not use this pass, so the tests can compare it with the engines that do.
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import field
 from functools import lru_cache
 from math import gcd
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.spec.typed.ir import Apply, Const, Expr, Fit, If, Let, Local, Quant, SetOf
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.traversal import LEAVES, map_parts, parts, reads, subst

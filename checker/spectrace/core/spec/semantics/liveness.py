@@ -8,10 +8,9 @@ always enabled, a strongly fair one if it is enabled infinitely often. Stutterin
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import field
 from typing import TypeVar
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.spec.semantics.bounds import is_within_bound
 from spectrace.core.spec.semantics.initial import initial_states
 from spectrace.core.spec.semantics.interpreter import (

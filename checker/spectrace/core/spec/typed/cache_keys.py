@@ -10,10 +10,11 @@ from __future__ import annotations
 
 import os
 import sys
-from dataclasses import fields
 from functools import cache
 from hashlib import sha256
 from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base.field_tables import read_fields
 
 if TYPE_CHECKING:
     from spectrace.core.spec.typed.instance import Instance
@@ -35,7 +36,7 @@ def get_cache_key(instance: Instance) -> str | None:
 
 def _snapshot(instance: Instance) -> dict[str, Any]:
     """A snapshot of the fields. Dicts are copied, so that later mutation is detected."""
-    values = {f.name: getattr(instance, f.name) for f in fields(instance)}
+    values = {name: getattr(instance, name) for name in read_fields(type(instance))}
     return {name: dict(x) if isinstance(x, dict) else x for name, x in values.items()}
 
 

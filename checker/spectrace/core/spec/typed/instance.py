@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import field, replace
 from functools import cached_property
 
 from spectrace.core.base.errors import BindError
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.spec.typed import ir, ranks, types
 from spectrace.core.spec.typed.build import elem, fit
 from spectrace.core.spec.typed.model import (

@@ -16,13 +16,13 @@ fails if its body fails for any element, so no order of evaluation can be observ
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import field, fields
 from enum import Enum, auto
 from functools import cache
 from operator import attrgetter
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
+from spectrace.core.base.field_tables import read_fields
 from spectrace.core.base.source import Span
 from spectrace.core.spec.typed.tree import Tree
 from spectrace.core.spec.typed.types import Type
@@ -56,7 +56,7 @@ class Node(Tree):
 
 @cache
 def _rebuild_arguments(cls: Any) -> Callable[[Node], Any]:
-    return attrgetter("__class__", *(f.name for f in fields(cls)))
+    return attrgetter("__class__", *read_fields(cls))
 
 
 def _rebuild(cls: Callable[..., Node], span: Span | None, *values: object) -> Node:

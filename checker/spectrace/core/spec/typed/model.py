@@ -8,11 +8,10 @@ MapOf(identity of P, T), or T if P has no identities.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import field, replace
 from functools import cached_property
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.source import Source, Span
 from spectrace.core.spec.typed.ir import Expr, Node, Send, Stmt
 from spectrace.core.spec.typed.temporal import TemporalExpr

@@ -10,10 +10,10 @@ import io
 import pickle
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import replace
 from functools import lru_cache, partial
 from typing import Any
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import LINES_PER_MODULE, Source, Span
 from spectrace.core.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, Capacity, OpenSize
 from spectrace.core.spec.typed.depth import READ_DEPTH, limit_call_depth

@@ -13,9 +13,9 @@ renames it back.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import replace
 from typing import TypeVar
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance, Var
 from spectrace.core.spec.typed.operators.table import TRUE, apply, both, fresh_name

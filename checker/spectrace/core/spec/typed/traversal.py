@@ -8,6 +8,7 @@ from operator import is_
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.field_tables import read_fields
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators.table import FALSE
 
@@ -30,7 +31,7 @@ def statements(body: Block) -> Iterator[ir.Stmt]:
 
 def expressions_of(s: ir.Stmt) -> Iterator[ir.Expr]:
     """The expressions of a statement, without those of the statements inside it."""
-    for name in s.__dataclass_fields__:
+    for name in read_fields(type(s)):
         value = getattr(s, name)
         for part in value if isinstance(value, tuple) else (value,):
             if isinstance(part, ir.Expr):

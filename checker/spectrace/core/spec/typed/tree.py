@@ -32,7 +32,7 @@ class Tree:
 
     def __getstate__(self) -> dict[str, Any]:
         state = self.__dict__.copy()  # another thread may add a cached result meanwhile
-        if len(state) == len(self.__dataclass_fields__):  # type: ignore[attr-defined]
+        if len(state) == len(self.__field_table__):  # type: ignore[attr-defined]
             return state
         return {name: x for name, x in state.items() if name[0] != "_"}
 

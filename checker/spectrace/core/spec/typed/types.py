@@ -10,13 +10,12 @@ from __future__ import annotations
 import math
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import field
 from functools import cache
 from itertools import combinations_with_replacement, product, repeat
 from operator import itemgetter
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.spec.typed.tree import Tree, memoized_in_tree
 from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 

@@ -6,8 +6,7 @@ the parameters that are identities, which symmetry must not permute.
 
 from __future__ import annotations
 
-from dataclasses import replace
-
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Property

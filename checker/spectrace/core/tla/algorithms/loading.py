@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import replace
 
 from spectrace.core.base.errors import SpecErrors, UsageError
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.source import Source
 from spectrace.core.tla.language.load import LoadedSpec

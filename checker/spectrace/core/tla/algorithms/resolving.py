@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 
 from spectrace.core.base.errors import Diagnostic, SpecErrors
+from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import Source
 from spectrace.core.base.thread_stack import with_deep_stack

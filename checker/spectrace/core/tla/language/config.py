@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import re
-from dataclasses import field
 from typing import NamedTuple
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import SpecErrors, UsageError
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.nesting import MAX_NESTING, TOO_DEEP
 from spectrace.core.base.not_checked import split_declarations

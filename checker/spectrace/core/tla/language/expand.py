@@ -9,9 +9,8 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Sequence
-from dataclasses import field
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.tla.language import errors, syntax
 from spectrace.core.tla.language.config import Assignment
 from spectrace.core.tla.language.constants import is_draw, is_random

@@ -7,12 +7,12 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from copy import copy
-from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.files import exists, is_dir
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.source import Source

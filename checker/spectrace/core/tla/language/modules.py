@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from pathlib import Path
 
 from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.files import is_file
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.source import Source

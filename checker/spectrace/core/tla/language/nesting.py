@@ -31,6 +31,12 @@ _BEFORE_BULLET = compile_on_use(
         |HIDE|ONLY|WITNESS|ASSUME|ASSUMPTION|AXIOM|THEOREM|LEMMA|PROPOSITION|COROLLARY) )\Z""",
     re.VERBOSE,
 )
+# What may begin a bracket, a list and a step of a proof, with the limit for each
+_STARTS = (
+    (("(", "[", "{", "⟨", "〈", "<<"), MAX_NESTING),
+    (("/\\", "\\/", "∧", "∨"), MAX_LISTS),
+    ([f"<{level}" for level in "0123456789+*"], MAX_PROOFS),
+)
 _LOOK_BACK = 16  # characters
 _MOST_DIGITS = 9  # of a level that the scanner reads correctly
 
@@ -42,6 +48,8 @@ def check_nesting(code: Code) -> bytes | None:
     text with other operators for the bullets, which must be parsed first.
     """
     text = code.data.decode()
+    if all(sum(map(text.count, starts)) <= limit for starts, limit in _STARTS):
+        return None  # compiling the patterns would take longer than parsing
     lists: list[tuple[int, int]] = []  # the column of each, and the number of brackets around it
     proofs: list[int] = []  # their levels
     columns: set[int] = set()

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import replace
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.tla.language import errors, syntax
 from spectrace.core.tla.language.config import Assignment, Config, Word
 from spectrace.core.tla.language.errors import count_arguments

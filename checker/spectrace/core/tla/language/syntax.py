@@ -6,10 +6,9 @@ The parser builds the tree; the resolver fills in each `symbol`.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import field
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.tla.semantics.terms import Kind, Location, Term
 
 if TYPE_CHECKING:

@@ -5,10 +5,9 @@ from __future__ import annotations
 import random
 import time
 from collections.abc import Callable, Iterable, Iterator, MutableMapping
-from dataclasses import field
 from pathlib import Path
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.meter import Meter
 from spectrace.core.tla.semantics import sets
 from spectrace.core.tla.semantics.model import Model

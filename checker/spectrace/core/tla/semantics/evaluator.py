@@ -5,10 +5,9 @@ from __future__ import annotations
 import copy
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import replace
 from typing import Any, TypeVar
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.meter import active_meter
 from spectrace.core.base.thread_stack import limit_call_depth
 from spectrace.core.tla.semantics.actions import ACTION, TARGETS, Actions, incomplete_state

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import field
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.source import Source
 from spectrace.core.tla.semantics.terms import FALSE, Location, Term, Variable

@@ -9,11 +9,10 @@ from __future__ import annotations
 import itertools
 import weakref
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import field
 from enum import Enum, IntEnum, auto
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.source import Source, Span
 
 
