@@ -184,6 +184,8 @@ class Finder:
     def find_spec(
         name: str, path: "Sequence[str] | None" = None, target: "ModuleType | None" = None
     ) -> "ModuleSpec | None":
+        if path and name.startswith("spectrace.core.") and (spec := _find_source(name, path[0])):
+            return spec
         new_name = translate(name)
         if new_name is None or _belongs_to_another_package(name):
             return None
@@ -222,6 +224,17 @@ class Finder:
             __getattr__=lambda attribute: getattr(new, attribute),
             __dir__=lambda: dir(new),
         )
+
+
+def _find_source(name: str, folder: str) -> "ModuleSpec | None":
+    """A module that has not moved. Asking the other finders adds a twentieth to a small check."""
+    stem = f"{folder}{os.sep}{name.rpartition('.')[2]}"
+    for file in (f"{stem}.py", f"{stem}{os.sep}__init__.py"):
+        if os.path.isfile(file):
+            from importlib.util import spec_from_file_location
+
+            return spec_from_file_location(name, file)
+    return None
 
 
 def translate(name: str) -> str | None:

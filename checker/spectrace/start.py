@@ -13,6 +13,10 @@ FOREIGN = {os.path.abspath(folder) for folder in PYTHONPATH} - {SOURCE_ROOT}
 sys.path.sort(key=lambda p: os.path.abspath(p) in FOREIGN)
 
 import gc  # noqa: E402
+
+# collect rarely: syntax trees of hundreds of thousands of objects are long-lived
+gc.set_threshold(400_000, 5, 100)
+
 import threading  # noqa: E402
 from typing import NoReturn  # noqa: E402
 
@@ -20,8 +24,6 @@ from spectrace.core.system.signals import hold_interrupts  # noqa: E402
 
 # NumPy starts threads for linear algebra, which nothing here uses
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
-# collect rarely: syntax trees of hundreds of thousands of objects are long-lived
-gc.set_threshold(400_000, 5, 100)
 
 
 def main() -> NoReturn:

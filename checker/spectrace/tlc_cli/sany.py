@@ -9,6 +9,7 @@ from pathlib import Path
 
 from spectrace.core.base.errors import Diagnostic, SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import dataclass, field
+from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import Source, Span
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.base.version import __version__
@@ -34,8 +35,8 @@ ALGORITHM_CHANGED = 4804
 TRANSLATION_CHANGED = 4805
 WARNINGS = range(TWICE_BY_EXTENDS, TRANSLATION_CHANGED + 1)
 
-_LEXICAL = re.compile("invalid character|this (string|comment) is never closed|.* is no escape")
-_DEFINED_TWICE = re.compile(r"(.*):(\d+):(\d+): (.* is defined both .*)")
+_LEXICAL = compile_on_use("invalid character|this (string|comment) is never closed|.* is no escape")
+_DEFINED_TWICE = compile_on_use(r"(.*):(\d+):(\d+): (.* is defined both .*)")
 
 
 @dataclass

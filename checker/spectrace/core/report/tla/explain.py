@@ -9,6 +9,7 @@ from itertools import accumulate, islice
 from pathlib import PurePath
 
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
+from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.report.explanations.reasons import (
     MAX_SNIPPET_LENGTH,
     BlockedAction,
@@ -36,8 +37,8 @@ MAX_NAMED_INSTANCES = 4
 MAX_MISSES = 3
 MAX_MISS_VALUES = 4
 MAX_CALL = 70  # characters
-TRANSLATED = re.compile(r"[\s']|\[self\]")  # what the translator of PlusCal changes
-COMMENT = re.compile(r'("(?:[^"\\\n]|\\.)*")|\\\*[^\n]*|\(\*.*?\*\)', re.S)
+TRANSLATED = compile_on_use(r"[\s']|\[self\]")  # what the translator of PlusCal changes
+COMMENT = compile_on_use(r'("(?:[^"\\\n]|\\.)*")|\\\*[^\n]*|\(\*.*?\*\)', re.S)
 CONNECTIVES = (Kind.AND, Kind.OR, Kind.IMPLIES, Kind.FORALL, Kind.EXISTS, Kind.IF, Kind.NOT)
 
 

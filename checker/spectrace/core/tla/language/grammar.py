@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import ctypes
 import re
-import unicodedata
 from functools import cache, partial
 
 import tree_sitter
@@ -107,6 +106,8 @@ def _find_invalid_character(code: Code) -> SpecErrors | None:
         character = token[0]
         if len(character) > 1 or _MATHEMATICAL.match(character):
             continue
+        import unicodedata
+
         name = unicodedata.name(character, "a control character").lower()
         hint = "outside of comments and strings, write ASCII or the mathematical symbols of TLA+"
         if character == "\ufffd":
