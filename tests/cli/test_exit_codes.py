@@ -76,7 +76,7 @@ def test_a_violation_before_a_limit_is_a_violation(cli):
 def test_what_the_native_engine_cannot_represent(cli):
     native = cli("check", "too_wide.spec", "--json")
     assert (native.code, native.json["error"]["kind"]) == (20, "unable")
-    assert "--engine python" in cli("check", "too_wide.spec", "--engine", "native").err
+    assert "--engine python" in cli("check", "too_wide.spec", "--engine", "compiled").err
     assert cli("check", "too_wide.spec", "--engine", "python").code == 0
 
 

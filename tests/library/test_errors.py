@@ -34,7 +34,7 @@ CALLS_AND_COMMANDS: dict[str, tuple[Callable[[], Any], str]] = {
     ),
     "too wide": (
         lambda: s.check(SPECS / "too_wide.spec"),
-        f"check {SPECS / 'too_wide.spec'} --engine native",
+        f"check {SPECS / 'too_wide.spec'} --engine compiled",
     ),
     "method": (lambda: s.prove(LOCK, method="magic"), f"prove {LOCK} --method magic"),
     "method and flag": (

@@ -26,9 +26,8 @@ FLAGS = [
     reword("max_memory", "Use this much memory, then continue on disk: 500M, 4G."),
     Flag(
         "--engine ENGINE",
-        "native, python (the slow reference), compiled (TLA+: small models too), or auto (python "
-        "for a small spec). Default: auto, but native with --json, --verbose or --html.",
-        default=None,
+        "native, python (the slow reference), compiled (small models too), or auto (python for "
+        "more of the small ones; native means this without --json, --verbose and --html).",
     ),
     SHARED["witness"]._replace(keyword="witnesses", parse=lambda name: [name]),
     Flag("--crosscheck", "Cross-check a sample of the states with the SMT solver."),
@@ -58,8 +57,9 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
     keeps_files = any(map(keywords.get, ("save", "resume", "disk", "ray")))
     # Unlike the library, the command uses all cores and the disk unless it is told otherwise.
     keywords = {"threads": None, "disk": True, "on_print": printer.relay_prints()} | keywords
-    if not (printer.json or printer.verbose or printer.html):  # these also describe the engine
-        keywords.setdefault("engine", "auto")
+    describes_engine = printer.json or printer.verbose or printer.html
+    if keywords["engine"] == "native" and not describes_engine:
+        keywords["engine"] = "auto"
     run = partial(printer.run, lambda progress: check(**keywords, progress=progress))
     if not follow:
         return run()
