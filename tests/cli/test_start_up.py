@@ -17,6 +17,8 @@ Init == x = 0
 Add(n) == x' = (x + n) % 5
 Next == \E n \in 1..2 : Add(n)
 Low == x < 3
+Spec == Init /\ [][Next]_x /\ WF_x(Next)
+Moves == []<>(x # 0)
 ====
 """
 SPEC = """protocol small
@@ -41,10 +43,10 @@ def list_imports(folder, *words):
 
 
 @pytest.mark.parametrize("command", ["check", "tlc"])
-@pytest.mark.parametrize(("invariant", "code"), [("", 0), ("INVARIANT Low", 12)])
-def test_a_small_module(tmp_path, command, invariant, code):
+@pytest.mark.parametrize(("claim", "code"), [("", 0), ("INVARIANT Low", 12), ("PROPERTY Moves", 0)])
+def test_a_small_module(tmp_path, command, claim, code):
     (tmp_path / "Small.tla").write_text(MODULE)
-    (tmp_path / "Small.cfg").write_text(f"INIT Init NEXT Next {invariant}")
+    (tmp_path / "Small.cfg").write_text(f"SPECIFICATION Spec {claim}")
     found, modules, count = list_imports(tmp_path, command, "Small.tla")
     assert found == code
     assert not modules & {*NEVER, *NOT_FOR_TLA}

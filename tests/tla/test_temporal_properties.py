@@ -15,7 +15,7 @@ from spectrace.core.engines.native.liveness import chunks
 from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.core.engines.native.tla.graph import TlaGraph
 
-ENGINES = ["python", pytest.param("compiled", marks=pytest.mark.slow)]
+ENGINES = ["python", "auto", pytest.param("compiled", marks=pytest.mark.slow)]
 
 LOCK = r"""
 EXTENDS Naturals, TLC
@@ -269,5 +269,7 @@ def test_the_native_graph_gives_the_verdict_of_the_reference_graph(tmp_path, mon
         for name, threads in (("python", 1), ("compiled", 1 + seed % 3 * 3))
     )
     assert native.exit == reference.exit
+    short = spectrace.check(tmp_path / "Random.tla", engine="auto")
+    assert (short.exit, short.not_checked) == (reference.exit, reference.not_checked)
     if reference.exit in (0, 13):
         assert native.distinct_states == reference.distinct_states

@@ -67,6 +67,7 @@ class Search:
             disk=True,
             disk_parent=settings.metadir,
             audit=Budget(),
+            tries_interpreter=True,
             early_liveness=settings.early_liveness,
             progress=self._report_progress,
             on_actions=self._coverage.update if self._coverage else None,

@@ -76,7 +76,7 @@ def check(
     - threads: The number of threads. None, as in the command: all cores once the search is large.
     - engine: "python" is the slow reference interpreter. "native" is machine code, except for TLA+
       models that take less time to explore than to compile; "compiled" makes no such exception.
-      "auto" also makes it for a small `.spec`, if the counts and the counterexample are the same.
+      "auto" also makes it for a small `.spec`, and for liveness, where the outcome is the same.
     - max_states: A limit. At any limit the verdict is "unknown", unless a violation was found.
     - witnesses: The `reachable` properties whose traces go into `result.witness_traces`.
     - every: Continue after the first violation; the others are in `result.others`.

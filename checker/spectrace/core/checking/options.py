@@ -34,7 +34,7 @@ class SearchOptions:
     """Only TLA+ has "compiled": machine code even if the reference evaluator would end sooner."""
 
     tries_interpreter: bool = False
-    """The reference interpreter may search a small `.spec` in place of the native engine."""
+    """Plain Python may search a small `.spec`, and the cycles of a small TLA+ model."""
     witnesses: tuple[str, ...] = ()
     """The `reachable` properties whose traces are wanted."""
 

@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import cache
 
+from spectrace.core.base.graphs import reachable_from, strong_components
 from spectrace.core.base.meter import Meter
 from spectrace.core.base.temporal.evaluation import holds_on_lasso
 from spectrace.core.base.temporal.formulas import Atom, Formula
 from spectrace.core.base.temporal.normal_form import conjoin, normalize, split_violations
 from spectrace.core.base.temporal.tableau import Ending, Letter, Tableau
-from spectrace.core.spec.semantics.liveness import reachable_from, strong_components
 
 UNITS_PER_EDGE = 4  # the work of following one, or of evaluating a proposition on it
 
@@ -49,6 +49,13 @@ class BehaviourSearch:
                 if self._has_cycle(ending, entries):
                     return True
         return False
+
+    def evaluate_everywhere(self, atoms: set[Atom]) -> None:
+        """Raises what `truth` does on any edge."""
+        for atom in atoms:
+            for edges in self._edges:
+                for edge in edges if atom.is_action else edges[:1]:
+                    self._truth(atom, edge)
 
     def _find_stems(self, tableau: Tableau) -> set[tuple[int, int]]:
         """The nodes of the tableau and the states in which a stem can end."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from bisect import bisect_right
 from collections.abc import Callable
 from contextlib import suppress
 from itertools import accumulate
@@ -12,6 +11,7 @@ import numpy as np
 
 from spectrace.core.base.temporal.formulas import Always, And, Atom, Eventually, Formula, Not, Or
 from spectrace.core.checking.tla.formulas import Translator
+from spectrace.core.checking.tla.recorded import RecordedStates
 from spectrace.core.engines.native.liveness.graph import Array, StateGraph
 from spectrace.core.engines.python.tla import TlaSearchResult
 from spectrace.core.spec.semantics.lasso import shortest_paths
@@ -24,14 +24,11 @@ class ModelGraph(StateGraph, Protocol):
         """The state that was stored. With a VIEW it stands for others, too."""
 
 
-class ReferenceGraph:
+class ReferenceGraph(RecordedStates):
     """The graph of a reference search with `keep_graph`. States not expanded have no edges."""
 
     def __init__(self, searched: TlaSearchResult, translator: Translator) -> None:
-        self.translator = translator
-        self._states = searched.states
-        self._levels = searched.list_levels()
-        self._sorted_parents = sorted(searched.parents)
+        super().__init__(searched, translator)
         # With the level in the VIEW, even a step that changes nothing leads to another node.
         edges = [
             dict.fromkeys(
@@ -46,16 +43,6 @@ class ReferenceGraph:
         self.targets: Array = np.array([target for row in edges for target, _ in row], np.int32)
         self.initial: Array = np.array(searched.initial, np.int32)
         self._successors = [state for row in edges for _, state in row]
-
-    def state(self, number: int) -> State:
-        """Also sets the level and the queue to what they are when TLC has just expanded the state.
-
-        Trace specs ask for the length of the queue in a temporal property.
-        """
-        evaluator = self.translator.evaluator
-        evaluator.level = self._levels[number]
-        evaluator.statistics.queue = bisect_right(self._sorted_parents, number) - number - 1
-        return self._states[number]
 
     def state_truth(self, atom: int, states: Array) -> Array:
         holds = self.translator.evaluator.holds

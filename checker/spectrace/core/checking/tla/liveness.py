@@ -11,7 +11,7 @@ from spectrace.core.base.deadline import (
     enforce_limits,
     memory_limit,
 )
-from spectrace.core.base.errors import Disagreement
+from spectrace.core.base.errors import AuditError, Disagreement
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.stops import recording_bugs
@@ -61,7 +61,9 @@ def check_liveness(
         conclusion.result.message = "while checking temporal properties"
 
 
-def confirm_liveness(evaluator: Evaluator, searched: TlaSearchResult | None) -> bool:
+def confirm_liveness(
+    evaluator: Evaluator, searched: TlaSearchResult | None, is_alone: bool = False
+) -> bool:
     """Whether plain Python finds that the temporal properties hold. Raises Refuted.
 
     A VIEW changes their meaning, so they are not compared then.
@@ -70,21 +72,35 @@ def confirm_liveness(evaluator: Evaluator, searched: TlaSearchResult | None) -> 
         return False
     from spectrace.core.checking.tla.temporal import confirm_temporal
 
-    return confirm_temporal(evaluator, searched)
+    return confirm_temporal(evaluator, searched, is_alone)
 
 
-def audit_liveness(
+def check_and_audit_liveness(
     evaluator: Evaluator,
     searched: TlaSearchResult,
     conclusion: TlaConclusion,
     options: SearchOptions,
     end: float | None,
 ) -> None:
-    """Audits what was machine code after a reference search: the search for fair cycles."""
-    if not (options.audit and conclusion.holds and evaluator.model.temporal_properties):
-        return
-    with recording_bugs(conclusion.result.internal_errors, "audit"):
-        _audit_cycles(evaluator, searched, conclusion, options, end)
+    """After a reference search, only the search for fair cycles is machine code to be audited.
+
+    With `tries_interpreter` the audit comes first, and if it decides, no machine code is loaded.
+    """
+
+    def audit(is_alone: bool) -> None:
+        if options.audit and conclusion.holds and evaluator.model.temporal_properties:
+            with recording_bugs(conclusion.result.internal_errors, "audit"):
+                _audit_cycles(evaluator, searched, conclusion, options, end, is_alone)
+
+    is_audited = False
+    if options.tries_interpreter and not evaluator.model.symmetry:
+        with suppress(AuditError):  # it is violated, and machine code finds a short lasso
+            audit(is_alone=True)
+            is_audited = True
+    if conclusion.holds and not conclusion.result.audit:
+        check_liveness(evaluator, searched, conclusion, options, end)
+    if not is_audited:
+        audit(is_alone=False)
 
 
 def _audit_cycles(
@@ -93,6 +109,7 @@ def _audit_cycles(
     conclusion: TlaConclusion,
     options: SearchOptions,
     end: float | None,
+    is_alone: bool,
 ) -> None:
     from spectrace.core.checking.auditing.disagreement import report_bug
     from spectrace.core.checking.auditing.interface import Refuted
@@ -107,7 +124,7 @@ def _audit_cycles(
             rehearse(evaluator),
             Meter(units).running(),
         ):
-            if confirm_liveness(evaluator, searched):
+            if confirm_liveness(evaluator, searched, is_alone):
                 conclusion.result.audit = AuditSummary(
                     searched.distinct, searched.depth, 0, 0, complete=True, liveness=True
                 )

@@ -22,7 +22,7 @@ from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.paging import repeat_with_paging
 from spectrace.core.checking.saving import join_settings, open_folders
 from spectrace.core.checking.tla.conclusion import TlaConclusion
-from spectrace.core.checking.tla.liveness import audit_liveness, check_liveness
+from spectrace.core.checking.tla.liveness import check_and_audit_liveness, check_liveness
 from spectrace.core.engines.python import tla as reference
 from spectrace.core.engines.results import Limits, Result, Verdict
 from spectrace.core.models.loading.tla import OpenModel
@@ -231,8 +231,7 @@ class ModelSearch:
         if conclusion.holds and may_follow_log(self.model):
             conclusion.deepest = found.list_deepest(MAX_DEEPEST)
         if conclusion.holds:
-            check_liveness(self.evaluator, found, conclusion, self.options, self.end)
-            audit_liveness(self.evaluator, found, conclusion, self.options, self.end)
+            check_and_audit_liveness(self.evaluator, found, conclusion, self.options, self.end)
         elif conclusion.result.stopped_by == "exit" and not self.model.symmetry:
             # A trace spec that stops itself may still reject its log by a temporal property.
             expanded = found.keep_expanded()

@@ -7,10 +7,10 @@ evaluates the plain model of tla/effects.py.
 
 from __future__ import annotations
 
+import math
 import random
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, suppress
-from dataclasses import dataclass, replace
 from functools import cache
 from typing import TYPE_CHECKING
 
@@ -21,25 +21,27 @@ from spectrace.core.base.deadline import (
     enforce_limits,
     memory_limit,
 )
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.meter import active_meter
 from spectrace.core.base.temporal.evaluation import holds_on_lasso
-from spectrace.core.base.temporal.formulas import And, Atom, Fair, Formula, Not, operands_of
+from spectrace.core.base.temporal.formulas import (
+    And,
+    Atom,
+    Fair,
+    Formula,
+    Not,
+    atoms_of,
+    operands_of,
+)
 from spectrace.core.base.temporal.tableau import FormulaTooLarge, name_formula
 from spectrace.core.checking.auditing.interface import Refuted
 from spectrace.core.checking.options import find_end
 from spectrace.core.checking.tla.audit_temporal import BehaviourSearch, Edge
 from spectrace.core.checking.tla.formulas import Translator
-from spectrace.core.checking.tla.graphs import (
-    ModelGraph,
-    PartialGraph,
-    ReferenceGraph,
-    UndefinedAtom,
-)
 from spectrace.core.checking.tla.prefixes import find_decisive_prefix, measure_nesting
-from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
+from spectrace.core.checking.tla.recorded import RecordedStates
 from spectrace.core.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
-from spectrace.core.spec.semantics.lasso import Lasso
 from spectrace.core.tla.effects import DRAWS, EffectRule
 from spectrace.core.tla.replay import Behaviour, Failure, Inspector, ReplayError
 from spectrace.core.tla.semantics.errors import EvaluationError
@@ -48,8 +50,11 @@ from spectrace.core.tla.semantics.model import Formula as Property
 from spectrace.core.tla.semantics.symmetry import Canonicalizer
 from spectrace.core.tla.semantics.values import State
 
-if TYPE_CHECKING:
+if TYPE_CHECKING:  # `confirm_temporal` needs neither NumPy nor LLVM
+    from spectrace.core.checking.tla.graphs import ModelGraph, PartialGraph
+    from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
     from spectrace.core.engines.native.tla.run import TlaExploration
+    from spectrace.core.spec.semantics.lasso import Lasso
 
 MAX_REFERENCE_STATES = 2_000  # for more, compiling the second search pays
 MAX_REPLAYS = 200  # of a lasso, if several steps lead to the same VIEW; of a step with chance
@@ -98,15 +103,19 @@ def check_temporal(
     return replace(outcome, caveats=(*check.caveats, *outcome.caveats))
 
 
-def confirm_temporal(evaluator: Evaluator, searched: TlaSearchResult | None) -> bool:
+def confirm_temporal(
+    evaluator: Evaluator, searched: TlaSearchResult | None, is_alone: bool = False
+) -> bool:
     """Checks the temporal properties again without machine code, on the active meter.
 
     Returns whether they were decided. Raises Refuted if one is violated.
+
+    is_alone: there is no other check, so they are undecided if a condition lacks a value anywhere.
     """
     check = TemporalCheck(evaluator, Limits(), threads=1)
     # The first check may not have needed an atom in a state in which it has no value.
     with suppress(EvaluationError, FormulaTooLarge), check.evaluator.session():
-        return not check.rule.obstacles and check.confirm(searched)
+        return not check.rule.obstacles and check.confirm(searched, is_alone)
     return False
 
 
@@ -191,7 +200,7 @@ class TemporalCheck:
                 return self._check_all(self._build_native_graph(searched), fairness, properties)
         return self._check_all(self._build_reference_graph(searched), fairness, properties)
 
-    def confirm(self, searched: TlaSearchResult | None) -> bool:
+    def confirm(self, searched: TlaSearchResult | None, is_alone: bool) -> bool:
         fairness, properties = self._translate_all()
         if searched is None or self.has_symmetry:
             searched = search(self.evaluator, TlaSearchOptions(keep_graph=True))
@@ -199,7 +208,7 @@ class TemporalCheck:
             raise KeyboardInterrupt
         if searched.outcome != "complete":
             return False
-        graph = ReferenceGraph(searched, self.translator)
+        graph = RecordedStates(searched, self.translator)
 
         def truth(atom: Atom, edge: Edge) -> bool:
             source, target = edge
@@ -214,6 +223,11 @@ class TemporalCheck:
         for each, formula in properties:
             if behaviours.is_violated(formula, fairness):
                 raise Refuted(f"{each.name} is violated")
+        if is_alone:
+            meter.limit = math.inf
+            # The steps of a fair action have been evaluated with its ENABLED.
+            atoms = {atom for atom in atoms_of(fairness) if not atom.is_action}
+            behaviours.evaluate_everywhere(atoms.union(*(atoms_of(f) for _, f in properties)))
         return True
 
     def _translate_all(self) -> tuple[Formula, list[tuple[Property, Formula]]]:
@@ -229,6 +243,9 @@ class TemporalCheck:
         fairness: Formula,
         properties: list[tuple[Property, Formula]],
     ) -> TemporalOutcome:
+        from spectrace.core.checking.tla.graphs import PartialGraph
+        from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
+
         graph = PartialGraph(built, self.translator)
         self.caveats = [SYMMETRY_CAVEAT.format(len(graph.ends) - 1)] if self.has_symmetry else []
         formula_search = FormulaSearch(graph, fairness)
@@ -252,6 +269,8 @@ class TemporalCheck:
         self, graph: PartialGraph, finder: FormulaSearch, fairness: Formula, formula: Formula
     ) -> TemporalOutcome | None:
         """None if the property holds."""
+        from spectrace.core.checking.tla.graphs import UndefinedAtom
+
         try:
             lasso = finder.find_counterexample(formula)
             return None if lasso is None else self._confirm(graph, lasso, fairness, formula)
@@ -304,6 +323,8 @@ class TemporalCheck:
     def _build_reference_graph(
         self, searched: TlaSearchResult | TlaExploration | None
     ) -> ModelGraph:
+        from spectrace.core.checking.tla.graphs import ReferenceGraph
+
         with self._within_limits():
             if isinstance(searched, TlaSearchResult) and searched.edges and not self.has_symmetry:
                 return ReferenceGraph(searched, self.translator)

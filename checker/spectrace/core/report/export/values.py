@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from spectrace.core.base.graphs import reachable_from
 from spectrace.core.report.export.names import Naming, identifier
 from spectrace.core.report.export.numbers import MAX_INT, ExportError, NumberChecker
-from spectrace.core.spec.semantics.liveness import reachable_from
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.traversal import parts

@@ -14,7 +14,7 @@ from collections.abc import Collection, Iterable
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.spec.semantics.liveness import reachable_from
+from spectrace.core.base.graphs import reachable_from
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.model import InstanceDecl, Model, VarDecl
 from spectrace.core.spec.typed.operators.table import FALSE, apply

@@ -18,10 +18,10 @@ from typing import Any
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import Same, replace
+from spectrace.core.base.graphs import reachable_from
 from spectrace.core.base.source import Span
 from spectrace.core.spec.instantiate.sharing import share_calls
 from spectrace.core.spec.semantics.functions import LazyFunction
-from spectrace.core.spec.semantics.liveness import reachable_from
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import fit
 from spectrace.core.spec.typed.capacities import (

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import cache
 
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.graphs import reachable_from
 from spectrace.core.base.temporal import formulas
 from spectrace.core.base.temporal.evaluation import holds_on_lasso
 from spectrace.core.base.temporal.formulas import Always, And, Atom, Eventually, Formula, Not, Or
@@ -20,7 +21,6 @@ from spectrace.core.spec.semantics.liveness import (
     conditions_met,
     fair_components,
     quantifier_cases,
-    reachable_from,
 )
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import Expr

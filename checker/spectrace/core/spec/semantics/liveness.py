@@ -8,9 +8,9 @@ always enabled, a strongly fair one if it is enabled infinitely often. Stutterin
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import TypeVar
 
 from spectrace.core.base.fast_dataclass import dataclass, field
+from spectrace.core.base.graphs import reachable_from, strong_components
 from spectrace.core.spec.semantics.bounds import is_within_bound
 from spectrace.core.spec.semantics.initial import initial_states
 from spectrace.core.spec.semantics.interpreter import (
@@ -25,7 +25,6 @@ from spectrace.core.spec.typed.ir import Expr
 from spectrace.core.spec.typed.model import Temporal
 from spectrace.core.spec.typed.values import Value
 
-T = TypeVar("T")
 Env = dict[str, Value]
 
 
@@ -171,50 +170,6 @@ SHAPES = {
 
 
 # fair cycles
-
-
-def reachable_from(start: Iterable[T], following: Callable[[T], Iterable[T]]) -> set[T]:
-    """All nodes that can be reached from `start`."""
-    reached = set(start)
-    todo = list(reached)
-    while todo:
-        new = set(following(todo.pop())) - reached
-        reached |= new
-        todo += new
-    return reached
-
-
-def strong_components(
-    nodes: set[int], list_targets: Callable[[int], Iterable[int]]
-) -> Iterator[set[int]]:
-    """The strongly connected components of the subgraph with these nodes (Kosaraju's algorithm)."""
-    before: dict[int, set[int]] = {n: set() for n in nodes}
-    after = {n: nodes.intersection(list_targets(n)) for n in nodes}
-    for n in nodes:
-        for t in after[n]:
-            before[t].add(n)
-    remaining = set(nodes)
-    for n in reversed(_postorder(after)):
-        if n in remaining:
-            part = reachable_from([n], lambda m: before[m] & remaining)
-            remaining.difference_update(part)
-            yield part
-
-
-def _postorder(after: dict[int, set[int]]) -> list[int]:
-    """The nodes in the order in which a depth-first search finishes them."""
-    finished: list[int] = []
-    seen: set[int] = set()
-    todo = [(n, False) for n in after]
-    while todo:
-        n, is_finished = todo.pop()
-        if is_finished:
-            finished.append(n)
-        elif n not in seen:
-            seen.add(n)
-            todo.append((n, True))
-            todo += [(target, False) for target in after[n]]
-    return finished
 
 
 def fair_components(nodes: set[int], graph: ReferenceGraph, visits: set[int]) -> Iterator[set[int]]:

@@ -8,10 +8,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Hashable, Iterator
-from dataclasses import replace
 from itertools import product
 
 from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Source
 from spectrace.core.tla.language import syntax
 from spectrace.core.tla.language.modules import read_module

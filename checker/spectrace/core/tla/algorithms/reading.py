@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterator
 from contextlib import suppress
-from dataclasses import replace
 
 from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Source, Span
 from spectrace.core.tla.algorithms import markers
 from spectrace.core.tla.algorithms.comparison import compare_translation, list_definitions

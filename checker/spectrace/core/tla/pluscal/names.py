@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections import Counter
-from dataclasses import dataclass, replace
 from functools import partial
 from itertools import chain, repeat
 
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.tla.pluscal import syntax
 from spectrace.core.tla.pluscal.layout import Line, substitute
 from spectrace.core.tla.pluscal.syntax import Algorithm, Goto, Routine

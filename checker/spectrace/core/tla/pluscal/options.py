@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.source import Source
 from spectrace.core.tla.pluscal.tokens import SYNTAX, make_token
 

@@ -5,9 +5,9 @@ A step has no `while`, `goto`, `call` or `return`: they become assignments to `p
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import NamedTuple
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.tla.pluscal import syntax
 from spectrace.core.tla.pluscal.layout import Text, join, split_tokens, stack
 from spectrace.core.tla.pluscal.macros import check_arity

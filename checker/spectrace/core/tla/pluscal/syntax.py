@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field, replace
 from typing import Literal, NamedTuple
 
+from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.tla.pluscal.layout import Text
 from spectrace.core.tla.pluscal.tokens import Token
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 
+from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Source
 from spectrace.core.tla.pluscal.labels import add_labels
 from spectrace.core.tla.pluscal.layout import stack
