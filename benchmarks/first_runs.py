@@ -1,9 +1,9 @@
 """The time to a verdict as users meet it: the first run of a spec, later runs, and symmetry.
 
-    python benchmarks/first_runs.py [CASE …] [--repeat N] [--threads N]
+    python benchmarks/first_runs.py [CASE …] [--repeat N] [--threads N] [--clock cpu]
     python benchmarks/first_runs.py --edits [--repeat N] [--baseline OTHER/bin/spectrace]
 
-A first run has a cache with the parser and the search loops, but nothing of its spec.
+A first run has an empty cache, so it also compiles the loops of the search.
 Times are those of the whole process, unless the column says otherwise.
 """
 
@@ -26,38 +26,36 @@ from statistics import median
 from measuring import Measurement, measure
 from tools import spectrace_command
 
+TLA = shlex.quote(str(Path(__file__).resolve().parent / "tla"))
 CASES = {
     "paxos-3": "lamport_paxos -D max_ballot=3",
     "raft-6": "raft -i four_terms -D max_term=6",
     "raft-7": "raft -i four_terms -D max_term=7",
     "raft-five-servers": "raft -i four_terms -D max_term=2 -D Server=5",
     "two_phase_commit-9": "two_phase_commit -D RM=9",
+    "TwoPhaseCommit-6": f"{TLA}/TwoPhaseCommit.tla -D RM={{a,b,c,d,e,f}} --no-deadlock",
+    "TwoPhaseCommit-8": f"{TLA}/TwoPhaseCommit.tla -D RM={{a,b,c,d,e,f,g,h}} --no-deadlock",
+    "PaxosView": f"{TLA}/Paxos.tla --config {TLA}/PaxosView.cfg -D MaxBallot=3 --no-deadlock",
 }
-DEFAULT = ["paxos-3", "raft-6", "two_phase_commit-9"]
+DEFAULT = [
+    "paxos-3",
+    "raft-6",
+    "two_phase_commit-9",
+    "TwoPhaseCommit-6",
+    "TwoPhaseCommit-8",
+    "PaxosView",
+]
 RUNS = ("first", "second", "third")
-UNRELATED = ("peterson", "chang_roberts")  # their checks put the shared parts into the cache
 SPECS = Path(__file__).resolve().parent.parent / "specs"
 EDITED = ("raft", "paxos", "two_phase_commit")
 STAGES = ("first ever", "unchanged", "comment edited", "rule edited")
 GUARD = re.compile(r"^( +require )([^#\n]*[^#\s])", re.MULTILINE)
 
 
-def empty_cache(folder: Path) -> None:
-    """Makes later commands use a cache in this folder, with nothing of the measured specs."""
-    shared = folder / "shared cache"
-    cache = folder / "cache"
-    if not shared.exists():
-        os.environ["SPECTRACE_CACHE_DIR"] = str(shared)
-        for spec in UNRELATED:
-            measure([*spectrace_command(), "check", spec])
-    shutil.rmtree(cache, ignore_errors=True)
-    shutil.copytree(shared, cache)
-    os.environ["SPECTRACE_CACHE_DIR"] = str(cache)
-
-
 def measure_series(command: list[str], folder: Path) -> list[Measurement]:
     """The first runs of a command. Exits if one does not end with `holds`."""
-    empty_cache(folder)
+    shutil.rmtree(folder / "cache", ignore_errors=True)
+    os.environ["SPECTRACE_CACHE_DIR"] = str(folder / "cache")
     runs = [measure(command) for _ in RUNS]
     for run in runs:
         if run.exit_code:
@@ -69,16 +67,17 @@ def print_case(name: str, options: argparse.Namespace, folder: Path) -> None:
     command = [*spectrace_command(), "check", *shlex.split(CASES[name]), "--json"]
     if options.threads:
         command += ["--threads", str(options.threads)]
-    for flags in ([], ["--no-symmetry"]):
+    is_tla = CASES[name].startswith(TLA)  # its configuration decides on symmetry
+    for flags in [[]] if is_tla else [[], ["--no-symmetry"]]:
         series = [measure_series([*command, *flags], folder) for _ in range(options.repeat)]
-        walls = [median(run.wall for run in runs) for runs in zip(*series, strict=True)]
+        times = [median(getattr(run, options.clock) for run in runs) for runs in zip(*series)]
         reports = [json.loads(runs[-1].stdout) for runs in series]
         cells = [
             name,
-            "no" if flags else "yes",
+            "yes" if reports[0]["symmetry"] else "no",
             f"{reports[0]['distinct_states']:,}",
-            *(f"{wall:.2f}" for wall in walls),
-            f"{1.5 * walls[1] + 1:.2f}",
+            *(f"{seconds:.2f}" for seconds in times),
+            f"{1.5 * times[1] + 1:.2f}",
             f"{median(report['cpu_seconds'] for report in reports):.2f}",
         ]
         print("| " + " | ".join(cells) + " |", flush=True)
@@ -150,6 +149,7 @@ def main() -> None:
     parser.add_argument("cases", nargs="*", default=DEFAULT, help=f"any of {', '.join(CASES)}")
     parser.add_argument("--repeat", type=int, default=1, metavar="N", help="medians of N series")
     parser.add_argument("--threads", type=int, metavar="N", help="default: all cores")
+    parser.add_argument("--clock", choices=["wall", "cpu"], default="wall")
     parser.add_argument("--edits", action="store_true", help="measure short checks after edits")
     parser.add_argument("--baseline", metavar="PROGRAM", help="another spectrace, for --edits")
     options = parser.parse_args()

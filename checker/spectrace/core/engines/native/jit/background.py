@@ -39,7 +39,8 @@ FULL_FACTOR = 3  # light effort is skipped unless full effort takes this many ti
 MIN_SPENT = 0.15
 MIN_REMAINING = 0.8
 MAX_SPENT = 3  # or when it has spent this multiple.
-# Without a spare core, a step delays the search, so it needs this much more.
+# Without a spare core, a step delays the search, so it needs this much more. So does light
+# effort, which gains least for its time.
 BUSY_FACTOR = 3
 QUICK_FACTOR = 1.5  # the same for the first step, which gains more
 MAX_WAIT_SECONDS = 1.0
@@ -170,7 +171,7 @@ class BackgroundOptimiser:
         seconds = self._estimate_steps()
         if self._least is Effort.NONE:
             seconds *= QUICK_FACTOR
-        elif self.threads >= self._cores:
+        elif self.threads >= self._cores or Effort.LIGHT in self._steps.values():
             seconds *= BUSY_FACTOR
         is_early = spent >= MIN_SPENT * seconds and remaining >= MIN_REMAINING * seconds
         return is_early or spent >= MAX_SPENT * seconds
