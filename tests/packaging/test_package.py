@@ -14,6 +14,7 @@ import spectrace
 
 FAILING_MODULE = "raise SystemExit('not this one')\n"
 SPEC = (installed.ROOT / "tests" / "cli" / "specs" / "lock.spec").read_text()
+CHECK = ("check", "lock.spec", "--engine", "compiled")  # which imports NumPy and LLVM
 
 
 @pytest.fixture(scope="module")
@@ -95,7 +96,7 @@ def test_the_manual_is_installed(python: Path, tmp_path: Path) -> None:
 
 @pytest.mark.slow
 def test_in_a_repository_with_such_folders(python: Path, repository: Path) -> None:
-    process = run_in([python.with_name("spectrace"), "check", "lock.spec"], repository)
+    process = run_in([python.with_name("spectrace"), *CHECK], repository)
     assert process.returncode == 0 and "holds" in process.stdout, process.stderr
 
 
@@ -114,9 +115,7 @@ def test_with_the_repository_on_the_path(python: Path, repository: Path) -> None
     for name in ("types.py", "typing.py"):
         (repository / name).unlink()
     (repository / "numpy.py").write_text(FAILING_MODULE)
-    process = run_in(
-        [python.with_name("spectrace"), "check", "lock.spec"], repository, PYTHONPATH="."
-    )
+    process = run_in([python.with_name("spectrace"), *CHECK], repository, PYTHONPATH=".")
     assert process.returncode == 0 and "holds" in process.stdout, process.stderr
     process = run_in(
         [python.with_name("spectrace"), "run", "lock.spec", "--simulate", "--duration", "1s"],

@@ -63,7 +63,7 @@ class SpecModel(CheckedModel[SpecConclusion]):
     def flags(self) -> list[str]:
         from spectrace.core.checking.spec.audit_reference import instance_flags
 
-        return instance_flags(self.instance, *self._given)
+        return [*instance_flags(self.instance, *self._given), "--engine", "compiled"]
 
     # ── search ──
 
