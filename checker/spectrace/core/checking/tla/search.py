@@ -50,7 +50,11 @@ if TYPE_CHECKING:
 ONLY_DRAWN = "only the values that were drawn are checked"
 TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
 TRIAL_TERMS = 8_000  # a model with more terms takes longer to compile, and gets a longer trial
-TRIAL_STATES = 5  # with fewer expanded states, its speed is not extrapolated
+TRIAL_STATES = (
+    5  # the first ones are slow, since the evaluator prepares each term for its first use
+)
+TRIAL_SHARE = 1 / 16  # of the time, after which the speed of the further ones is extrapolated
+PENDING_FACTOR = 2  # a cautious guess of the states to come, for each that waits to be expanded
 TRIAL_OVERRUN = 2  # the clock ends it after this many times as long
 
 
@@ -65,14 +69,24 @@ class CpuMeter(Meter):
         self._seconds = seconds
         self._statistics = statistics
         self._started = time.thread_time()
+        self._warm_up: tuple[float, int] | None = None  # its seconds and states
 
     def spend(self, units: int) -> None:
         seconds = time.thread_time() - self._started
-        expanded = self._statistics.distinct - self._statistics.queue
-        if expanded >= TRIAL_STATES and seconds > self._seconds / 4:
-            seconds *= self._statistics.distinct / expanded
-        if seconds > self._seconds:
+        if seconds + self._estimate_rest(seconds) > self._seconds:
             raise WorkLimitExceeded
+
+    def _estimate_rest(self, seconds: float) -> float:
+        waiting = self._statistics.queue
+        expanded = self._statistics.distinct - waiting
+        if not expanded:  # expanding a state takes longer than finding an initial one
+            return PENDING_FACTOR * seconds if waiting > TRIAL_STATES else 0
+        if self._warm_up is None and expanded >= TRIAL_STATES:
+            self._warm_up = seconds, expanded
+        first_seconds, first_states = self._warm_up or (seconds, expanded)
+        if seconds - first_seconds < TRIAL_SHARE * self._seconds or expanded == first_states:
+            return 0
+        return PENDING_FACTOR * waiting * (seconds - first_seconds) / (expanded - first_states)
 
 
 class ModelSearch:

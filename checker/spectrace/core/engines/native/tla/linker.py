@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import threading
+import time
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
@@ -14,7 +15,12 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.core.base.threads import start_thread
-from spectrace.core.engines.native.jit.machine import Effort, create_engine, create_target_machine
+from spectrace.core.engines.native.jit.machine import (
+    Effort,
+    compile_with,
+    create_engine,
+    create_target_machine,
+)
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.kernels.kernel_code import KernelModule, get_kernels
 from spectrace.core.engines.native.tla import (
@@ -70,15 +76,16 @@ JOIN_FACTORS = {
 }  # and if it joins a variable, by whether it may add to the heap
 FLAT_FACTOR = 3  # and at least as so many for flat code, which gains more and compiles faster
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
-LEVEL_FACTOR = 200  # so many times these runs pay for the second level of flat code
+LEVEL_FACTOR = 50  # so many times these runs pay for the second level of flat code
+LEVEL_SECONDS = 4.0  # of CPU time; a check that has taken less may end before that level pays
 RUNS_PER_RETRY = 50  # flat code with more retries is written again
 MIN_RETRIES = 1000
 DOUBT_RETRIES = 20  # a doubt counts as so many
 MAX_FAILURES = 3  # after these, a unit gets general code
 
-# For each level. Flat code is short and straight, so a careful choice of instructions gains only a
-# tenth, and takes twice as long.
-_EFFORTS = {1: Effort.QUICK, 2: Effort.LIGHT}
+# For each level. Flat code is short and straight, so all of LLVM's passes gain only a fifth, and
+# take four times as long.
+_EFFORTS = {1: Effort.QUICK, 2: Effort.FULL}
 _UNROLLED_LINES = {1: 1000, 2: 2500}  # of the longest loop that is unrolled
 
 _DEFINITION = re.compile(r"^define i64 @(\w+)(\(.*?\)) nounwind \{$(.*?)^\}$", re.M | re.S)
@@ -127,6 +134,7 @@ class Linker:
         self._shapes = shapes
         self._fallback = fallback
         self._heap = fallback.heap
+        self._started = time.process_time()
 
     def compile_pending(self) -> None:
         """Compiles the units that have no code yet, and those that they need."""
@@ -152,6 +160,7 @@ class Linker:
     def _list_busy(self, records: NDArray[np.int64], busy_runs: int) -> list[Unit]:
         runs: list[int] = records[:, h.RUNS].tolist()
         retries = records[:, h.RETRIES].tolist()
+        is_long = time.process_time() - self._started >= LEVEL_SECONDS * busy_runs / BUSY_RUNS
 
         def is_busy(unit: Unit, tier: _Tier) -> bool:
             new_runs = runs[unit.number] - tier.runs
@@ -163,7 +172,7 @@ class Linker:
                 )
             if not self._may_flatten(unit):
                 return False
-            is_due = tier.level + 1 in _EFFORTS and weight >= LEVEL_FACTOR * busy_runs
+            is_due = is_long and tier.level + 1 in _EFFORTS and weight >= LEVEL_FACTOR * busy_runs
             return is_due or self._has_failed(unit, runs[unit.number], retries[unit.number])
 
         return [unit for unit, tier in self._tiers.items() if is_busy(unit, tier)]
@@ -197,7 +206,7 @@ class Linker:
             is_cheap = unit.mode is not Mode.REFERENCE and not unit.loop_depth
             unit.skips_memo |= is_missed and is_cheap and bool(unit.keys)
         profile = Profile(runs, hits, frozenset(self._fallback.doubts))
-        modules = {effort: _Module(effort) for effort in (Effort.QUICK, Effort.LIGHT)}
+        modules = {effort: _Module(effort) for effort in (Effort.LIGHT, *_EFFORTS.values())}
         called: set[Unit] = set()
         unused: set[Unit] = set()  # the new code has them only in place, so they may be idle now
         busy = self._list_busy(records, busy_runs)
@@ -284,6 +293,8 @@ def _compile(ir: str, effort: Effort) -> Any:
 
     Inlining and register allocation give the speed; LLVM's usual passes would triple the time.
     """
+    if effort is Effort.FULL:
+        return create_engine(compile_with(ir, effort))
     target = create_target_machine(opt=int(effort is not Effort.NONE))
     module = llvm.parse_assembly(ir)
     module.verify()
@@ -291,8 +302,9 @@ def _compile(ir: str, effort: Effort) -> Any:
         passes = llvm.create_new_module_pass_manager()
         passes.add_always_inliner_pass()
         passes.add_sroa_pass()
-        passes.add_instruction_combine_pass()
-        passes.add_jump_threading_pass()
+        if effort is Effort.LIGHT:  # flat code is folded already
+            passes.add_instruction_combine_pass()
+            passes.add_jump_threading_pass()
         passes.add_simplify_cfg_pass()
         options = llvm.create_pipeline_tuning_options(speed_level=1)
         passes.run(module, llvm.create_pass_builder(target, options))
