@@ -54,6 +54,7 @@ from spectrace.core.tla.semantics.terms import (
 )
 
 PathName = str | os.PathLike[str]
+_LIBRARY_PART = re.compile(r"^(?=(?:RECURSIVE )?\w+(?:\(| ==))", re.MULTILINE)
 _DEFAULT_VALUE = "defaultInitValue"  # of a PlusCal variable without an initial value
 
 
@@ -117,25 +118,33 @@ def load(
 def find_definition(key: str, arities: tuple[int, ...]) -> Term | None:
     """`Model.find_definition`, from Library.tla."""
     name = re.sub(r"\W+", "_", key)
-    if f"\n{name}(" not in _read_library().text:
+    if f"\n{name}(" not in _read_library():
         return None
     parameters = tuple(new_bound(f"p{position}") for position in range(len(arities)))
     arguments = []
     for position, arity in enumerate(arities):
         names = ", ".join("abc"[:arity])
         arguments.append(f"LAMBDA {names} : p{position}[<<{names}>>]" if arity else f"p{position}")
-    body = _load_library().expression(f"{name}({', '.join(arguments)})", parameters)
+    body = _load_library(name).expression(f"{name}({', '.join(arguments)})", parameters)
     return make(Kind.LAMBDA, body, data=parameters)
 
 
 @cache
-def _read_library() -> Source:
-    return make_source("Library.tla", Path(__file__).with_name("Library.tla").read_text("utf-8"))
+def _read_library() -> str:
+    return Path(__file__).with_name("Library.tla").read_text("utf-8")
 
 
-@cache
-def _load_library() -> LoadedSpec:
-    loader = ModuleLoader(_read_library(), [], read_module)
+def _load_library(name: str) -> LoadedSpec:
+    """Only what a definition uses, since all of them take a tenth of a second."""
+    head, *parts = _LIBRARY_PART.split(_read_library().removesuffix("====\n"))
+    needed = {name}
+    kept = ""
+    for part in reversed(parts):  # a definition follows those that it uses
+        words = re.findall(r"\w+", part.removeprefix("RECURSIVE "))
+        if words[0] in needed:
+            needed.update(words)
+            kept = part + kept
+    loader = ModuleLoader(make_source("Library.tla", f"{head}{kept}====\n"), [], read_module)
     return LoadedSpec(loader.load_root(), parse_config(make_source("Library.cfg", "")), loader)
 
 
