@@ -66,5 +66,6 @@ reset by `Machine.forget_values`.
 Fixed types for the stored states were rejected: new shapes of values appear late in a search, and
 each would restart it. Bits for the messages of a set were rejected, since their number is unknown
 and not bounded, and they have no order; parts need neither. A table of whole steps by the variables
-that they read was rejected too: for specs with messages nearly every lookup misses.
+that they read was rejected too: for specs with messages nearly every lookup misses. A memo of
+whether an action has any step gained nothing beside the memos of its guards.
 """

@@ -76,8 +76,8 @@ JOIN_FACTORS = {
 }  # and if it joins a variable, by whether it may add to the heap
 FLAT_FACTOR = 3  # and at least as so many for flat code, which gains more and compiles faster
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
-LEVEL_FACTOR = 50  # so many times these runs pay for the second level of flat code
-LEVEL_SECONDS = 4.0  # of CPU time; a check that has taken less may end before that level pays
+LEVEL_FACTOR = 100  # so many times these runs pay for the second level of flat code
+LEVEL_RATIO = 35  # and so many times the CPU time that LLVM has taken for the first
 RUNS_PER_RETRY = 50  # flat code with more retries is written again
 MIN_RETRIES = 1000
 DOUBT_RETRIES = 20  # a doubt counts as so many
@@ -135,6 +135,7 @@ class Linker:
         self._fallback = fallback
         self._heap = fallback.heap
         self._started = time.process_time()
+        self._first_level_seconds = 0.0
 
     def compile_pending(self) -> None:
         """Compiles the units that have no code yet, and those that they need."""
@@ -160,7 +161,8 @@ class Linker:
     def _list_busy(self, records: NDArray[np.int64], busy_runs: int) -> list[Unit]:
         runs: list[int] = records[:, h.RUNS].tolist()
         retries = records[:, h.RETRIES].tolist()
-        is_long = time.process_time() - self._started >= LEVEL_SECONDS * busy_runs / BUSY_RUNS
+        least_seconds = LEVEL_RATIO * self._first_level_seconds * min(busy_runs / BUSY_RUNS, 1)
+        is_long = time.process_time() - self._started >= least_seconds
 
         def is_busy(unit: Unit, tier: _Tier) -> bool:
             new_runs = runs[unit.number] - tier.runs
@@ -241,7 +243,10 @@ class Linker:
         install()
 
     def _install(self, module: _Module) -> None:
+        started = time.thread_time()
         engine = _compile(module.write(), module.effort)
+        if module.effort is _EFFORTS[1]:
+            self._first_level_seconds += time.thread_time() - started
         self._engines.append(engine)
         for unit in module.functions:
             address = engine.get_function_address(f"unit{unit.number}")

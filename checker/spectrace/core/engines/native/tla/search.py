@@ -31,7 +31,6 @@ REHEARSED_STATES = 10_000
 TRIAL_SECONDS = 1.0  # a search that has taken longer does not start again to split variables
 LATE_FACTOR = 5  # nor one with so many times `split_after` states
 MIN_REMAINING = 0.5  # nor one with less work to do, as a multiple of the work that is done
-MUCH_REMAINING = 8  # with this much, a smaller gain is worth it too
 
 
 class TlaMemorySearch(MemorySearch):
@@ -114,7 +113,7 @@ class TlaMemorySearch(MemorySearch):
         may_restart = self._machine.heap.has_room and not self._machine.fallback.has_had_effects
         if is_early and may_restart and remaining >= MIN_REMAINING:
             rows = np.concatenate([*self.states()])
-            self.partitions = choose_partitions(self._machine, rows, remaining >= MUCH_REMAINING)
+            self.partitions = choose_partitions(self._machine, rows, remaining)
         self.split_after = None
         return bool(self.partitions) or self.is_trial
 

@@ -16,7 +16,9 @@ from spectrace.core.engines.native.tla.partition import Partition
 # A variable with more states for each of its values is better left whole.
 STATES_PER_COLLECTION = 3
 STATES_PER_FUNCTION = 8  # whose domain is constant, so that its parts cost little
-MIN_HEAP_BYTES = 40  # for each state; with less, only the functions of a long search are split
+MIN_HEAP_BYTES = 40  # for each state; with less, only such functions are split
+SOME_REMAINING = 1.5  # and only with this much work to do, as a multiple of the work that is done
+MUCH_REMAINING = 8  # with this much, a smaller gain is worth it too
 MAX_PARTS = 6
 MAX_SAMPLED = 1500  # values of a variable
 MAX_ITEMS = 200  # of a value, on average
@@ -29,8 +31,9 @@ Hashes = NDArray[np.uint64]
 """For each value and each n, a hash of its entries for the first n keys."""
 
 
-def choose_partitions(machine: Machine, rows: Rows, is_long: bool) -> list[Partition]:
+def choose_partitions(machine: Machine, rows: Rows, remaining: float) -> list[Partition]:
     """The rows must have no split variable."""
+    is_long = remaining >= MUCH_REMAINING
     ids = np.ascontiguousarray(rows[:, machine.key_words :]).view(np.uint32)
     is_filling = machine.heap.words[h.TOP] >= MIN_HEAP_BYTES * len(rows)
     columns = [sorted(set(ids[:, place].tolist())) for place in machine.layout.places]
@@ -39,7 +42,7 @@ def choose_partitions(machine: Machine, rows: Rows, is_long: bool) -> list[Parti
     is_urgent &= is_long or not machine.model.action_properties  # these would take most of the time
     partitions = {}
     with machine.borrow() as context:
-        for index, values in enumerate(columns if is_urgent or is_long else []):
+        for index, values in enumerate(columns if is_urgent or remaining >= SOME_REMAINING else []):
             sample = values[:: 1 + len(values) // MAX_SAMPLED]
             if any(value & h.SCALAR_BITS for value in sample):
                 continue
