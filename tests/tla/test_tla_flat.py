@@ -227,7 +227,7 @@ def draw_nested_actions(rng: random.Random) -> tuple[str, str]:
 
     def draw(depth: int, names: list[str], earlier: int) -> str:
         p, other = rng.choice(names), f"A{rng.randrange(earlier or 1)}"
-        kind = rng.choice(["step", "reset"] + ["or", "exists", "or", "guard"] * depth)
+        kind = rng.choice(["step", "reset"] + ["or", "exists", "subset", "guard", "guard"] * depth)
         if kind == "step":
             value = rng.choice([f"Marks({p})", f"Cardinality({{x + q : q \\in 2..{p}}})", p])
             guard = f"(x + y) % {rng.choice([3, 5, 7])} # {p}"
@@ -237,6 +237,11 @@ def draw_nested_actions(rng: random.Random) -> tuple[str, str]:
         if kind == "exists":
             name = f"p{depth}"
             return f"(\\E {name} \\in 1..3 : {draw(depth - 1, [*names, name], earlier)})"
+        if kind == "subset":
+            name, size = f"S{depth}", f"Cardinality(S{depth})"
+            test = rng.choice([f"{size} = y", f"x % 4 \\in {name}", f"3 \\div (3 - {size}) > y"])
+            body = draw(depth - 1, [*names, size], earlier)
+            return f"(\\E {name} \\in SUBSET (0..(x + {p}) % 3) : {test} /\\ {body})"
         first, second = (draw(depth - 1, names, earlier) for _ in range(2))
         if kind == "or":
             return f"({first} \\/ {second})"
@@ -290,6 +295,18 @@ def test_the_image_of_an_empty_set_in_a_crowded_heap(monkeypatch: pytest.MonkeyP
     monkeypatch.setattr(Heap, "has_room", False)
     module = WHEEL.replace("x = 0 /\\ y = 0", "x = 0 /\\ y = <<>>")
     assert compare(module, "INIT Init NEXT Spread", EAGER)
+
+
+@pytest.mark.parametrize("step", ["\\E S \\in SUBSET x : x' = S", "x' \\subseteq x"])
+def test_enabled_lists_only_the_subsets_that_it_needs(step: str) -> None:
+    module = module_text(rf"""
+VARIABLE x
+Init == x = 1..14
+Next == Cardinality(x) < 18 /\ x' = x \cup {{Cardinality(x) + 1}}
+Inv == ENABLED (({step}) /\ Cardinality(x') = 1)
+""")
+    exploration = compare(module, "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE")
+    assert exploration and exploration.machine.heap.words[h.TOP] < 1 << 14
 
 
 def test_pivots_survive_json() -> None:

@@ -7,6 +7,7 @@ show the difference.
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
 from functools import partial, reduce
 
@@ -196,6 +197,8 @@ def _solve_in(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
 
     if goal.draws_values:
         shuffle_elements(code, collection, visit)
+    elif _needs_few_subsets(collection, goal):
+        _visit_subsets(code, collection, visit)
     else:
         elements, size = list_set(code, collection)
         code.loop(size, lambda index: visit(code.call("item", elements, index)))
@@ -221,9 +224,30 @@ def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards
 
     if goal.draws_values:
         shuffle_elements(code, term.operands[0], bind_and_visit)
+    elif _needs_few_subsets(term.operands[0], goal):
+        _visit_subsets(code, term.operands[0], bind_and_visit)
     else:
         passes = _has_way if goal.missing else None
         code.each(name, *code.list_candidates(term, goal.missing, passes), visit)
+
+
+def _needs_few_subsets(collection: Term, goal: Goal) -> bool:
+    """An ENABLED ends at its first step, so it is a waste to list all subsets in each state."""
+    is_varying = bool(collection.free) and not collection.has_effects
+    return goal.is_test and collection.kind is Kind.POWERSET and is_varying
+
+
+def _visit_subsets(code: Emitter, powerset: Term, visit: Callable[[Operand], Operand]) -> None:
+    """Lists them size by size, which is TLC's order."""
+    elements, count = list_set(code, powerset.operands[0])
+
+    def visit_size(size: Operand) -> Operand:
+        subsets = code.call("subsets_of_size", code.to_id(size), elements)
+        number = code.call("count_elements", subsets)
+        code.loop(number, lambda index: visit(code.call("item", subsets, index)))
+        return code.check("has_stopped")
+
+    code.loop(code.compute(f"add i64 {count}, 1"), visit_size)
 
 
 def _can_enter(code: Emitter, call: Term, rest: Conjuncts, goal: Goal) -> bool:

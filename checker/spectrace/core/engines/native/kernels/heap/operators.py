@@ -416,6 +416,10 @@ def powerset(context, elements):
 
 @kernel(BINARY)
 def subsets_of_size(context, size, elements):
+    entry = cache_entry(context, elements, size, POWERSET)
+    result = read_cache(entry, elements, size, POWERSET) if size else 0  # 0 would mean all sizes
+    if result:
+        return result
     if not is_small(size) or not is_set(elements) or length_of(context, elements) > MAX_MASK_BITS:
         return raise_doubt(context)
     n = length_of(context, elements)
@@ -427,7 +431,7 @@ def subsets_of_size(context, size, elements):
             if count > fields.MAX_ITEMS:
                 return raise_doubt(context)
         push_subsets(context, elements, to_number(size))
-    return intern(context, first, NO_DOMAIN)
+    return write_cache(context, entry, elements, size, POWERSET, intern(context, first, NO_DOMAIN))
 
 
 @kernel(BINARY)

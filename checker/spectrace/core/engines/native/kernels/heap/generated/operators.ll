@@ -1,4 +1,4 @@
-; made from 9feb4c5f9eca3f34e714691ff86387e948244c5a7f3dfc6c2a081dc75cddbe2d
+; made from eae7ecb3adc53ca9d1b6d1730749a460124fe3e59a62970c871a57097d6e7d3e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
 @1 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
@@ -11966,80 +11966,117 @@ define i64 @powerset(i64 %0, i64 %1) nounwind {
 define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca ptr, align 8
   %5 = alloca i64, align 8
-  %6 = and i64 %1, 1
-  %7 = icmp ne i64 %6, 0
-  %8 = and i64 %2, 7
-  %9 = icmp eq i64 %8, 0
-  %10 = select i1 %7, i1 %9, i1 false
-  br i1 %10, label %11, label %20
-11:
-  %12 = add i64 %0, 32
-  %13 = inttoptr i64 %12 to ptr
-  %14 = shl nsw i64 %2, 1
-  %15 = load i64, ptr %13, align 8
-  %16 = add nsw i64 %15, %14
-  %17 = inttoptr i64 %16 to ptr
-  %18 = load i32, ptr %17, align 4
-  %19 = icmp ugt i32 %18, 123
-  br i1 %19, label %20, label %25
-20:
-  %21 = add i64 %0, 40
-  %22 = inttoptr i64 %21 to ptr
+  %6 = shl i64 %1, 32
+  %7 = or i64 %2, %6
+  %8 = icmp eq i64 %1, 0
+  br i1 %8, label %46, label %9
+9:
+  %10 = add nsw i64 %0, 35652096
+  %11 = xor i64 %7, -7046029254386353131
+  %12 = zext i64 %11 to i128
+  %13 = mul nuw i128 %12, 15485907386658061737
+  %14 = lshr i128 %13, 64
+  %15 = xor i128 %14, %13
+  %16 = trunc i128 %15 to i64
+  %17 = and i64 %16, 262128
+  %18 = add nsw i64 %10, %17
+  %19 = add i64 %18, 8
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = inttoptr i64 %18 to ptr
   %23 = load i64, ptr %22, align 8
-  %24 = or i64 %23, 1
-  store i64 %24, ptr %22, align 8
-  br label %62
-25:
-  %26 = lshr i32 %18, 1
-  %27 = zext nneg i32 %26 to i64
-  %28 = add i64 %0, 48
-  %29 = inttoptr i64 %28 to ptr
-  %30 = load i64, ptr %29, align 8
-  %31 = shl i64 %1, 32
-  %32 = ashr i64 %31, 33
-  %33 = icmp slt i64 %32, 0
-  %34 = icmp sgt i64 %32, %27
-  %35 = select i1 %33, i1 true, i1 %34
-  br i1 %35, label %46, label %48
-36:
-  %37 = phi i64 [ 0, %48 ], [ %53, %51 ]
-  %38 = phi i64 [ %50, %48 ], [ %52, %51 ]
-  %39 = phi i64 [ 1, %48 ], [ %59, %51 ]
-  %40 = icmp sgt i64 %38, 0
-  br i1 %40, label %51, label %61
-41:
-  %42 = add i64 %0, 40
+  %24 = and i64 %21, 4294967295
+  %25 = icmp ne i64 %23, %7
+  %26 = icmp ne i64 %24, 58
+  %27 = or i1 %25, %26
+  %28 = lshr i64 %21, 32
+  %29 = icmp eq i64 %28, 0
+  %30 = or i1 %29, %27
+  br i1 %30, label %31, label %94
+31:
+  %32 = and i64 %1, 1
+  %33 = icmp ne i64 %32, 0
+  %34 = and i64 %2, 7
+  %35 = icmp eq i64 %34, 0
+  %36 = select i1 %33, i1 %35, i1 false
+  br i1 %36, label %37, label %46
+37:
+  %38 = add i64 %0, 32
+  %39 = inttoptr i64 %38 to ptr
+  %40 = shl nsw i64 %2, 1
+  %41 = load i64, ptr %39, align 8
+  %42 = add nsw i64 %41, %40
   %43 = inttoptr i64 %42 to ptr
-  %44 = load i64, ptr %43, align 8
-  %45 = or i64 %44, 1
-  store i64 %45, ptr %43, align 8
-  br label %62
+  %44 = load i32, ptr %43, align 4
+  %45 = icmp ugt i32 %44, 123
+  br i1 %45, label %46, label %51
 46:
-  store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %0, i64 %30, i64 0)
-  %47 = load i64, ptr %5, align 8
-  br label %62
-48:
-  %49 = sub nsw i64 %27, %32
-  %50 = tail call i64 @llvm.smin.i64(i64 %49, i64 %32)
-  br label %36
+  %47 = add i64 %0, 40
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i64, ptr %48, align 8
+  %50 = or i64 %49, 1
+  store i64 %50, ptr %48, align 8
+  br label %94
 51:
-  %52 = add nsw i64 %38, -1
-  %53 = add nuw nsw i64 %37, 1
-  %54 = sub nsw i64 %27, %37
-  %55 = mul nsw i64 %39, %54
-  %56 = sdiv i64 %55, %53
-  %57 = srem i64 %55, %53
-  %58 = ashr i64 %57, 63
-  %59 = add i64 %58, %56
-  %60 = icmp sgt i64 %59, 16777216
-  br i1 %60, label %41, label %36
+  %52 = lshr i32 %44, 1
+  %53 = zext nneg i32 %52 to i64
+  %54 = add i64 %0, 48
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = ashr i64 %6, 33
+  %58 = icmp slt i64 %57, 0
+  %59 = icmp sgt i64 %57, %53
+  %60 = select i1 %58, i1 true, i1 %59
+  br i1 %60, label %71, label %77
 61:
-  call fastcc void @16(ptr %4, i64 %0, i64 %2, i64 %32)
-  br label %46
-62:
-  %63 = phi i64 [ %47, %46 ], [ 0, %41 ], [ 0, %20 ]
-  ret i64 %63
+  %62 = phi i64 [ 0, %77 ], [ %82, %80 ]
+  %63 = phi i64 [ %79, %77 ], [ %81, %80 ]
+  %64 = phi i64 [ 1, %77 ], [ %88, %80 ]
+  %65 = icmp sgt i64 %63, 0
+  br i1 %65, label %80, label %90
+66:
+  %67 = add i64 %0, 40
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i64, ptr %68, align 8
+  %70 = or i64 %69, 1
+  store i64 %70, ptr %68, align 8
+  br label %94
+71:
+  store i64 0, ptr %5, align 8
+  call fastcc void @6(ptr %5, i64 %0, i64 %56, i64 0)
+  %72 = load i64, ptr %5, align 8
+  %73 = add i64 %0, 40
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i64, ptr %74, align 8
+  %76 = icmp eq i64 %75, 0
+  br i1 %76, label %91, label %94
+77:
+  %78 = sub nsw i64 %53, %57
+  %79 = tail call i64 @llvm.smin.i64(i64 %78, i64 %57)
+  br label %61
+80:
+  %81 = add nsw i64 %63, -1
+  %82 = add nuw nsw i64 %62, 1
+  %83 = sub nsw i64 %53, %62
+  %84 = mul nsw i64 %64, %83
+  %85 = sdiv i64 %84, %82
+  %86 = srem i64 %84, %82
+  %87 = ashr i64 %86, 63
+  %88 = add i64 %87, %85
+  %89 = icmp sgt i64 %88, 16777216
+  br i1 %89, label %66, label %61
+90:
+  call fastcc void @16(ptr %4, i64 %0, i64 %2, i64 %57)
+  br label %71
+91:
+  store i64 %7, ptr %22, align 8
+  %92 = shl i64 %72, 32
+  %93 = or disjoint i64 %92, 58
+  store i64 %93, ptr %20, align 8
+  br label %94
+94:
+  %95 = phi i64 [ %28, %9 ], [ 0, %66 ], [ 0, %46 ], [ %72, %71 ], [ %72, %91 ]
+  ret i64 %95
 }
 define internal fastcc void @17(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8

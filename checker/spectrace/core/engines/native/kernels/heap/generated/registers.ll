@@ -1,4 +1,4 @@
-; made from eb67c46ff0ca173d98846f80015c455bea58c5aefd8293b16e74541ec5e58b60
+; made from 0922ef50a4b4f2dc6844d28c82bdf8e79ccbc2dd337092b39a3d25b74510d6bf
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1

@@ -1,4 +1,4 @@
-; made from 1f49a938449166c052793ed45b748faa8c8c527228e0d1ace3faf99b5a893ade
+; made from 05ee365d29e7cbdfbb8efaf5f92e44abe66ecc42b0a4d23d7eaa71cd0904be07
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
