@@ -139,7 +139,8 @@ class BackgroundWalks:
 
     def _grant_share(self, progress: Progress) -> None:
         seconds = perf_counter() - self._started
-        if min(seconds, time.process_time() - self._cpu_started) < START_SECONDS:
+        # Compiling does not count, or a first run would start walks that later ones do not need.
+        if min(progress.seconds, time.process_time() - self._cpu_started) < START_SECONDS:
             return
         if len(progress.levels) >= MIN_LEVELS and max(progress.levels) <= NARROW_LEVEL:
             return
