@@ -174,6 +174,18 @@ def test_a_variable_may_be_read_early_on_a_path_that_cannot_be_taken(prove, test
     assert prove(module).verdict == verdict
 
 
+def test_a_choose_in_a_recursive_initial_value_is_refused(prove):
+    body = r"""
+        CONSTANT Node VARIABLE x
+        Depth[n \in 0..2] == IF n = 0 THEN CHOOSE k \in 1..2 : TRUE ELSE Depth[n - 1] + 1
+        Init == x = Depth[2]
+        Next == x' = x
+        Safe == x > 0
+        """
+    with pytest.raises(UnsupportedError, match="recursive"):
+        prove(body, NODES)
+
+
 def test_an_assignment_for_all_elements_is_refused(prove):
     module = r"CONSTANT Node VARIABLE x Init == x = 0 Next == \A n \in Node : x' = 1 Safe == x < 2"
     with pytest.raises(UnsupportedError, match="no value yet"):

@@ -75,10 +75,15 @@ def loosen_choices(condition: Term, variables: Sequence[Term], loosened: list[Te
     if condition.kind not in (Kind.EQUAL, Kind.IN) or condition.operands[0] not in variables:
         return condition
 
+    def is_replaceable(values: Term, part: Term) -> bool:
+        return not forms.is_same(forms.replace_part(values, part, forms.UNDEFINED), values)
+
     def loosen(values: Term) -> Term:
         parts = (x for x in walk([values]) if x.kind is Kind.CHOOSE)
         innermost = (x for x in parts if all(y.kind is not Kind.CHOOSE for y in walk(x.operands)))
-        choose = next((x for x in innermost if x.free.issubset(variables)), None)
+        closed = (x for x in innermost if x.free.issubset(variables))
+        # One in the body of a recursive function cannot be replaced.
+        choose = next((x for x in closed if is_replaceable(values, x)), None)
         if choose is None:
             return values
         loosened.append(choose)
