@@ -9,6 +9,7 @@ from functools import cache
 from itertools import combinations, combinations_with_replacement, product
 from math import inf
 from pathlib import Path
+from textwrap import dedent
 
 import numpy as np
 import pytest
@@ -24,6 +25,8 @@ from spectrace.proofs.lemmas import derived
 from spectrace.proofs.lemmas.atoms import load_with_lines
 from spectrace.proofs.lemmas.backward import Statistics
 from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.focus import Focus
+from spectrace.proofs.lemmas.instances import SmallInstance
 from spectrace.proofs.lemmas.integers import can_be_written
 from spectrace.proofs.lemmas.pool import ClausePool, Language, StateSets
 from spectrace.proofs.lemmas.search import ClauseSearch
@@ -99,6 +102,39 @@ def test_walks_reach_nearly_all_reachable_states_and_no_others():
                 todo.append(outcome.state)
     sampled = {frozenset(decode(small, row).items()) for row in states}
     assert sampled <= reachable and len(sampled) == len(states) > 0.95 * len(reachable)
+
+
+def test_an_exploration_stays_in_the_reachable_states_and_finds_rare_ones():
+    text = """
+        protocol ladder
+        var rung: 0..30 = 0
+        action Climb
+            require rung < 30
+            rung := rung + 1
+        action Fall
+            rung := 0
+        instance one:
+        """
+    instance = bind(load_model(Source("ladder.spec", dedent(text))))
+    small = SmallInstance(Induction(instance), {}, inf)
+    states = small.walker.explore(small.to_bits({"rung": 0}))
+    assert {decode(small, row)["rung"] for row in states} == set(range(31))
+
+
+def test_a_focus_has_the_atoms_that_the_step_reads():
+    search, _, _ = prepare()
+    atoms = search.atoms
+    texts = {i: x.meaning.pattern.text for i, x in enumerate(atoms) if hasattr(x.meaning, "expr")}
+    (chief,) = (i for i, text in texts.items() if text == "chief == none")
+    focus = Focus(MODEL, atoms)
+
+    def list_names(action):
+        selected = focus.select(Clause((), ((chief, (), True),)), action)
+        words = ("chief", "left", "Vote")
+        return {word for word in words for i in selected if word in texts.get(i, "")}
+
+    assert list_names("Win") == {"chief", "Vote"} and list_names("Leave") == {"chief", "left"}
+    assert list_names(None) == {"chief", "left", "Vote"}
 
 
 def test_a_stable_condition_with_two_literals_is_an_atom():

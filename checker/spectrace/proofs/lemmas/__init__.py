@@ -17,7 +17,8 @@ is text, which is proved like written lemmas. A bug in the search can only miss 
   text (terms.py, phrases.py), and from what holds in the samples (relations.py, derived.py).
 - pool.py finds a clause. The bad state fixes the polarity of every literal, so this is a small
   hitting-set problem, and no candidates are listed as in DuoAI (Yao et al., OSDI 2022).
-- backward.py runs the loop above, and search.py allows longer clauses when it is stuck.
+- backward.py runs the loop above, and search.py allows longer clauses when it is stuck. If it is
+  swamped by false ones, it begins again with the atoms that focus.py selects for each bad state.
 - find.py tries the proof for any size. If that fails, it adds larger instances, and then does
   without the lemma that failed.
 """

@@ -17,8 +17,9 @@ import numpy as np
 from spectrace.core.interface.spec import Instance
 from spectrace.proofs.lemmas.circuit import Flags
 from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.focus import Focus
 from spectrace.proofs.lemmas.instances import Table
-from spectrace.proofs.lemmas.pool import ClausePool, StateSets
+from spectrace.proofs.lemmas.pool import ClausePool, Selection, StateSets
 from spectrace.proofs.lemmas.queries import InstanceQueries, Target
 from spectrace.proofs.smt.cti import Cti
 
@@ -30,6 +31,10 @@ FOLLOWED_STATES = 1000  # are sampled from a state that cannot be excluded
 
 class Inexpressible(Exception):
     """No set of clauses of the language proves the properties."""
+
+
+class Swamped(Exception):
+    """Each clause needs further ones, with no end in sight."""
 
 
 @dataclass
@@ -49,10 +54,18 @@ class Statistics:
 
 
 class Backward:
-    """One search. It keeps its clauses and their proofs when it gets a larger pool."""
+    """One search. It keeps its clauses and their proofs when it gets a larger pool.
 
-    def __init__(self, pool: ClausePool, statistics: Statistics) -> None:
+    effort: the most counterexamples that it tries to exclude.
+    focus: if given, it takes more care over each of them.
+    """
+
+    def __init__(
+        self, pool: ClausePool, statistics: Statistics, effort: int, focus: Focus | None = None
+    ) -> None:
         self.pool = pool
+        self.limit = statistics.counterexamples + effort
+        self.focus = focus
         self.statistics = statistics
         self.clauses: list[Clause] = []  # they hold in the samples
         self.wanted: list[Clause] = []  # those of them to keep even if no proof uses them
@@ -65,9 +78,10 @@ class Backward:
     def run(self, instances: Sequence[InstanceQueries]) -> list[Clause]:
         """Few clauses that complete the proofs of all instances.
 
-        Raises Inexpressible, TimeLimitExceeded.
+        Raises Inexpressible, Swamped, TimeLimitExceeded.
         """
-        if self.wanted:  # a minimal set would count where the proof for any size cannot
+        # A minimal set would count where the proof for any size cannot, or take long to find.
+        if self.wanted or self.focus:
             self._close(instances)
             return self._needed(instances)
         self._close(instances[:1])
@@ -113,38 +127,58 @@ class Backward:
 
     def _discharge(self, target: Target, queries: InstanceQueries, needed: list[Clause]) -> None:
         """Proves a target, preferably from the clauses that are needed anyway, or gives it up."""
+        if self.focus:  # the others are mostly false, and slow the solver down
+            self.clauses = [x for x in self.clauses if x in needed or len(x.literals) == 1]
         core = queries.prove(target, needed)
         if core is None:
             core = queries.prove(target, self.clauses)
         while core is None:
+            if self.statistics.counterexamples >= self.limit:
+                raise Swamped
+            selected = None
+            if self.focus:
+                queries.simplify(target, self.clauses)
+                selected = self.focus.select(target, queries.name_action(target))
             step = queries.counterexample()
-            clause = self._exclude(queries, step.before)
+            clause = self._exclude(queries, step.before, selected)
             if clause is None and isinstance(target, Clause):
-                self._admit(queries, step.after)
+                self._admit(queries, step.after, target if self.focus else None)
                 return
             if clause is None:
                 self._obstacle = queries, step.before
                 raise Inexpressible
             self.clauses.append(clause)
             core = queries.prove(target, self.clauses)
+        if self.focus and not core.issubset(needed):
+            core = self._grow(target, queries, core, needed)
         self.proofs[target, queries] = self._shrink(target, queries, core, needed)
 
-    def _exclude(self, queries: InstanceQueries, state: Flags) -> Clause | None:
+    def _exclude(
+        self, queries: InstanceQueries, state: Flags, selected: Selection | None = None
+    ) -> Clause | None:
         self.statistics.counterexamples += 1
         recent = self._counterexamples.setdefault(queries, [])
         recent.insert(0, state)
         del recent[RECENT_COUNTEREXAMPLES:]
         table = queries.small.tabulate(np.concatenate(recent))
-        return self.pool.find_excluding(queries.small, table)
+        return self.pool.find_excluding(queries.small, table, selected)
 
-    def _admit(self, queries: InstanceQueries, state: Flags) -> None:
-        """Adds a state and its successors to the samples."""
+    def _admit(self, queries: InstanceQueries, state: Flags, doubted: Clause | None = None) -> None:
+        """Adds a state and its successors to the samples.
+
+        doubted: the clause to ban instead if they have a violation. Atoms outside the focus may
+        exclude them.
+        """
         small = queries.small
         states = small.walker.sample(state, FOLLOWED_STATES).states
-        if small.has_violation(states):
+        if not small.has_violation(states):
+            self._add_samples(small.tabulate(states))
+        elif doubted:
+            self.pool.banned.add(doubted)
+            self.give_up([doubted])
+        else:
             self._obstacle = queries, states
             raise Inexpressible
-        self._add_samples(small.tabulate(states))
 
     def _add_samples(self, table: Table) -> None:
         self.pool.samples.add(table)
@@ -201,6 +235,19 @@ class Backward:
                 smaller = queries.prove(target, [*free, *others])
                 core = core if smaller is None else smaller
         return core
+
+    def _grow(
+        self, target: Target, queries: InstanceQueries, core: frozenset[Clause], given: list[Clause]
+    ) -> frozenset[Clause]:
+        """A smaller core, built from below: in a large instance, proofs take longer than failures.
+
+        The latest clauses come first, since the earlier ones were not enough.
+        """
+        while (used := queries.prove(target, given)) is None:
+            bad = StateSets([queries.small.tabulate(queries.counterexample().before)])
+            latest = (clause for clause in reversed(self.clauses) if clause in core)
+            given = [*given, next(x for x in latest if not self.pool.holds(x, bad))]
+        return used
 
     def _minimise(self, instances: Sequence[InstanceQueries]) -> None:
         """Changes the proofs so that they do without as many clauses as possible."""

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import chain, combinations, permutations, product
 
-from spectrace.proofs.lemmas.atoms import Atom, Literal
+from spectrace.proofs.lemmas.atoms import Atom, Literal, Quantified
 
 
 @dataclass(frozen=True, order=True)
@@ -19,6 +19,11 @@ class Clause:
     def cost(self, atoms: Sequence[Atom]) -> int:
         """How complex it is."""
         return len(self.types) + sum(atoms[atom].costs[sign] for atom, _, sign in self.literals)
+
+    def has_exists(self, atoms: Sequence[Atom]) -> bool:
+        return any(
+            sign and isinstance(atoms[i].meaning, Quantified) for i, _, sign in self.literals
+        )
 
     def normalise(self) -> Clause:
         """The same clause, in a form that does not depend on the order of variables or literals."""

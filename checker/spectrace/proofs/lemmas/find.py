@@ -28,7 +28,7 @@ from spectrace.core.interface.spec import Instance, Model, SpecReport, bind, ir,
 from spectrace.proofs.any_size import UnboundedAttempt, prepare
 from spectrace.proofs.induction import FIRST_TIMEOUT, Attempt
 from spectrace.proofs.lemmas.atoms import Atom, load_with_lines
-from spectrace.proofs.lemmas.backward import Inexpressible, Statistics
+from spectrace.proofs.lemmas.backward import Inexpressible, Statistics, Swamped
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.flow import without_unused
 from spectrace.proofs.lemmas.gaps import GENERAL_GAP, describe_gaps, find_suspects
@@ -69,6 +69,7 @@ VIOLATED = "a property is violated"
 OVERFITTED = "the lemmas that were found suffice only for small sizes and numbers"
 UNPROVED = "small instances need no further lemma, but the proof for any size fails"
 LARGE_NUMBERS = "the numbers in the spec are too large to search, and smaller ones break it"
+SWAMPED = "each lemma that was tried needs further ones"
 INEXPRESSIBLE = "there is a counterexample to induction that no such lemma excludes"
 
 
@@ -179,7 +180,7 @@ def prove_with_search(
             with recording_bugs(errors, "hint"), suppress(*STOPS), enforce_deadline(end):
                 search.suspects = find_suspects(proof.cti_instance, proof.cti.trace.initial, end)
         search.gaps = describe_gaps(instance.model, search.suspects, unbounded)
-        if search.failure in (INEXPRESSIBLE, OVERFITTED) and not search.gaps:
+        if search.failure in (INEXPRESSIBLE, OVERFITTED, SWAMPED) and not search.gaps:
             search.gaps = [GENERAL_GAP]
     return proof, search
 
@@ -287,7 +288,7 @@ class Finder:
             if copy is not self.sizes.given:
                 self.sizes = SizeChooser(copy, self.unbounded, bool(numbers))
             failure = self._search_copy()
-            if failure in (None, INEXPRESSIBLE):
+            if failure in (None, INEXPRESSIBLE, SWAMPED):
                 break
         return failure
 
@@ -312,6 +313,8 @@ class Finder:
             return f"{VIOLATED} at {sizes}" if sizes else VIOLATED
         except Inexpressible:
             return INEXPRESSIBLE
+        except Swamped:
+            return SWAMPED
 
     def _start_search(self) -> ClauseSearch:
         decl = self.model.instances.get(self.instance.name)
@@ -430,9 +433,12 @@ class Finder:
             search.ban([self._blame(proof)])
 
     def _is_stuck(self, proof: Proof) -> bool:
-        """Has the solver left a query about a found lemma undecided?"""
-        targets = [answer.query.target for answer in proof.status("unknown")]
-        return not proof.status("refuted") and any(x in self.names for x in targets[:1])
+        """Has the solver left a found lemma undecided, or refuted one that has an `exists`?"""
+        assert self.search is not None
+        if not proof.status("refuted"):
+            return any(x.query.target in self.names for x in proof.status("unknown")[:1])
+        failed = self.names.get(proof.status("refuted")[0].query.target or "")
+        return failed is not None and failed.has_exists(self.search.atoms)
 
     def _try_larger(
         self, search: ClauseSearch, larger: Iterator[Instance], clauses: list[Clause], proof: Proof
@@ -529,7 +535,8 @@ class Finder:
         for queries in self.search.instances:
             queries.small.end = self.last_end
         with suppress(TimeLimitExceeded, MemoryLimitExceeded), enforce_deadline(self.last_end):
-            for clauses in self.search.salvage(self.sizes.may_overfit):
+            only_short = self.sizes.may_overfit or self.result.failure == SWAMPED
+            for clauses in self.search.salvage(only_short):
                 self._name_lemmas(clauses)
 
     def _instance_with_lemmas(self) -> Instance:

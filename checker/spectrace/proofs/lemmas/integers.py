@@ -102,3 +102,14 @@ def without_stand_in(expr: ir.Expr) -> ir.Expr:
         return replace(e, type=open_type(e.type)) if isinstance(e, ir.Local) else e
 
     return rewrite(expr, widen)
+
+
+def has_idle_number(clause: Clause, atoms: Sequence[Atom]) -> bool:
+    """Is an `int` only compared once? Then the clause is about where the sampled numbers end."""
+    for variable in (v for v, kind in enumerate(clause.types) if kind == ANY_INT):
+        uses = [atoms[atom].meaning for atom, used, _ in clause.literals if variable in used]
+        if len(uses) == 1 and isinstance(uses[0], Expression):
+            pattern = uses[0].pattern
+            if not pattern.guard and " in " not in pattern.text:
+                return True
+    return False

@@ -143,6 +143,10 @@ def _list_assumed_records(model: Model, expr: ir.Expr, slots: dict[str, str]) ->
             case ir.Apply(op="project", type=types.Record(record), args=(ir.Local(name=name),)):
                 if slot := slots.get(ir.base_name(name)):
                     yield f"{slot} in {record} and "
+            case ir.Apply(op="shape_field", args=(ir.Local(types.Union(records), name),)):
+                owners = [x.name for x in records if node.attr in dict(x.fields)]
+                if len(owners) == 1 and (slot := slots.get(ir.base_name(name))):
+                    yield f"{slot} in {owners[0]} and "
 
 
 def _kind(t: types.Type) -> str | None:

@@ -38,6 +38,9 @@ MAX_GENERAL_ASSIGNMENTS = 1024
 CYCLIC_COST = 2
 FORBIDDEN = 1000  # the cost of a literal that may not be used
 
+Selection = Sequence[int]  # the indices of some atoms; hashable
+Column = tuple[int, tuple[int, ...]]  # an atom, and the variables in its slots
+
 
 @dataclass(frozen=True)
 class Language:
@@ -93,11 +96,12 @@ class ClausePool:
         self.atoms = atoms
         self.instances = list(instances)
         self.language = language
-        self.is_allowed = is_allowed
+        self._is_allowed = is_allowed
         self.samples = StateSets()
+        self.banned: set[Clause] = set()
         self._type_numbers = {kind: i for i, kind in enumerate(instances[0].domains)}
         self._scratch = np.zeros(k.SCRATCH_WORDS, np.int64)
-        self._grids: dict[tuple[str, ...], _Grid] = {}
+        self._grids: dict[tuple[Selection, tuple[str, ...]], _Grid] = {}
         self._prefixes = [
             kinds
             for count in range(language.variables + 1)
@@ -105,6 +109,9 @@ class ClausePool:
             if self._most_assignments(kinds) <= MAX_ASSIGNMENTS
             and kinds.count(ANY_INT) + sum(map(is_collection, kinds)) <= language.wide
         ]
+
+    def is_allowed(self, clause: Clause) -> bool:
+        return clause not in self.banned and self._is_allowed(clause)
 
     def _most_assignments(self, kinds: Sequence[str]) -> int:
         return max(small.count_assignments(kinds) for small in self.instances)
@@ -131,52 +138,66 @@ class ClausePool:
 
     # searching
 
-    def find_excluding(self, small: SmallInstance, bad: Table) -> Clause | None:
-        """A cheap clause that is false in the first state of `bad`, and in many of the others."""
+    def find_excluding(
+        self, small: SmallInstance, bad: Table, selected: Selection | None = None
+    ) -> Clause | None:
+        """A cheap clause that is false in the first state of `bad`, and in many of the others.
+
+        selected: the atoms that it may have; by default, all.
+        """
 
         def rank(clause: Clause) -> tuple[int, int, Clause]:
             return -self.count_excluded(clause, bad), len(clause.literals), clause
 
-        found = self._find_cheapest(small, bad)
+        found = self._find_cheapest(small, bad, selected)
         best = sorted(found, key=rank)[:MAX_GENERALISED]
         return min(map(self._generalise, best), key=rank, default=None)
 
-    def _find_cheapest(self, small: SmallInstance, bad: Table) -> set[Clause]:
-        bad_rows: dict[tuple[str, ...], Numbers] = {}
+    def _find_cheapest(
+        self, small: SmallInstance, bad: Table, selected: Selection | None = None
+    ) -> set[Clause]:
+        selected = range(len(self.atoms)) if selected is None else selected
+        used = {kind for atom in selected for kind in self.atoms[atom].types}
+        grids: dict[tuple[str, ...], tuple[_Grid, Numbers] | None] = {}
         found: set[Clause] = set()
         states = StateSets([bad])
         for cost in range(1, self.language.cost + 1):
-            for kinds in self._prefixes:
+            for kinds in filter(used.issuperset, self._prefixes):
                 if cost <= len(kinds) or len(found) >= MAX_COMPARED:
                     break
                 seconds_left(small.end)
-                if kinds not in bad_rows:
-                    bad_rows[kinds] = self._bad_rows(small, states, kinds)
-                if len(bad_rows[kinds]):
-                    found.update(self._covers(kinds, bad_rows[kinds], cost - len(kinds)))
+                if kinds not in grids:
+                    grids[kinds] = self._bad_rows(small, states, kinds, selected)
+                if filled := grids[kinds]:
+                    found.update(self._covers(kinds, *filled, cost - len(kinds)))
             if found:
                 break
         return found
 
-    def _bad_rows(self, small: SmallInstance, bad: StateSets, kinds: tuple[str, ...]) -> Numbers:
-        """The distinct rows of a state, for ascending values of the variables of each type."""
+    def _bad_rows(
+        self, small: SmallInstance, bad: StateSets, kinds: tuple[str, ...], selected: Selection
+    ) -> tuple[_Grid, Numbers] | None:
+        """A grid, and the distinct rows of a state for ascending values of each type."""
         choices = [
             combinations(range(len(small.domains[kind])), count)
             for kind, count in Counter(kinds).items()
         ]
         values = [list(chain(*chosen)) for chosen in product(*choices)]
         if not values:
-            return np.empty((0, 0), np.int64)
-        if kinds not in self._grids:
-            self._grids[kinds] = _Grid(self.atoms, kinds, self._pack_types(kinds), self.language)
-        grid = self._grids[kinds]
+            return None
+        if (selected, kinds) not in self._grids:
+            columns = [(i, x) for i in selected for x in _apply(self.atoms[i], kinds)]
+            grid = _Grid(self.atoms, columns, self._pack_types(kinds), self.language)
+            self._grids[selected, kinds] = grid
+        grid = self._grids[selected, kinds]
         rows = np.empty((len(values), grid.width), np.int64)
         assignments = np.array(values, np.int64)
         KERNELS.fill_rows(grid.packed, grid.types, bad.fields[0], assignments, rows)
-        return rows[list({row.tobytes(): i for i, row in enumerate(rows)}.values())]
+        return grid, rows[list({row.tobytes(): i for i, row in enumerate(rows)}.values())]
 
-    def _covers(self, kinds: tuple[str, ...], bad_rows: Numbers, budget: int) -> Iterator[Clause]:
-        grid = self._grids[kinds]
+    def _covers(
+        self, kinds: tuple[str, ...], grid: _Grid, bad_rows: Numbers, budget: int
+    ) -> Iterator[Clause]:
         search = grid.search
         search[k.BUDGET] = budget
         search[k.DEPTH] = self.language.literals
@@ -211,14 +232,10 @@ class _Grid:
     """The columns over variables of some types, and the sampled rows that are stored for them."""
 
     def __init__(
-        self, atoms: Sequence[Atom], kinds: tuple[str, ...], types: Numbers, language: Language
+        self, atoms: Sequence[Atom], columns: list[Column], types: Numbers, language: Language
     ) -> None:
         self.types = types
-        self.columns = [
-            (i, variables) for i, atom in enumerate(atoms) for variables in _apply(atom, kinds)
-        ]
-        self.columns.sort(key=lambda column: atoms[column[0]].costs)
-        del self.columns[MAX_COLUMNS:]
+        self.columns = sorted(columns, key=lambda column: atoms[column[0]].costs)[:MAX_COLUMNS]
         self.packed = _pack_literals([(*column, True) for column in self.columns])
         costs = [[_cost(atom, sign, language) for atom in atoms] for sign in (False, True)]
         self.costs = np.ascontiguousarray(np.array(costs, np.int64)[:, self.packed[:, k.ATOM]])

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from itertools import chain
 
 import numpy as np
@@ -15,7 +16,8 @@ from spectrace.proofs.lemmas.circuit import Flags
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.instances import SmallInstance
 from spectrace.proofs.smt import plan as p
-from spectrace.proofs.smt.bits import all_of, negation
+from spectrace.proofs.smt.bits import all_of, is_true_in, negation
+from spectrace.proofs.smt.cells import FACT
 from spectrace.proofs.smt.cti import Cti, find_cti
 from spectrace.proofs.smt.direct import CONTEXT, TRUE_ADDRESS, variable
 from spectrace.proofs.smt.interrupts import run_solver
@@ -137,6 +139,34 @@ class InstanceQueries:
         """The counterexample that the last call of `prove` has found."""
         model = self._steps.model()
         return Counterexample(self._read_state(model, 0), self._read_state(model, 1))
+
+    def simplify(self, target: Target, given: Iterable[Clause]) -> None:
+        """After `prove` has failed, finds a counterexample that is much like an initial state."""
+        switches = [self._refute(target), *map(self._assume, given)]
+        wishes = {bit.ast.value: bit for bit in self._like_initial}
+        while not self._check(self._steps, [*switches, *wishes.values()]):
+            conflict = {bit.ast.value for bit in self._steps.unsat_core()}
+            del wishes[next(wish for wish in wishes if wish in conflict)]
+
+    @cached_property
+    def _like_initial(self) -> list[z3.BoolRef]:
+        """The literals that fix an initial state."""
+        self._check(self._start, [])
+        template = self.small.template
+        (state,) = self._read_state(self._start.model(), 0)
+        literals = zip(_cube(template.row(0), state), state, template.pre.kinds, strict=True)
+        return [literal for literal, value, kind in literals if value or kind == FACT]
+
+    def name_action(self, target: Target) -> str | None:
+        """The action of that counterexample, if it has one."""
+        model = self._steps.model()
+        induction = self.small.induction
+        if isinstance(target, Clause):
+            action: int | None = induction.template.action_taken(model, 0)
+        else:
+            goals = self.goals[target]
+            action = next(x for x in goals if is_true_in(model, induction.bare_condition(x))).action
+        return None if action is None else induction.template.program.actions[action].name
 
     def _assume(self, clause: Clause) -> z3.BoolRef:
         """A switch for the clause in the state before the step."""

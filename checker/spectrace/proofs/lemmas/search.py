@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Container, Iterable, Iterator
 from contextlib import suppress
+from dataclasses import replace
 from math import prod
 
 import numpy as np
@@ -12,12 +13,13 @@ from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline
 from spectrace.core.interface.spec import Instance, types
 from spectrace.proofs.lemmas import derived
 from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, SlotType, read_atoms, type_check
-from spectrace.proofs.lemmas.backward import Backward, Inexpressible, Statistics
+from spectrace.proofs.lemmas.backward import Backward, Inexpressible, Statistics, Swamped
 from spectrace.proofs.lemmas.circuit import slice_states
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.families import find_thresholds, list_declared
+from spectrace.proofs.lemmas.focus import Focus
 from spectrace.proofs.lemmas.instances import SmallInstance, bind_types, list_values
-from spectrace.proofs.lemmas.integers import can_be_written
+from spectrace.proofs.lemmas.integers import can_be_written, has_idle_number
 from spectrace.proofs.lemmas.patterns import Pattern, is_element
 from spectrace.proofs.lemmas.phrases import find_constant_conditions
 from spectrace.proofs.lemmas.pool import ClausePool, Language, StateSets
@@ -51,6 +53,12 @@ LANGUAGES = (
     Language(cost=14, variables=5, literals=5, wide=3, cyclic_exists=True),
     Language(cost=17, variables=6, literals=6, cyclic=True, joins=True),
 )
+# With a focus there are few atoms, so the smaller languages are skipped.
+FOCUSED = Language(cost=15, variables=5, literals=6, wide=2)
+# The counterexamples after which a search begins again with a focus, and after which that one ends.
+EFFORT = 400
+LARGE_EFFORT = 40  # with large states and many atoms
+FOCUSED_EFFORT = 200
 # From this language on, thresholds of `len` are quorums. Most specs that count keep the counted set
 # in a variable, and need no such atoms.
 THRESHOLD_LEVEL = 1
@@ -106,6 +114,7 @@ class ClauseSearch:
         self._max_conflicts = FIRST_CONFLICTS
         self._too_hard: list[InstanceQueries] = []
         self._backward: Backward | None = None
+        self._focus: Focus | None = None
 
     @property
     def is_large(self) -> bool:
@@ -170,7 +179,7 @@ class ClauseSearch:
         if not self.instances:
             self._complete_atoms(small, sample)
         small.encode_atoms(self.atoms)
-        return queries, sample
+        return queries, _explore(small, sample) if self._focus else sample
 
     def _complete_atoms(self, small: SmallInstance, sample: Sample) -> None:
         """Adds the atoms with quantifiers, and drops those that are of no use."""
@@ -237,14 +246,19 @@ class ClauseSearch:
         elements = {v for v, kind in enumerate(clause.types) if is_element(kind)}
         if clause in self._banned or not elements <= premises:  # it would count empty positions
             return False
+        if self.vocabulary.is_crowded and has_idle_number(clause, self.atoms):
+            return False
         return self.vocabulary.needs_any_int or can_be_written(clause, self.atoms)
 
     def find(self) -> list[Clause]:
-        """Clauses of the current language that complete the proofs. Raises Inexpressible."""
+        """Clauses of the current language that complete the proofs.
+
+        Raises Inexpressible, Swamped, Violated.
+        """
         if self._backward is None:
             if self.vocabulary.counts:
                 self._add_relations(with_aggregates=False)
-            self._backward = Backward(self._make_pool(), self.statistics)
+            self._backward = self._start()
         while True:
             for queries in self.instances[1:]:
                 queries.limit_conflicts(self._max_conflicts)
@@ -252,6 +266,21 @@ class ClauseSearch:
                 return self._backward.run(self._solvable())
             except TooHard as error:
                 self._too_hard.append(error.queries)
+            except Swamped:
+                if self._focus:
+                    raise
+                self._start_again()
+
+    def _start(self) -> Backward:
+        effort = FOCUSED_EFFORT if self._focus else LARGE_EFFORT if self.is_large else EFFORT
+        return Backward(self._make_pool(), self.statistics, effort, self._focus)
+
+    def _start_again(self) -> None:
+        """Begins a search with a focus, and with samples of rare states."""
+        self._focus = Focus(self.vocabulary.model, self.atoms)
+        for i, queries in enumerate(self.instances):
+            self._samples[i] = _explore(queries.small, self._samples[i])
+        self._backward = self._start()
 
     def _solvable(self) -> list[InstanceQueries]:
         return [queries for queries in self.instances if queries not in self._too_hard]
@@ -285,6 +314,8 @@ class ClauseSearch:
     def _make_pool(self) -> ClausePool:
         """A pool with only the reachable samples: a larger language may exclude the others."""
         language = LANGUAGES[self.level]
+        if self._focus and language.cost < FOCUSED.cost:
+            language = replace(FOCUSED, cyclic_exists=language.cyclic_exists)
         smalls = [queries.small for queries in self.instances]
         pool = ClausePool(self.atoms, smalls, language, self._is_allowed)
         for small, sample in zip(smalls, self._samples, strict=True):
@@ -331,8 +362,8 @@ class ClauseSearch:
         """Clauses from a fresh search that avoids one, if it succeeds. This search is unchanged."""
         self._banned.add(clause)
         try:
-            return Backward(self._make_pool(), self.statistics).run(self._solvable())
-        except (Inexpressible, TooHard):
+            return self._start().run(self._solvable())
+        except (Inexpressible, Swamped, TooHard):
             return []
         finally:
             self._banned.remove(clause)
@@ -367,6 +398,16 @@ class ClauseSearch:
                 return
             except TooHard as error:
                 self._too_hard.append(error.queries)
+
+
+def _explore(small: SmallInstance, sample: Sample) -> Sample:
+    """The sample with rare states, which count as first ones. Raises Violated."""
+    if len(sample.states) < MAX_STATES:  # the walks have found no more
+        return sample
+    states = np.concatenate([sample.states, small.walker.explore(sample.states)])
+    if small.has_violation(states):
+        raise Violated(small.instance)
+    return Sample(states, np.hstack([sample.parents, np.arange(len(sample.states), len(states))]))
 
 
 def _shape(instance: Instance) -> tuple[object, ...]:

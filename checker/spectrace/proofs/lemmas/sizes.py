@@ -68,13 +68,16 @@ class SizeChooser:
         self._most_listed = _magnitude(list_literals(self.model, stored=True), step)
         self._most_inner = max([ELEMENTS, *list_literals(self.model, stored=True)])
         self._least = LEAST_NUMBER
-        if self._most == MAGNITUDE and _has_pairs_of_numbers(self.model):
+        vocabulary = Vocabulary(self.model)
+        has_room = max(list_literals(self.model), default=0) <= FEW_NUMBERS[1] // 2
+        if (self._most == MAGNITUDE and _has_pairs_of_numbers(self.model)) or (
+            vocabulary.elements and has_room
+        ):
             self._least, self._most = FEW_NUMBERS
             self._most_listed = self._most
-        # A few comparisons tell a few positions apart, so lemmas about them need more.
-        vocabulary = Vocabulary(self.model)
         self.is_crowded = vocabulary.is_crowded
         self._wide = set(map(types.show, vocabulary.elements))
+        # A few comparisons tell a few positions apart, so lemmas about them need more.
         self._has_offsets = vocabulary.has_positions
         self._has_sums = adds_amounts(self.model)
         self._collections = list(vocabulary.collections.values())

@@ -7,6 +7,7 @@ any state that the solver finds.
 from __future__ import annotations
 
 from dataclasses import dataclass
+from itertools import combinations_with_replacement
 
 import numpy as np
 from numpy.typing import NDArray
@@ -26,6 +27,9 @@ LANES = 256  # walks that run together
 MAX_STEPS = 400  # of all lanes together
 PATIENCE = 10  # a walk starts again after so many steps without a new state
 QUIET_STEPS = 25  # sampling ends after so many steps in which no walk finds a new state
+ROUNDS = 100  # of the exploration of rare states
+SHORT_STEPS = 12  # in each of them
+MAX_PAIRS = 1000  # of values that it keeps for two variables
 
 Numbers = NDArray[np.int64]
 
@@ -45,6 +49,7 @@ class Walker:
     def __init__(self, template: Template) -> None:
         self.random = np.random.default_rng(0)
         bits = template.pre.bits
+        self._spans = [slice(span.start, span.stop) for span in template.pre.spans.values()]
         guards: list[Bit] = []
         written: list[Bit] = []
         positions: list[int] = []
@@ -88,6 +93,29 @@ class Walker:
             seeds[ended] = self._seeds(len(ended))
             waited[ended] = 0
         return Sample(seen.states(np.arange(len(seen.rows))), np.array(seen.parents, np.int64))
+
+    def explore(self, known: Flags) -> Flags:
+        """States in which two variables have a rare pair of values, such as two leaders.
+
+        Long walks seldom come there, since they use up the small numbers first. So each round has
+        short walks, from the first states that have shown the pairs, all being equally likely.
+        """
+        weights = self.random.integers(1 << 62, size=known.shape[1])
+
+        def hash_variables(states: Flags) -> Numbers:
+            return np.stack([states[:, span] @ weights[span] for span in self._spans])
+
+        states, hashes = known, hash_variables(known)
+        for _ in range(ROUNDS):
+            pairs = combinations_with_replacement(hashes, 2)
+            firsts = [np.unique(a + b, return_index=True)[1] for a, b in pairs]
+            chosen = self.random.integers(len(firsts), size=LANES).tolist()
+            starts = states[[self.random.choice(firsts[pair]) for pair in chosen]]
+            new = self.sample(starts, LANES * SHORT_STEPS, SHORT_STEPS).states
+            kept = np.unique(np.hstack([self.random.permutation(x)[:MAX_PAIRS] for x in firsts]))
+            states = np.concatenate([states[kept], new])
+            hashes = np.hstack([hashes[:, kept], hash_variables(new)])
+        return states
 
     def _seeds(self, count: int) -> Numbers:
         return self.random.integers(1 << 62, size=count)
