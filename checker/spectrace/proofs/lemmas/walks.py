@@ -107,9 +107,9 @@ class Walker:
 
         states, hashes = known, hash_variables(known)
         for _ in range(ROUNDS):
-            pairs = combinations_with_replacement(hashes, 2)
-            firsts = [np.unique(a + b, return_index=True)[1] for a, b in pairs]
-            chosen = self.random.integers(len(firsts), size=LANES).tolist()
+            pairs = combinations_with_replacement(range(len(hashes)), 2)
+            firsts = [np.unique(hashes[i] + hashes[j], return_index=True)[1] for i, j in pairs]
+            chosen = self.random.integers(len(firsts), size=LANES)
             starts = states[[self.random.choice(firsts[pair]) for pair in chosen]]
             new = self.sample(starts, LANES * SHORT_STEPS, SHORT_STEPS).states
             kept = np.unique(np.hstack([self.random.permutation(x)[:MAX_PAIRS] for x in firsts]))
