@@ -65,14 +65,15 @@ def search_for(case: list[str], threads: int, seconds: float) -> tuple[float, fl
 
 def print_gains(cases: dict[str, list[str]]) -> None:
     """Two threads get half the time of one, so both reach about the same states."""
-    print("| case | states/s, one thread | two | gain | CPU time of a state, two / one |")
-    print("|---|" + "--:|" * 4)
+    print("| case | walks | states/s, one thread | two | gain | CPU time of a state, two / one |")
+    print("|---|---|" + "--:|" * 4)
     for name, case in cases.items():
         search_for(case, 1, GAIN_SECONDS / 4)  # fills the cache
-        one, one_cpu = search_for(case, 1, GAIN_SECONDS)
-        two, two_cpu = search_for(case, 2, GAIN_SECONDS / 2)
-        ratios = f"{two / one:.2f} | {one_cpu / two_cpu:.2f}"
-        print(f"| {name} | {one:,.0f} | {two:,.0f} | {ratios} |", flush=True)
+        for walks, flags in (("no", ["--no-swarm"]), ("yes", [])):
+            one, one_cpu = search_for([*case, *flags], 1, GAIN_SECONDS)
+            two, two_cpu = search_for([*case, *flags], 2, GAIN_SECONDS / 2)
+            ratios = f"{two / one:.2f} | {one_cpu / two_cpu:.2f}"
+            print(f"| {name} | {walks} | {one:,.0f} | {two:,.0f} | {ratios} |", flush=True)
 
 
 def measure_serial_share(case: list[str]) -> None:
