@@ -50,9 +50,7 @@ if TYPE_CHECKING:
 ONLY_DRAWN = "only the values that were drawn are checked"
 TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
 TRIAL_TERMS = 8_000  # a model with more terms takes longer to compile, and gets a longer trial
-TRIAL_STATES = (
-    5  # the first ones are slow, since the evaluator prepares each term for its first use
-)
+TRIAL_STATES = 5  # these are slow, since the evaluator prepares each term for its first use
 TRIAL_SHARE = 1 / 16  # of the time, after which the speed of the further ones is extrapolated
 PENDING_FACTOR = 2  # a cautious guess of the states to come, for each that waits to be expanded
 TRIAL_OVERRUN = 2  # the clock ends it after this many times as long
