@@ -259,3 +259,14 @@ action Go
 """
     with pytest.raises(spectrace.SpecErrors, match="`c` reads `g`, which is a ghost"):
         load_model(Source("t.spec", text))
+
+
+def test_an_explanation_quotes_an_unfolded_call(tmp_path) -> None:
+    (path := tmp_path / "t.spec").write_text("""protocol t
+def double(a: 0..2): int = 0 if a == 0 else double(a - 1) + 2
+var n: 0..2 = 2
+invariant Small: double(n) < 4
+terminal: true
+instance i:
+""")
+    assert "as double(n) = 4" in str(spectrace.check(path, engine="python"))

@@ -172,7 +172,7 @@ class Unfolding:
             if self.calls > MAX_CALLS or nesting > MAX_DEPTH:
                 raise TooManyCalls
             self.active[d.name] = nesting + 1, most
-            body = self._bind_body(d, args)
+            body = self._bind_body(e, d, args)
             del self.active[d.name]
             if before is not None:
                 self.active[d.name] = before
@@ -180,7 +180,7 @@ class Unfolding:
         names = [fresh_name(ir.base_name(name)) for name, _ in d.params]
         return _with_lets(body, names, args, e)
 
-    def _bind_body(self, d: Def, args: list[ir.Expr]) -> ir.Expr:
+    def _bind_body(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         # An argument that is a local keeps its name: process code recognizes its own variables by
         # `self`.
         names = [
@@ -195,7 +195,7 @@ class Unfolding:
         renamed = rename_locals(share_calls(d.body, self.names), replacements, fresh_name)
         env = {new: a.type for new, a in zip(names, args, strict=True)}
         body = self.binder.expr(renamed, env)
-        return _with_lets(body, names, args, d)
+        return _with_lets(body, names, args, e)
 
     def _make_lazy_function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
         """The call as a lookup in a LazyFunction; None if it reads the network."""
