@@ -10,15 +10,19 @@ from contextlib import closing, nullcontext
 from types import SimpleNamespace
 
 import pytest
+from random_networks import draw_network
 from random_tla import RandomTla
 from tiers import chunks
 from tla.test_tla_disk import BARE, MESSAGES, REDUCED, check, draw_config, explore
-from tla_text import module_text
+from tla_text import evaluator_for, module_text
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.limits import Limits
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.searching.checkpoint import CheckpointError
-from spectrace.core.engines.native.tla import disk, serialiser
+from spectrace.core.engines.native.tla import disk, linker, serialiser
+from spectrace.core.engines.native.tla.machine import Tuning
+from spectrace.core.engines.python import tla as reference
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.distributed import cluster, exploration
@@ -129,6 +133,35 @@ def test_random_configurations_and_specs(chunk, tmp_path):
     for _ in range(6):
         module, config = RandomTla(rng).spec()
         compare(module, config + "CHECK_DEADLOCK FALSE", rng, tmp_path)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(6))
+def test_flat_code_in_shares(chunk, tmp_path, monkeypatch):
+    """A search on a cluster splits no variable, so there are no parts to draw."""
+    has_flat_steps = set()
+    optimise = linker.Linker.optimise
+
+    def record(self, *arguments):
+        optimise(self, *arguments)
+        if self._heap.words[h.HAS_FLAT_STEPS]:
+            has_flat_steps.add(seed)
+
+    monkeypatch.setattr(linker.Linker, "optimise", record)
+    monkeypatch.setattr(linker, "MIN_RETRIES", 20)
+    monkeypatch.setattr(share, "Tuning", lambda: Tuning(busy_runs=1))
+    for seed in range(10 * chunk, 10 * chunk + 10):
+        rng = random.Random(seed)
+        module, config = draw_network(rng, is_odd=seed % 2 == 1)
+        options = reference.TlaSearchOptions(max_states=1000)
+        expected = reference.search(evaluator_for(module, config), options)
+        if expected.outcome == "complete":  # the shares are compared with this search
+            found = explore(module, config)
+            assert found["counts"][:2] == (expected.levels, expected.generated), module + config
+            assert found["states"] == expected.states, module + config
+        if expected.outcome != "limit":
+            compare(module, config, rng, tmp_path)
+    assert len(has_flat_steps) > 2
 
 
 @pytest.mark.slow
