@@ -100,7 +100,7 @@ class Walker:
         Long walks seldom come there, since they use up the small numbers first. So each round has
         short walks, from the first states that have shown the pairs, all being equally likely.
         """
-        weights = self.random.integers(1 << 62, size=known.shape[1])
+        weights = self._seeds(known.shape[1])
 
         def hash_variables(states: Flags) -> Numbers:
             return np.stack([states[:, span] @ weights[span] for span in self._spans])
