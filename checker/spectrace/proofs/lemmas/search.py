@@ -56,9 +56,9 @@ LANGUAGES = (
 # With a focus there are few atoms, so the smaller languages are skipped.
 FOCUSED = Language(cost=15, variables=5, literals=6, wide=2)
 # The counterexamples after which a search begins again with a focus, and after which that one ends.
-EFFORT = 400
+EFFORT = 200
 LARGE_EFFORT = 40  # with large states and many atoms
-FOCUSED_EFFORT = 200
+FOCUSED_EFFORT = 150
 # From this language on, thresholds of `len` are quorums. Most specs that count keep the counted set
 # in a variable, and need no such atoms.
 THRESHOLD_LEVEL = 1
