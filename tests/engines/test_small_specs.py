@@ -44,7 +44,8 @@ def compare_engines(file, **options):
     if result.engine == "python":
         native = spectrace.check(file, **options)
         assert read_report(result) == read_report(native)
-        for name in ("exit", "trace", "distinct_states", "transitions", "cut", "not_checked"):
+        counts = "distinct_states", "transitions", "cut", "excluded", "fired", "levels", "depth"
+        for name in ("exit", "trace", "not_checked", *counts):
             assert getattr(result, name) == getattr(native, name), name
     return result.engine
 
@@ -68,6 +69,22 @@ def compare_engines(file, **options):
 def test_the_interpreter_answers_only_where_the_engines_agree(addition, options, engine, tmp_path):
     (tmp_path / "shop.spec").write_text(SHOP % addition)
     assert compare_engines(tmp_path / "shop.spec", **options) == engine
+
+
+def test_a_native_search_finds_the_violations_after_that_of_the_interpreter(tmp_path):
+    (tmp_path / "queue.spec").write_text("""protocol queue
+var items: seq[bool] = []
+action Put(item: bool)
+    require len(items) < 2
+    items := items + [item]
+invariant Other: items != [true]
+invariant Short: len(items) < 2
+terminal: true
+instance main:
+""")
+    result = spectrace.check(tmp_path / "queue.spec", engine="auto", every=True)
+    found = [(each.property, each.engine) for each in (result, *result.others)]
+    assert found == [("Other", "python"), ("Short", "native")]
 
 
 def test_a_large_instance_is_tried_only_once(tmp_path, monkeypatch):

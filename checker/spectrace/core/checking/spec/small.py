@@ -7,6 +7,7 @@ Otherwise the cache notes that the instance needs the native search.
 
 from __future__ import annotations
 
+from collections import Counter
 from contextlib import suppress
 from functools import cached_property
 from typing import Any
@@ -56,7 +57,8 @@ def search_small(
     with suppress(Exception):  # the native search or its audit will report any error
         search = _SmallSearch(with_unlimited_capacities(instance), options)
         if result := search.decide():
-            return SpecConclusion(result, search.instance, end=end)
+            # `every` goes on with the instance, and the native engine needs finite capacities.
+            return SpecConclusion(result, instance, shown=search.instance, end=end)
     if get_cache_key(instance):
         cache.write(note, b"yes")
     return None
@@ -80,7 +82,8 @@ class _SmallSearch(ReferenceSearch):
         self._is_audited = options.audit is not None
         self._symmetry = options.symmetry and any(n > 1 for n in instance.sorts.values())
         self._meter = Meter(WORK)
-        self._counts: dict[Key, tuple[int, int]] = {}  # of the transitions of a state: all, and cut
+        # the transitions of each state by their action, and how many were cut
+        self._counts: dict[Key, tuple[Counter[str], int]] = {}
         self._depths: dict[Key, int] = {}
         self._edges: list[tuple[Key, Key]] = []  # those on shortest paths
 
@@ -90,9 +93,11 @@ class _SmallSearch(ReferenceSearch):
             result = self.run()
             if result.stopped_by == "interrupt":
                 return result
+            if self.excluded:
+                return None
             if result.trace is not None:
                 return self._count_orbits(result) if self._is_only_counterexample() else None
-            if result.verdict is not Verdict.HOLDS or self.excluded or self._needs_warning(result):
+            if result.verdict is not Verdict.HOLDS or self._needs_warning(result):
                 return None
             if self.instance.temporal:
                 from spectrace.core.engines.python.graph_checks import check_liveness
@@ -108,9 +113,9 @@ class _SmallSearch(ReferenceSearch):
         return self._count_orbits(result)
 
     def _expand(self, state: State) -> list[State]:
-        transitions, cut = self.transitions, self.cut
+        fired, cut = self.fired.copy(), self.cut
         new = super()._expand(state)
-        self._counts[self.key(state)] = self.transitions - transitions, self.cut - cut
+        self._counts[self.key(state)] = self.fired - fired, self.cut - cut
         expanded = len(self._counts)
         predicted = expanded + DESCENDANTS * (len(self.states) - expanded)
         if self._meter.spent * predicted / expanded > MAX_PREDICTED_WORK:
@@ -142,10 +147,14 @@ class _SmallSearch(ReferenceSearch):
     def _count_orbits(self, result: Result) -> Result:
         firsts = set(self._representatives.values())
         counts = [self._counts[key] for key in firsts if key in self._counts]
+        fired = {name: sum(own[name] for own, _ in counts) for name in result.fired}
+        levels = Counter(self._depths[key] for key in firsts)
         return result.with_(
             symmetry=self._symmetry,
             distinct_states=len(firsts),
-            transitions=sum(transitions for transitions, _ in counts),
+            transitions=sum(fired.values()),
+            fired=fired,
+            levels=[levels[depth] for depth in sorted(levels)],
             cut=sum(cut for _, cut in counts),
             witness_traces={},
         )
