@@ -70,6 +70,8 @@ class UnboundedAttempt(Attempt):
     Of the instance it uses only the switches (bool and enum parameters) and the faults.
     """
 
+    small_seconds = SMALL_SECONDS
+
     def encode(self) -> None:
         self.proof, self.encoded = prepare(self.instance, self.settings)
 
@@ -112,7 +114,7 @@ class UnboundedAttempt(Attempt):
         return is_refuted
 
     def explain(self) -> None:
-        _find_counterexample(self.proof, self.encoded)
+        _find_counterexample(self.proof, self.encoded, self.small_seconds)
 
     def settle(self) -> None:
         """Marks as refuted exactly the queries that have a counterexample at a small size."""
@@ -170,11 +172,11 @@ def _check_initial_values(instance: Instance, settings: Settings) -> None:
         widen_for_initial_values(instance, cap_timeout(settings.end, SMALL_TIMEOUT))
 
 
-def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
+def _find_counterexample(proof: Proof, encoded: Unbounded, seconds: float = SMALL_SECONDS) -> None:
     """Looks for counterexamples of unproved queries, at small sizes and in the given instance."""
     if not _open_queries(proof):
         return
-    refuted = _refute_at_small_sizes(proof, encoded, partial(_open_queries, proof), SMALL_SECONDS)
+    refuted = _refute_at_small_sizes(proof, encoded, partial(_open_queries, proof), seconds)
     for small, query, induction, finite in refuted:
         if proof.cti is None:
             timeout = min(SMALL_TIMEOUT, seconds_left(proof.settings.end))

@@ -487,6 +487,8 @@ class Finder:
             return None
         if attempt.proof.status("refuted"):
             attempt.proof.stopped = False  # the rest of the time is for the counterexample
+        if self.result.failure == SWAMPED and isinstance(attempt, UnboundedAttempt):
+            attempt.small_seconds = end - perf_counter()  # a large spec takes long to encode
         proof = attempt.finish(end)
         if proof.counterexample and proof.counterexample.result.property in self.names:
             # That is no fault of the spec: the lemma holds only in the sampled instances.
