@@ -23,7 +23,7 @@ from spectrace.core.spec.semantics.initial import initial_states
 from spectrace.core.spec.semantics.interpreter import successors
 from spectrace.proofs.lemmas import derived
 from spectrace.proofs.lemmas.atoms import load_with_lines
-from spectrace.proofs.lemmas.backward import Statistics
+from spectrace.proofs.lemmas.backward import Backward, Statistics
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.focus import Focus
 from spectrace.proofs.lemmas.instances import SmallInstance
@@ -135,6 +135,69 @@ def test_a_focus_has_the_atoms_that_the_step_reads():
 
     assert list_names("Win") == {"chief", "Vote"} and list_names("Leave") == {"chief", "left"}
     assert list_names(None) == {"chief", "left", "Vote"}
+
+
+RELAY = """
+protocol relay
+var first: bool = false
+var second: bool = false
+var third: bool = false
+var idle: bool = false
+action Pass
+    third := second
+    second := first
+    idle := not idle
+invariant Silent: not third
+"""
+
+
+def start_relay():
+    """A search that has succeeded, and its clauses."""
+    model = load_model(Source("relay.spec", RELAY))
+    search = ClauseSearch(
+        Vocabulary(model), list, Induction, Statistics(), time.perf_counter() + 1e6
+    )
+    search.add_instances([bind(model)])
+    return search, search.find()
+
+
+def test_a_search_on_the_side_leaves_the_effort_of_the_main_one(monkeypatch):
+    monkeypatch.setattr("spectrace.proofs.lemmas.search.EFFORT", 10)
+    search, clauses = start_relay()
+    while search.statistics.counterexamples < 10:
+        search.find_without(clauses[-1])
+    search._backward.give_up(clauses)
+    assert search.find() and not search.has_focus
+
+
+def test_a_search_that_begins_again_keeps_the_wanted_clauses():
+    search, clauses = start_relay()
+    search._backward.want(clauses)
+    search._start_again()
+    assert search._backward.wanted == clauses
+
+
+def test_a_false_clause_is_given_up_even_if_only_a_proof_has_it():
+    search, clauses = start_relay()
+    ((atom, variables, sign),) = clauses[0].literals
+    false = Clause((), ((atom, variables, not sign),))
+    backward = Backward(search._backward.pool, Statistics(), 0)
+    backward.proofs[clauses[0], search.instances[0]] = frozenset([false])
+    backward.keep_true(backward.pool.samples)
+    assert not backward.proofs
+
+
+def test_a_constant_sum_in_a_wide_record_is_a_term():
+    text = """
+        protocol sums
+        record Item(n: int, body: seq[int])
+        var wire: set[Item] = {}
+        var top: int = 0
+        action Post
+            wire += {Item(1 + 2, [top])}
+        """
+    atoms = Vocabulary(load_model(Source("sums.spec", dedent(text)))).atoms()
+    assert any("1 + 2" in atom.text for atom in atoms)
 
 
 def test_a_stable_condition_with_two_literals_is_an_atom():

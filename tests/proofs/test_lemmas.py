@@ -18,6 +18,7 @@ from spectrace.core.spec.language.syntax import PropertyDecl
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.proofs.any_size import prove_any
 from spectrace.proofs.induction import Settings, prove
+from spectrace.proofs.lemmas import search as clause_search
 from spectrace.proofs.lemmas.families import find_thresholds
 from spectrace.proofs.lemmas.find import Finder, FoundLemmas
 
@@ -229,6 +230,49 @@ def test_an_inexpressible_lemma_is_not_found() -> None:
     _, search = find_lemmas(Source("powers.spec", POWERS), None, False)
     assert search.proof is None and "no such lemma" in search.failure
     assert search.statistics.counterexamples > 0 and search.statistics.states == 10
+
+
+def test_a_search_with_a_focus_does_not_say_that_there_is_no_lemma(monkeypatch) -> None:
+    monkeypatch.setattr(clause_search, "EFFORT", 0)
+    _, search = find_lemmas(Source("powers.spec", POWERS), None, False)
+    assert search.proof is None and "needs further ones" in search.failure
+
+
+# `not leaked` is a lemma, but is false in some states that come after a violation of Quiet.
+LEAK = """protocol leak
+var leaked: bool = false
+var lost: bool = false
+var rung: bool = false
+var armed: bool = false
+var a: 0..10 = 1
+action Lose
+    require leaked
+    lost := true
+action Leak
+    require rung
+    leaked := true
+    rung := false
+    armed := false
+action Ring
+    require armed
+    rung := true
+action Arm
+    require a == 7
+    armed := true
+action Up
+    a := a * 3 % 11
+invariant Kept: not lost
+invariant Quiet: not rung
+"""
+
+
+@pytest.mark.slow(drafts=True)
+def test_the_counterexample_of_a_failed_search_satisfies_its_lemmas(tmp_path: Path) -> None:
+    path = tmp_path / "leak.spec"
+    path.write_text(LEAK)
+    failed = spectrace.prove(path, find_lemmas=True, jobs=1)
+    assert failed.data()["partial_lemmas"] == ["lemma Found1: not leaked"]
+    assert failed.trace.initial["armed"] and not failed.trace.initial["leaked"]
 
 
 def test_no_search_if_the_goal_is_false() -> None:

@@ -64,7 +64,7 @@ class Backward:
         self, pool: ClausePool, statistics: Statistics, effort: int, focus: Focus | None = None
     ) -> None:
         self.pool = pool
-        self.limit = statistics.counterexamples + effort
+        self.effort = effort  # what is left of it
         self.focus = focus
         self.statistics = statistics
         self.clauses: list[Clause] = []  # they hold in the samples
@@ -133,8 +133,9 @@ class Backward:
         if core is None:
             core = queries.prove(target, self.clauses)
         while core is None:
-            if self.statistics.counterexamples >= self.limit:
+            if not self.effort:
                 raise Swamped
+            self.effort -= 1
             selected = None
             if self.focus:
                 queries.simplify(target, self.clauses)
@@ -184,14 +185,17 @@ class Backward:
         self.pool.samples.add(table)
         self.keep_true(StateSets([table]))
 
-    def find_obstacle(self) -> tuple[Instance, Cti] | None:
-        """After Inexpressible, a small counterexample to induction that no clause excludes."""
+    def find_obstacle(self, assumed: Collection[Clause]) -> tuple[Instance, Cti] | None:
+        """After Inexpressible, a small counterexample to induction that no clause excludes.
+
+        assumed: the lemmas of the report. States after a violation may refute even these.
+        """
         if self._obstacle is None:
             return None
         queries, states = self._obstacle
         self._add_samples(queries.small.tabulate(states))
         for _ in range(MAX_SHRINKS):
-            found = queries.find_smallest(self.clauses)
+            found = queries.find_smallest([*assumed, *self.clauses])
             if found is None:
                 break
             clause = self._exclude(queries, found[1])
@@ -207,7 +211,8 @@ class Backward:
 
     def keep_true(self, states: StateSets) -> None:
         """Gives up the clauses that are false in one of these states."""
-        self.give_up({clause for clause in self.clauses if not self.pool.holds(clause, states)})
+        known = set(self.clauses).union(*self.proofs.values())  # with a focus, proofs have more
+        self.give_up({clause for clause in known if not self.pool.holds(clause, states)})
 
     def give_up(self, clauses: Collection[Clause]) -> None:
         """Forgets some clauses, and the proofs that use them."""

@@ -311,8 +311,8 @@ class Finder:
             self.result.violation = self.result.violation or self._explore(violated.instance)
             sizes = format_sizes(open_sizes(violated.instance))
             return f"{VIOLATED} at {sizes}" if sizes else VIOLATED
-        except Inexpressible:
-            return INEXPRESSIBLE
+        except Inexpressible:  # with a focus, not all lemmas have been tried
+            return SWAMPED if search.has_focus else INEXPRESSIBLE
         except Swamped:
             return SWAMPED
 
@@ -503,7 +503,9 @@ class Finder:
     def _show_obstacle(self, proof: Proof, end: float) -> None:
         """Replaces the counterexample to induction by one that no lemma of the search excludes."""
         assert self.search is not None
-        found = self.search.find_obstacle(end) if self.sizes.given is self.instance else None
+        if self.sizes.given is not self.instance:
+            return
+        found = self.search.find_obstacle(self.names.values(), end)
         if found and (self.unbounded or found[0] is self.instance):
             shown = replace(
                 proof, small_instance=found[0] if self.unbounded else None, cti=found[1]

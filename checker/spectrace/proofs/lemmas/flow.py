@@ -110,12 +110,12 @@ class Flow:
 
 
 def _name_place(term: Pattern) -> str:
-    """The first variable or field in a sum, or the type of a slot."""
+    """The first variable or field in a sum, or the type of a slot. Empty for a constant."""
     text, count = term.text, 1
     while count:
         text, count = INDEX.subn("", text)
     found = LAST_NAME.search(text)
-    place = found[0] if found else term.slots[0]
+    place = found[0] if found else next(iter(term.slots), "")
     return LENGTH if place in ("len(", ANY_INT) else place
 
 

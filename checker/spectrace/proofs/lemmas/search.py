@@ -123,6 +123,10 @@ class ClauseSearch:
             and len(self.instances[0].small.template.pre.bits) > LARGE_BITS
         )
 
+    @property
+    def has_focus(self) -> bool:
+        return self._focus is not None
+
     def add_instances(self, instances: Iterable[Instance], count: int | None = None) -> bool:
         """Samples the new ones, or the first `count` of these. False if there is none.
 
@@ -280,7 +284,10 @@ class ClauseSearch:
         self._focus = Focus(self.vocabulary.model, self.atoms)
         for i, queries in enumerate(self.instances):
             self._samples[i] = _explore(queries.small, self._samples[i])
+        assert self._backward is not None
+        wanted = self._backward.wanted
         self._backward = self._start()
+        self._backward.want(wanted)
 
     def _solvable(self) -> list[InstanceQueries]:
         return [queries for queries in self.instances if queries not in self._too_hard]
@@ -374,12 +381,12 @@ class ClauseSearch:
         self._banned.update(clauses)
         self._backward.give_up(clauses)
 
-    def find_obstacle(self, end: float) -> tuple[Instance, Cti] | None:
+    def find_obstacle(self, assumed: Collection[Clause], end: float) -> tuple[Instance, Cti] | None:
         """After Inexpressible, a small counterexample to induction that no clause excludes."""
         assert self._backward is not None
         for queries in self.instances:
             queries.small.end = end
-        return self._backward.find_obstacle()
+        return self._backward.find_obstacle(assumed)
 
     def salvage(self, only_short: bool) -> Iterator[list[Clause]]:
         """After a failure, yields the clauses that are proved, each time more carefully.
