@@ -55,6 +55,23 @@ def test_the_proof_for_any_size() -> None:
     )
 
 
+@pytest.mark.slow
+def test_an_export_does_without_a_small_instance_that_takes_too_long(monkeypatch) -> None:
+    tries = []
+
+    def encode_endlessly(*_, **__):
+        tries.append(None)
+        while True:
+            abs(0)
+
+    monkeypatch.setattr("spectrace.proofs.smt.unbounded.small.Induction", encode_endlessly)
+    monkeypatch.setattr("spectrace.proofs.smt.unbounded.induction.SMALL_SHARE", 0.002)
+    monkeypatch.setattr("spectrace.proofs.smt.unbounded.small.Small.refutes", lambda *_: False)
+    files = export_smt2("two_phase_commit", unbounded=True)
+    assert {status(text) for text in files.values()} == {"unsat"}
+    assert len(tries) == 1
+
+
 @pytest.mark.parametrize("unbounded", [False, True])
 def test_unanswered_queries_are_written_as_unknown(
     unbounded: bool, monkeypatch: pytest.MonkeyPatch

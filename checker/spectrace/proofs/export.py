@@ -74,6 +74,7 @@ def confirm_proof(result: Inductive, proof: Proof, wording: Wording) -> None:
     except (UnsupportedError, TimeLimitExceeded):  # no time is left
         result.confirmation = Confirmation(unconfirmed=["all queries"])
     except KeyboardInterrupt:
+        result.confirmation = Confirmation(unconfirmed=["all queries"])
         result.mark_interrupted()
 
 

@@ -69,6 +69,17 @@ def test_a_query_that_cvc5_does_not_confirm_is_listed(prove, monkeypatch):
     assert [x.subject for x in result.not_checked if not x.intended] == ["cvc5"]
 
 
+@slow
+def test_an_interrupted_confirmation_is_listed(prove, monkeypatch):
+    def interrupt(*_):
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr("spectrace.proofs.export.confirm_files", interrupt)
+    result = prove(COUNTER, "CONSTANT N = 2", invariants="Same", cvc5=True)
+    assert result.exit == 130
+    assert "cvc5" in [x.subject for x in result.not_checked]
+
+
 def test_a_model_of_a_proved_query_is_an_error():
     script = "(set-logic ALL)\n(set-info :status unsat)\n(assert true)\n(check-sat)\n"
     with pytest.raises(AuditError, match="cvc5 refutes"):

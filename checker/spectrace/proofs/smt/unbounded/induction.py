@@ -18,7 +18,12 @@ from typing import Any
 
 import z3
 
-from spectrace.core.interface.runtime import TimeLimitExceeded, cap_timeout, perf_counter
+from spectrace.core.interface.runtime import (
+    TimeLimitExceeded,
+    cap_timeout,
+    perf_counter,
+    seconds_left,
+)
 from spectrace.core.interface.spec import InstanceDecl, Model
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.direct import assume
@@ -34,6 +39,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import NeedsIntegers
 
 FIRST_TIMEOUT = 0.3  # seconds for the first attempt at a case
 QUICK_TIMEOUT = 0.1  # seconds for an attempt that may only save time
+SMALL_SHARE = 1 / 6  # of the time of an export, for encoding a small instance
 OPTIONAL = (p.POSSIBLE, p.IMPLIED)  # a proof can do without their answers
 MANY_LEMMAS = 10  # then it pays to try each without the others first
 SEEDS = 4  # the number of random seeds to try
@@ -202,7 +208,11 @@ class Unbounded(Encoding):
             with suppress(TimeLimitExceeded):
                 own = (query.target or "",)  # a small instance would take longer to tell that
                 suffices = all(self._follows(case, own, QUICK_TIMEOUT) for case in unmatched)
-                needed = own if suffices else self.small.needed(query)
+                end = self.end and perf_counter() + SMALL_SHARE * seconds_left(self.end)
+                if suffices:
+                    needed = own
+                elif self.small.encode_by(end):
+                    needed = self.small.needed(query)
         for case in unmatched:
             needed_only = self.formulas(self._without_other_lemmas(case, needed))
             everything = [*needed_only, *self.last_axioms]

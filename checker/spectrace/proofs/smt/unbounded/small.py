@@ -7,13 +7,19 @@ only these the proof for any size is found quickly. Invariant: this never proves
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
 
 import z3
 
 from spectrace.core.interface.errors import BindError
-from spectrace.core.interface.runtime import cap_timeout, seconds_left
+from spectrace.core.interface.runtime import (
+    TimeLimitExceeded,
+    cap_timeout,
+    enforce_deadline,
+    seconds_left,
+)
 from spectrace.core.interface.spec import Instance, TypeMismatch, bind, types
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
@@ -57,6 +63,13 @@ class Small:
             except (BindError, TypeMismatch, types.Infinite, TooLarge):
                 continue
         return None
+
+    def encode_by(self, end: float | None) -> bool:
+        """Is the encoding there by this time? Sets of records can make it take minutes."""
+        with suppress(TimeLimitExceeded), enforce_deadline(end):
+            return self.induction is not None
+        vars(self)["induction"] = None  # so that no later query tries again
+        return False
 
     def refutes(self, query: Query) -> bool:
         """Is there a counterexample at this size?"""
