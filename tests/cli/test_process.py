@@ -116,7 +116,8 @@ def test_interrupt_before_the_search_is_reported_like_a_limit():
     made = [
         sys.executable,
         "-c",
-        late + "from spectrace.start import main; main()",
+        # The package's own finder must be in place, or it would come before that one.
+        f"from spectrace.start import main{late}main()",
         "check",
         "lock.spec",
         "--json",

@@ -149,6 +149,8 @@ def test_flat_code_in_shares(chunk, tmp_path, monkeypatch):
 
     monkeypatch.setattr(linker.Linker, "optimise", record)
     monkeypatch.setattr(linker, "MIN_RETRIES", 20)
+    # A share optimises when it reports progress, which must not depend on the clock here.
+    monkeypatch.setattr("spectrace.core.engines.native.searching.running.PROGRESS_SECONDS", 0)
     monkeypatch.setattr(share, "Tuning", lambda: Tuning(busy_runs=1))
     for seed in range(10 * chunk, 10 * chunk + 10):
         rng = random.Random(seed)
