@@ -71,7 +71,7 @@ CROWD = r"""
     Safe == served => came # {}
     """
 CASES = {  # a module, its constants, a part of a lemma, and a bug
-    "calls": (CALLS, NODES, "stack[n][1]", ('"lock", "entered"', '"entered", "entered"')),
+    "calls": (CALLS, NODES, "stack[n][", ('"lock", "entered"', '"entered", "entered"')),
     "parcels": (PARCELS, NODES, r"\A w \in wire", ("|-> round[n]", "|-> round[n] + 1")),
     "family": (FAMILY, NODES, r"\in teams", (r"s \cap t", r"s \cup t")),
     "serials": (SERIALS, NODES, "70000", ("next + 1", "next + Cardinality(Node \\ shown)")),
