@@ -203,7 +203,7 @@ class Unbounded(Encoding):
             except TimeLimitExceeded:
                 yield self._matcher.problem(case, attempts[-1]), "unknown"
         is_past_deadline = self.end is not None and perf_counter() > self.end
-        needed = None
+        needed: Needed = None
         if unmatched and not (is_past_deadline or self.keeps_order) and self.small is not None:
             with suppress(TimeLimitExceeded):
                 own = (query.target or "",)  # a small instance would take longer to tell that
