@@ -65,7 +65,7 @@ class Small:
         return None
 
     def encode_by(self, end: float | None) -> bool:
-        """Is the encoding there by this time? Sets of records can make it take minutes."""
+        """Returns whether it was encoded in time. A choice among subsets can take minutes."""
         with suppress(TimeLimitExceeded), enforce_deadline(end):
             return self.induction is not None
         vars(self)["induction"] = None  # so that no later query tries again

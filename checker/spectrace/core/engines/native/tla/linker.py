@@ -77,14 +77,14 @@ JOIN_FACTORS = {
 FLAT_FACTOR = 3  # and at least as so many for flat code, which gains more and compiles faster
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
 LEVEL_FACTOR = 100  # so many times these runs pay for the second level of flat code
-LEVEL_RATIO = 60  # and so many times the CPU time that LLVM has taken for the first
+LEVEL_RATIO = 60  # the check must also have run this many times as long as LLVM for the first level
 RUNS_PER_RETRY = 50  # flat code with more retries is written again
 MIN_RETRIES = 1000
 DOUBT_RETRIES = 20  # a doubt counts as so many
 MAX_FAILURES = 3  # after these, a unit gets general code
 
 # For each level. Flat code is short and straight, so all of LLVM's passes gain only a fifth, and
-# take four times as long.
+# take four to eight times as long.
 _EFFORTS = {1: Effort.QUICK, 2: Effort.FULL}
 _UNROLLED_LINES = {1: 1000, 2: 2500}  # of the longest loop that is unrolled
 
@@ -296,7 +296,7 @@ class _Module:
 def _compile(ir: str, effort: Effort) -> Any:
     """An engine with the code of a module.
 
-    Inlining and register allocation give the speed; LLVM's usual passes would triple the time.
+    Inlining and register allocation give most of the speed, so only FULL runs LLVM's usual passes.
     """
     if effort is Effort.FULL:
         return create_engine(compile_with(ir, effort))
