@@ -97,6 +97,15 @@ def test_a_large_instance_is_tried_only_once(tmp_path, monkeypatch):
     assert spectrace.check(file, sizes={"Client": 2}, engine="auto").engine == "python"
 
 
+@pytest.mark.parametrize(("flags", "is_tried"), [([], True), (["--engine", "native"], False)])
+def test_the_command_keeps_to_the_engine_that_is_named(flags, is_tried, tmp_path, monkeypatch, cli):
+    tried = []
+    monkeypatch.setattr(small, "search_small", lambda *_: tried.append(True))
+    (tmp_path / "shop.spec").write_text(SHOP % "")
+    cli("check", str(tmp_path / "shop.spec"), *flags)
+    assert bool(tried) == is_tried
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(40))
 def test_random_specs(chunk, tmp_path, monkeypatch):

@@ -22,6 +22,7 @@ LATE_DEFAULTS = {("prove", "--depth"): DEFAULT_DEPTH, ("prove", "--k"): DEFAULT_
 # These depend on --swarm.
 LATE_DEFAULTS |= {("simulate", "--depth"): PLAIN_DEPTH, ("simulate", "--traces"): PLAIN_TRACES}
 LATE_DEFAULTS[("check", "--threads")] = 1  # until a search is large; results do not depend on it
+LATE_DEFAULTS[("check", "--engine")] = "native"  # with --json; other reports give the same outcome
 # `weaken` gained kinds of changes in 0.3.0. The earlier ones must still give the recorded results.
 RELEASED_KINDS = "quorum,durable,require,condition,send,assignment,comparison"
 

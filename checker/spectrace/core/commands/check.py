@@ -27,7 +27,8 @@ FLAGS = [
     Flag(
         "--engine ENGINE",
         "native, python (the slow reference), compiled (small models too), or auto (python for "
-        "more of the small ones; native means this without --json, --verbose and --html).",
+        "more of the small ones). Default: auto, but native with --json, --verbose and --html.",
+        default=None,
     ),
     SHARED["witness"]._replace(keyword="witnesses", parse=lambda name: [name]),
     Flag("--crosscheck", "Cross-check a sample of the states with the SMT solver."),
@@ -58,8 +59,7 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
     # Unlike the library, the command uses all cores and the disk unless it is told otherwise.
     keywords = {"threads": None, "disk": True, "on_print": printer.relay_prints()} | keywords
     describes_engine = printer.json or printer.verbose or printer.html
-    if keywords["engine"] == "native" and not describes_engine:
-        keywords["engine"] = "auto"
+    keywords.setdefault("engine", "native" if describes_engine else "auto")
     run = partial(printer.run, lambda progress: check(**keywords, progress=progress))
     if not follow:
         return run()
