@@ -32,16 +32,19 @@ GUARDS = r"""
     {NUM : m \in net} \subseteq 0..k; (\E m \in net : TO = j) \/ level[i] = 0; bag # <<>>;
     \E s \in SUBSET Node : i \in s /\ \A n \in s : level[n] <= k; ~BagIn(MSG, bag);
     ENABLED (\E m \in net : net' = net \ {m} /\ TO = i); \A x \in DOMAIN inbox : k \in inbox[x] => x > 1;
-    IF net = {} THEN TRUE ELSE (CHOOSE m \in net : TRUE) # MSG; CopiesIn(MSG, bag) < 2
+    IF net = {} THEN TRUE ELSE (CHOOSE m \in net : TRUE) # MSG; CopiesIn(MSG, bag) < 2;
+    MSG \notin <<bag, net>>[2]; \A m \in [all |-> net, odd |-> 1 \div (3 - count)].all : NUM <= k
 """
 UPDATES = {
     "net": r"""net \cup {MSG}; {MSG} \cup net; net \ {MSG}; net \cup {MSG, MSG}; (net \ {OLD}) \cup {MSG};
         {m \in net : NUM # k}; IF level[i] = 0 THEN net \cup {MSG} ELSE net \ {OLD};
-        net \cup {MSG : x \in Node}; net \ DOMAIN bag; {MSG}; net \cap DOMAIN bag""",
+        net \cup {MSG : x \in Node}; net \ DOMAIN bag; {MSG}; net \cap DOMAIN bag;
+        <<net \cup {MSG}, bag>>[1]""",
     "bag": r"""bag @@ (MSG :> 1); (MSG :> 2) @@ bag; [bag EXCEPT ![OLD] = (@ + 1) % 3]; BagAdd(bag, MSG);
         BagRemove(bag, OLD); bag @@ [m \in net |-> 1]; bag (-) SetToBag({OLD});
         [m \in DOMAIN bag |-> IF TO = i THEN 1 ELSE bag[m]]; [bag EXCEPT ![OLD] = 1] @@ (MSG :> 1);
-        IF MSG \in DOMAIN bag THEN [bag EXCEPT ![MSG] = 2] ELSE bag (+) SetToBag({MSG})""",
+        IF MSG \in DOMAIN bag THEN [bag EXCEPT ![MSG] = 2] ELSE bag (+) SetToBag({MSG});
+        [[all |-> bag, old |-> net].all EXCEPT ![OLD] = 2]""",
     "level": r"""[level EXCEPT ![i] = (@ + 1) % 3]; [level EXCEPT ![i] = k, ![j] = @ - level[j]];
         [n \in Node |-> IF n = j THEN level[i] ELSE level[n]]""",
     "inbox": r"""[inbox EXCEPT ![k] = @ \cup {level[i]}]; [inbox EXCEPT ![3] = inbox[k], ![k] = {}];

@@ -309,6 +309,40 @@ Inv == ENABLED (({step}) /\ Cardinality(x') = 1)
     assert exploration and exploration.machine.heap.words[h.TOP] < 1 << 14
 
 
+def draw_lookups(rng: random.Random) -> str:
+    """A chain that looks for pairs in sets of pairs. Few of them cannot be compared."""
+    most = rng.choice([3, 3, 40])  # the larger number gives more pairs than a family holds
+
+    def draw_pair(last: str) -> str:
+        return f"<<{rng.choice([*range(most), 'm'])}, {last}>>"
+
+    def draw_last(odd_share: float) -> str:
+        if rng.random() < odd_share:
+            return rng.choice(['"a"', "<<1>>", "{}", "t_1"])
+        return rng.choice([str(rng.randrange(most)), str(rng.randrange(most)), "m"])
+
+    def draw_set() -> str:
+        lasts = ['"b"'] * 3 if rng.random() < 0.02 else [draw_last(0) for _ in range(most)]
+        return "{" + ", ".join(map(draw_pair, lasts)) + "}"
+
+    lookups = [f"<<{draw_pair(draw_last(0.05))}, {draw_set()}>>" for _ in range(40)]
+    test = rng.choice(["e \\in S", "S \\ {e} = S", "{e} \\subseteq S", "{e, <<>>} \\cap S = {}"])
+    return module_text(rf"""
+CONSTANTS m, t_1
+VARIABLES i, found
+Lookups == <<{", ".join(lookups)}>>
+Init == i = 1 /\ found = FALSE
+Next == i <= 40 /\ i' = i + 1 /\ LET e == Lookups[i][1] S == Lookups[i][2] IN found' = ({test})
+""")
+
+
+@pytest.mark.parametrize("seeds", [range(3), pytest.param(range(3, 60), marks=pytest.mark.slow)])
+def test_an_absent_value_that_cannot_be_compared_is_an_error(seeds: range) -> None:
+    config = "CONSTANTS m = m t_1 = t_1 INIT Init NEXT Next CHECK_DEADLOCK FALSE"
+    for seed in seeds:
+        assert compare(draw_lookups(random.Random(seed)), config, Tuning(busy_runs=seed % 2 or 99))
+
+
 def test_pivots_survive_json() -> None:
     record = Function({"to": ModelValue("n1"), "log": (1, "a", FALSE), "seen": frozenset({()})})
     partition = Partition(2, frozenset({record, -3}), True)

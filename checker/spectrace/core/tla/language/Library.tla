@@ -120,33 +120,36 @@ VectorClocks_IsCausalOrder(log, Clock(_)) ==
 \* The body gets a value that is computed once.
 With(value, Body(_)) == CHOOSE result \in {Body(known) : known \in {value}} : TRUE
 \* In each round, each node gives its next entry if all that it has heard of are out.
-OrderEntries(entries, queues) ==
+\* The rounds are halved, since a fold would leave each prefix of the order in memory.
+RECURSIVE TakeRounds(_, _, _)
+TakeRounds(queues, taken, rounds) ==
     LET Take(done, node) ==
             LET n == done.taken[node] + 1
-                heard == entries[queues[node][n]].heard
+                heard == queues[node][n][3]
             IN IF /\ n <= Len(queues[node])
                   /\ \A other \in DOMAIN heard : heard[other] <= CopiesIn(other, done.taken)
                THEN [taken |-> [done.taken EXCEPT ![node] = n],
-                     order |-> Append(done.order, queues[node][n])]
+                     order |-> Append(done.order, queues[node][n][2])]
                ELSE done
-        Round(done, entry) ==
-            IF Len(done.order) = Len(entries) THEN done
-            ELSE FoldLeft(Take, done, SetToSeq(DOMAIN queues))
-    IN FoldLeft(Round, [taken |-> [node \in DOMAIN queues |-> 0], order |-> <<>>], entries).order
-QueueEntries(entries) ==
-    LET IsEarlier(i, j) ==
-            entries[i].time < entries[j].time \/ (entries[i].time = entries[j].time /\ i < j)
-    IN [node \in {entries[i].node : i \in DOMAIN entries} |->
-            SetToSortSeq({i \in DOMAIN entries : entries[i].node = node}, IsEarlier)]
-\* Each prefix of the order stays in memory, so a long log is left to the reference evaluator.
-VectorClocks_CausalOrder(log, Clock(_), Node(_), Nodes(_)) ==
-    LET Read(entry) ==
-            [node |-> Node(entry),
-             time |-> Clock(entry)[Node(entry)] + 0,
-             heard |-> [other \in Nodes(Clock(entry)) \ {Node(entry)} |-> Clock(entry)[other] + 0]]
-        Order(entries) == With(QueueEntries(entries), LAMBDA queues : OrderEntries(entries, queues))
+        Continue(done) ==
+            IF done.order = <<>> THEN done
+            ELSE [TakeRounds(queues, done.taken, rounds - rounds \div 2)
+                      EXCEPT !.order = done.order \o @]
+    IN IF rounds <= 1
+       THEN FoldLeft(Take, [taken |-> taken, order |-> <<>>], SetToSeq(DOMAIN queues))
+       ELSE With(TakeRounds(queues, taken, rounds \div 2), Continue)
+OrderEntries(log, Clock(_), Node(_), Nodes(_)) ==
+    LET Heard(entry) == [other \in Nodes(Clock(entry)) \ {Node(entry)} |-> Clock(entry)[other] + 0]
+        \* A set is sorted, so a queue is in the order of time, and then of the log.
+        Queue(node) ==
+            SetToSeq({<<Clock(log[i])[node] + 0, i, Heard(log[i])>> :
+                          i \in {i \in DOMAIN log : Node(log[i]) = node}})
+        owners == {Node(log[i]) : i \in DOMAIN log}
         Arrange(order) == CASE Len(order) = Len(log) -> [i \in DOMAIN order |-> log[order[i]]]
-    IN CASE Count(log) <= 256 -> With(With([i \in DOMAIN log |-> Read(log[i])], Order), Arrange)
+        done == TakeRounds([node \in owners |-> Queue(node)], [node \in owners |-> 0], Count(log))
+    IN With(done.order, Arrange)
+VectorClocks_CausalOrder(log, Clock(_), Node(_), Nodes(_)) ==
+    With(log, LAMBDA entries : OrderEntries(entries, Clock, Node, Nodes))
 
 ---- \* Bags and BagsExt
 Bags_IsABag(B) == \A e \in DOMAIN B : B[e] > 0

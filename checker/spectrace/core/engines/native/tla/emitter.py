@@ -26,7 +26,8 @@ _PEEKS: dict[Kind | str, str] = {
     Kind.DOMAIN: "peek_domain",
     SELECTION: "select",
 }
-_DELAYING = ("TLCExt!AssertError", "TLCExt!TLCCache", "TLC!ToString")  # they need more than ids
+# These need more than the ids of their operands.
+_DELAYING = ("TLCExt!AssertError", "TLCExt!TLCCache", "TLC!ToString", "Sequences!Len")
 
 Rule = Callable[["Emitter", Term], Operand]
 

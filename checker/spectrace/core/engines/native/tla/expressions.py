@@ -217,8 +217,10 @@ def _evaluate_apply(code: Emitter, term: Term) -> Operand:
     part = find_written_part(term)
     if part is None:
         return strict("apply")(code, term)
-    values = {operand: code.value(operand) for operand in term.operands[0].operands}  # any may fail
-    return values[part]
+    for operand in term.operands[0].operands:  # any may fail
+        if operand is not part:
+            code.probe(operand)
+    return code.value(part)
 
 
 def _evaluate_updates(code: Emitter, term: Term) -> Operand:

@@ -10,7 +10,7 @@ from functools import partial, reduce
 from itertools import accumulate
 
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
-from spectrace.core.engines.native.tla.analysis import SELECTION, operator_of
+from spectrace.core.engines.native.tla.analysis import SELECTION, find_written_part, operator_of
 from spectrace.core.engines.native.tla.emitter import Emitter
 from spectrace.core.engines.native.tla.expressions import push_matches
 from spectrace.core.engines.native.tla.flat import FlatEmitter
@@ -73,6 +73,10 @@ class PartsEmitter(FlatEmitter):
             return self._split_value(self.value(term), partition)
         if operator is Kind.IF:
             return self._split_if(term, partition)
+        if written := find_written_part(term):
+            for operand in term.operands[0].operands:  # any may fail
+                self.probe(operand)
+            return self.split(written, partition)
         if operator in POINTWISE:
             return self._split_pointwise(term, partition)
         if term.kind is Kind.BUILTIN and operator not in DOMAINS:

@@ -13,7 +13,7 @@ from functools import cache
 from typing import Any
 
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
-from spectrace.core.engines.native.tla.analysis import operator_of
+from spectrace.core.engines.native.tla.analysis import find_written_part, operator_of
 from spectrace.core.engines.native.tla.heap import PARTS, Context, Heap
 from spectrace.core.tla.semantics.terms import Kind, Term, Variable, make
 from spectrace.core.tla.semantics.values import (
@@ -112,6 +112,8 @@ class Partitions:
             sources = term.operands[:1]
         elif operator in POINTWISE or operator is Kind.IF:
             sources = term.operands[-2:]
+        elif part := find_written_part(term):  # as in `<<vertices, edges>>[2]`
+            sources = [part]
         elif term.kind is Kind.BUILTIN and any(map(self.find, term.operands)):
             definition = self._expand_builtin(term)
             sources = [definition] if definition else []

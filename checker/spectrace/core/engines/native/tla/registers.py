@@ -123,7 +123,7 @@ def decode_register(heap: Heap, word: int) -> Value:
     count, link = divmod(word, fields.ONE_APPENDED)
     appended = []
     for _ in range(count):
-        link, item = heap.items(link)
+        link, item, _ = heap.items(link)
         appended.append(heap.decode(item))
     start = heap.decode(link)
     return (*as_sequence(start), *reversed(appended)) if count else start
@@ -173,6 +173,19 @@ def _set(code: Emitter, term: Term) -> Operand:
     )
 
 
+def _measure(code: Emitter, term: Term) -> Operand:
+    """`Len`. That of a register is often read after each item, to decide when to write it out."""
+    (sequence,) = term.operands
+
+    def measure_whole() -> Operand:
+        return code.call("length", code.value(sequence))
+
+    if operator_of(sequence) != "TLC!TLCGet" or sequence.operands[0].has_effects:
+        return measure_whole()
+    length = code.call("measure_appended", code.value(sequence.operands[0]))
+    return code.choose(code.compare("ne", length, 0), lambda: length, measure_whole)
+
+
 def _get_or_default(code: Emitter, term: Term) -> Operand:
     key, default = map(code.value, term.operands)
     value = code.call("get_register", key)
@@ -191,6 +204,7 @@ def _get_and_set(code: Emitter, term: Term) -> Operand:
 
 
 VALUES: dict[Kind | str, Rule] = {
+    "Sequences!Len": _measure,
     "TLC!TLCGet": _get,
     "TLC!TLCSet": _set,
     "TLCExt!TLCGetOrDefault": _get_or_default,

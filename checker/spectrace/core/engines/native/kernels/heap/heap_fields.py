@@ -219,6 +219,7 @@ QUICK_CACHE_BYTES = 1 << 15
 ABSENT = 70  # its tag for a value that can be compared with a set; operators.py has the lower ones
 PART = 74  # with 78, tags in the other cache for the part of an element
 ORDER = 82  # and for the order of two objects
+IN_FAMILY = 86  # a tag in the quick cache for a set whose elements are in a family
 RENAME_CACHE = QUICK_CACHE + QUICK_CACHE_BYTES  # of the cache of permuted values
 RENAME_CACHE_BYTES = 1 << 18
 LEAST_CACHE = RENAME_CACHE + RENAME_CACHE_BYTES  # of the cache of least permutations
@@ -227,7 +228,10 @@ RESULTS = LEAST_CACHE + LEAST_CACHE_BYTES  # of the cache of flat code, with two
 RESULT_BITS = 14
 WIDE_RESULTS = RESULTS + (16 << RESULT_BITS) + 4096  # of that with four; a tag needs the slack
 WIDE_RESULT_BITS = 12
-MEMOS = WIDE_RESULTS + (32 << WIDE_RESULT_BITS) + 4096  # the offset of the tables of memos
+FAMILIES = WIDE_RESULTS + (32 << WIDE_RESULT_BITS) + 4096  # of the tables of comparability.py
+FAMILY_COUNT = 16
+FAMILY_BYTES = 4096
+MEMOS = FAMILIES + FAMILY_COUNT * FAMILY_BYTES  # the offset of the tables of memos
 
 # An entry of each of these caches has two words. It starts as zeros, which no lookup takes for a
 # result, and it cannot become wrong while ids keep their meaning, since objects never change.

@@ -11,9 +11,9 @@ from ..table import called, inlined
 from . import heap_fields as fields
 from .atoms import cut_string, intern_number, join_strings
 from .builders import NO_DOMAIN, enumerate_functions, push_extended, push_merged, push_subsets
+from .comparability import can_compare, check_comparable
 from .store import (
     cache_entry,
-    check_comparable,
     compare,
     count_smaller,
     find_position,
@@ -319,17 +319,6 @@ def find_field(context, domain, field):
     """`find_position` for a set that is nearly always small."""
     position = scan(items_of(context, domain), length_of(context, domain), field)
     return position if position < length_of(context, domain) else np.int64(-1)
-
-
-@called
-def can_compare(context, left, right):
-    """Leaves the status as it is."""
-    status = load(context, fields.STATUS)
-    store(context, fields.STATUS, 0)
-    compare(context, left, right)
-    is_comparable = load(context, fields.STATUS) == 0
-    store(context, fields.STATUS, status)
-    return is_comparable
 
 
 @kernel("int64(int64, int64, int64, int64, int64)")

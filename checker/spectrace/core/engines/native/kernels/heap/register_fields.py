@@ -5,9 +5,10 @@ from .heap_fields import BOUND_NAMES
 BANK = BOUND_NAMES  # the word of a context with the address of its bank; no name gets this one
 
 # The word of a register is the id of its value, unless it has a number in its upper half. Then so
-# many items were appended to a sequence, and the id is a pair: that before the last one, and it.
-# Interning the sequence after each item would take quadratic memory.
+# many items were appended to a sequence, and the id is a *link*: a triple of the id before the last
+# item, that item, and the sequence. Interning the result after each item takes quadratic memory.
 ONE_APPENDED = 1 << 32
+PREVIOUS, ITEM, START = range(3)
 
 RANDOM = 0  # the state of the random generator
 LOG_LENGTH = 1  # in words

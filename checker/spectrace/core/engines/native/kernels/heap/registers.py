@@ -25,6 +25,7 @@ from .store import push_items
 from .values import (
     any_number,
     class_of,
+    from_number,
     is_sequence,
     is_small,
     items_of,
@@ -61,12 +62,16 @@ def may_set_register(context, key):
     return 1 if is_numbered else load(load(context, fields.BANK), word)
 
 
+@inlined
+def start_of(context, word):
+    """The sequence to which items were appended, if any."""
+    return get32(items_of(context, lower_id(word)), fields.START) if upper_id(word) else word
+
+
 @called
 def join_appended(context, word):
     """The sequence that the word of a register stands for."""
-    start = lower_id(word)
-    for _ in range(upper_id(word)):
-        start = get32(items_of(context, start), 0)
+    start = start_of(context, word)
     if length_of(context, start) + upper_id(word) > MAX_ITEMS:
         return raise_doubt(context)
     first = load(context, STACK)
@@ -74,8 +79,8 @@ def join_appended(context, word):
     appended = load(context, STACK)
     link = lower_id(word)
     for position in range(upper_id(word) - 1, -1, -1):
-        put32(appended, position, get32(items_of(context, link), 1))
-        link = get32(items_of(context, link), 0)
+        put32(appended, position, get32(items_of(context, link), fields.ITEM))
+        link = get32(items_of(context, link), fields.PREVIOUS)
     store(context, STACK, skip_ids(appended, upper_id(word)))
     return intern_sequence(context, first)
 
@@ -91,6 +96,15 @@ def get_register(context, key):
     if sequence:
         store(bank, find_word(key), sequence)
     return sequence
+
+
+@kernel("int64(int64, int64)")
+def measure_appended(context, key):
+    """The id of the length of a register's sequence; 0 unless `get_register` would join it."""
+    word = load(load(context, fields.BANK), find_word(key))
+    if word < fields.ONE_APPENDED:
+        return 0
+    return from_number(length_of(context, start_of(context, word)) + upper_id(word))
 
 
 @inlined
@@ -126,6 +140,7 @@ def append_to_register(context, key, word, item):
     first = load(context, STACK)
     push_id(context, lower_id(word))
     push_id(context, item)
+    push_id(context, start_of(context, word))
     link = intern_sequence(context, first)
     return write_register(context, key, word - lower_id(word) + fields.ONE_APPENDED + link)
 

@@ -36,7 +36,6 @@ from .values import (
     class_of,
     count_pushed,
     domain_of,
-    element_class,
     from_number,
     hash_words,
     have_clashing_domains,
@@ -450,15 +449,6 @@ def find_position(context, elements, value):
     position = count_smaller(context, items, n, value)
     store(context, fields.STATUS, status)
     return position if position < n and get32(items, position) == value else np.int64(-1)
-
-
-@inlined
-def check_comparable(context, elements, value):
-    """Raises a doubt if a value that a set does not have cannot be compared with its elements."""
-    if not are_comparable(element_class(context, elements), class_of(value)):
-        raise_doubt(context)
-    elif is_object(value):  # if any element clashes with it, a neighbour does
-        count_smaller(context, items_of(context, elements), length_of(context, elements), value)
 
 
 @called

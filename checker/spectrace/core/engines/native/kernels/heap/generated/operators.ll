@@ -1,4 +1,4 @@
-; made from eae7ecb3adc53ca9d1b6d1730749a460124fe3e59a62970c871a57097d6e7d3e
+; made from 7a5cfbbc5269a8deeb9e3a663cbc917b80d2b68be019afc396d6894245330437
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
 @1 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
@@ -1304,7 +1304,7 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %27, label %28, label %275
 28:
   %29 = icmp eq i64 %2, %13
-  br i1 %29, label %308, label %30
+  br i1 %29, label %1024, label %30
 30:
   %31 = add i64 %0, 40
   %32 = inttoptr i64 %31 to ptr
@@ -1316,7 +1316,7 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   %37 = and i64 %35, 1
   %38 = and i64 %37, %36
   %39 = icmp eq i64 %38, 0
-  br i1 %39, label %40, label %308
+  br i1 %39, label %40, label %1024
 40:
   %41 = icmp ne i64 %37, 0
   %42 = and i64 %35, 255
@@ -1367,7 +1367,7 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   %80 = icmp samesign ult i64 %59, 7
   br i1 %80, label %242, label %245
 81:
-  br i1 %46, label %82, label %308
+  br i1 %46, label %82, label %1024
 82:
   %83 = phi i64 [ %252, %251 ], [ %34, %81 ]
   %84 = icmp eq i64 %49, 4
@@ -1522,7 +1522,7 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   %213 = load i32, ptr %212, align 4
   %214 = lshr i32 %213, 1
   %215 = icmp eq i32 %209, %214
-  br i1 %215, label %216, label %308
+  br i1 %215, label %216, label %1024
 216:
   br i1 %205, label %217, label %225
 217:
@@ -1533,7 +1533,7 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   %222 = inttoptr i64 %221 to ptr
   %223 = load i32, ptr %222, align 4
   %224 = icmp eq i32 %220, %223
-  br i1 %224, label %308, label %237
+  br i1 %224, label %1024, label %237
 225:
   %226 = add nsw i64 %206, 8
   %227 = add nsw i64 %211, 8
@@ -1547,7 +1547,7 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   %234 = inttoptr i64 %233 to ptr
   %235 = load i32, ptr %234, align 4
   %236 = icmp eq i32 %232, %235
-  br i1 %236, label %308, label %237
+  br i1 %236, label %1024, label %237
 237:
   %238 = phi i32 [ %232, %228 ], [ %220, %217 ]
   %239 = phi i32 [ %235, %228 ], [ %223, %217 ]
@@ -1564,7 +1564,7 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   %248 = xor i1 %61, true
   %249 = and i1 %247, %248
   %250 = and i1 %46, %249
-  br i1 %250, label %251, label %308
+  br i1 %250, label %251, label %1024
 251:
   %252 = load i64, ptr %6, align 8
   br label %82
@@ -1593,7 +1593,7 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
 272:
   %273 = phi i64 [ %268, %265 ], [ %270, %269 ]
   %274 = icmp slt i64 %273, %210
-  br i1 %274, label %228, label %308
+  br i1 %274, label %228, label %1024
 275:
   %276 = add i64 %9, 4
   %277 = inttoptr i64 %276 to ptr
@@ -1621,43 +1621,904 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   %298 = load i64, ptr %297, align 8
   %299 = or i64 %298, 1
   store i64 %299, ptr %297, align 8
-  br label %308
+  br label %1024
 300:
   %301 = and i64 %2, 3
   %302 = icmp eq i64 %301, 0
-  br i1 %302, label %303, label %308
+  br i1 %302, label %303, label %1024
 303:
   %304 = inttoptr i64 %9 to ptr
   %305 = load i32, ptr %304, align 4
-  %306 = lshr i32 %305, 1
-  %307 = zext nneg i32 %306 to i64
-  call fastcc void @4(ptr %4, i64 %0, i64 %10, i64 %307, i64 %2)
-  br label %308
-308:
-  %309 = add i64 %0, 40
-  %310 = inttoptr i64 %309 to ptr
-  %311 = load i64, ptr %310, align 8
-  %312 = icmp eq i64 %311, 0
-  br i1 %312, label %313, label %328
-313:
-  %314 = add nsw i64 %0, 35914240
-  %315 = shl i64 %2, 32
-  %316 = or i64 %315, %1
-  %317 = xor i64 %316, -7046029254386353131
-  %318 = zext i64 %317 to i128
-  %319 = mul nuw i128 %318, 15485907386658061781
-  %320 = lshr i128 %319, 64
-  %321 = xor i128 %320, %319
-  %322 = trunc i128 %321 to i64
-  %323 = and i64 %322, 32752
-  %324 = add nsw i64 %314, %323
+  %306 = icmp ult i32 %305, 2
+  br i1 %306, label %1024, label %307
+307:
+  %308 = lshr i32 %305, 1
+  %309 = zext nneg i32 %308 to i64
+  %310 = icmp ugt i32 %305, 257
+  br i1 %310, label %1020, label %311
+311:
+  %312 = and i64 %2, 4
+  %313 = icmp eq i64 %312, 0
+  %314 = shl nsw i64 %2, 1
+  br i1 %313, label %322, label %315
+315:
+  %316 = or disjoint i64 %314, 4
+  %317 = add i64 %316, %8
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i32, ptr %318, align 4
+  %320 = zext i32 %319 to i64
+  %321 = xor i64 %320, -7046029254386353131
+  br label %322
+322:
+  %323 = phi i64 [ %321, %315 ], [ -7046029254386353131, %311 ]
+  %324 = add nsw i64 %8, %314
   %325 = inttoptr i64 %324 to ptr
-  store i64 %316, ptr %325, align 8
-  %326 = add i64 %324, 8
-  %327 = inttoptr i64 %326 to ptr
-  store i64 1108101562438, ptr %327, align 8
-  br label %328
+  %326 = load i32, ptr %325, align 4
+  %327 = icmp ult i32 %326, 2
+  br i1 %327, label %344, label %328
 328:
+  %329 = add nsw i64 %324, 8
+  %330 = inttoptr i64 %329 to ptr
+  %331 = load i32, ptr %330, align 4
+  %332 = zext i32 %331 to i64
+  %333 = and i32 %331, 1
+  %334 = icmp ne i32 %333, 0
+  %335 = and i64 %332, 255
+  %336 = icmp eq i64 %335, 10
+  %337 = or i1 %334, %336
+  br i1 %337, label %344, label %338
+338:
+  %339 = and i32 %331, 2
+  %340 = icmp eq i32 %339, 0
+  %341 = select i1 %340, i64 4, i64 254
+  %342 = and i64 %341, %332
+  %343 = xor i64 %342, -2960836687051489901
+  br label %344
+344:
+  %345 = phi i64 [ -2960836687051489901, %322 ], [ %343, %338 ], [ -2960836687051489902, %328 ]
+  %346 = zext i64 %323 to i128
+  %347 = zext i64 %345 to i128
+  %348 = mul nuw i128 %347, %346
+  %349 = lshr i128 %348, 64
+  %350 = xor i128 %349, %348
+  %351 = trunc i128 %350 to i64
+  %352 = and i64 %351, 15
+  %353 = add nsw i64 %0, 37134848
+  %354 = shl nuw nsw i64 %352, 12
+  %355 = add nsw i64 %353, %354
+  %356 = add i64 %355, 4092
+  %357 = inttoptr i64 %356 to ptr
+  %358 = load i32, ptr %357, align 4
+  %359 = icmp eq i32 %358, 512
+  br i1 %359, label %1020, label %360
+360:
+  %361 = add i64 %0, 40
+  %362 = inttoptr i64 %361 to ptr
+  %363 = load i64, ptr %362, align 8
+  %364 = icmp eq i64 %363, 0
+  br i1 %364, label %365, label %1020
+365:
+  %366 = shl nuw nsw i64 %352, 32
+  %367 = or i64 %366, %1
+  %368 = xor i64 %367, -7046029254386353131
+  %369 = zext i64 %368 to i128
+  %370 = mul nuw i128 %369, 15485907386658061765
+  %371 = lshr i128 %370, 64
+  %372 = xor i128 %371, %370
+  %373 = trunc i128 %372 to i64
+  %374 = add nsw i64 %0, 35914240
+  %375 = and i64 %373, 32752
+  %376 = add nsw i64 %374, %375
+  %377 = add i64 %376, 8
+  %378 = inttoptr i64 %377 to ptr
+  %379 = load i64, ptr %378, align 8
+  %380 = inttoptr i64 %376 to ptr
+  %381 = load i64, ptr %380, align 8
+  %382 = and i64 %379, 4294967295
+  %383 = icmp ne i64 %381, %367
+  %384 = icmp ne i64 %382, 86
+  %385 = or i1 %383, %384
+  %386 = icmp ult i64 %379, 4294967296
+  %387 = or i1 %386, %385
+  br i1 %387, label %388, label %394
+388:
+  %389 = add i64 %7, 8
+  br label %703
+390:
+  %391 = load i64, ptr %362, align 8
+  %392 = icmp eq i64 %391, 0
+  br i1 %392, label %393, label %394
+393:
+  store i64 %367, ptr %380, align 8
+  store i64 1108101562454, ptr %378, align 8
+  br label %394
+394:
+  %395 = xor i64 %2, -7046029254386353131
+  %396 = zext i64 %395 to i128
+  %397 = mul nuw i128 %396, 15485907386658061715
+  %398 = lshr i128 %397, 64
+  %399 = xor i128 %398, %397
+  %400 = trunc i128 %399 to i64
+  %401 = and i64 %400, 4294967295
+  %402 = mul nuw nsw i64 %401, 1023
+  %403 = lshr i64 %402, 32
+  %404 = shl nuw nsw i64 %403, 2
+  %405 = add i64 %355, %404
+  %406 = inttoptr i64 %405 to ptr
+  %407 = load i32, ptr %406, align 4
+  %408 = zext i32 %407 to i64
+  %409 = icmp eq i64 %2, %408
+  br i1 %409, label %1024, label %410
+410:
+  %411 = phi i64 [ %696, %693 ], [ %403, %394 ]
+  %412 = shl i64 %411, 2
+  %413 = add i64 %412, %355
+  %414 = inttoptr i64 %413 to ptr
+  %415 = load i32, ptr %414, align 4
+  %416 = icmp eq i32 %415, 0
+  br i1 %416, label %417, label %693
+417:
+  %418 = load i32, ptr %357, align 4
+  %419 = icmp ult i32 %418, 511
+  br label %689
+420:
+  %421 = shl i64 %691, 2
+  %422 = add i64 %421, %355
+  %423 = inttoptr i64 %422 to ptr
+  %424 = load i32, ptr %423, align 4
+  %425 = icmp eq i32 %424, 0
+  br i1 %425, label %675, label %426
+426:
+  %427 = load i64, ptr %362, align 8
+  store i64 0, ptr %362, align 8
+  %428 = zext i32 %424 to i64
+  %429 = icmp eq i64 %2, %428
+  br i1 %429, label %672, label %430
+430:
+  %431 = phi i64 [ %600, %633 ], [ 0, %426 ]
+  %432 = phi i64 [ %637, %633 ], [ %2, %426 ]
+  %433 = phi i64 [ %636, %633 ], [ %428, %426 ]
+  %434 = and i64 %432, 1
+  %435 = and i64 %434, %433
+  %436 = icmp eq i64 %435, 0
+  br i1 %436, label %437, label %669
+437:
+  %438 = and i64 %433, 1
+  %439 = icmp ne i64 %438, 0
+  %440 = and i64 %433, 255
+  %441 = icmp eq i64 %440, 10
+  %442 = or i1 %439, %441
+  %443 = and i64 %433, 2
+  %444 = icmp eq i64 %443, 0
+  %445 = select i1 %444, i64 4, i64 255
+  %446 = and i64 %445, %433
+  %447 = select i1 %442, i64 1, i64 %446
+  %448 = icmp ne i64 %434, 0
+  %449 = and i64 %432, 255
+  %450 = icmp eq i64 %449, 10
+  %451 = or i1 %448, %450
+  %452 = and i64 %432, 2
+  %453 = icmp eq i64 %452, 0
+  %454 = select i1 %453, i64 4, i64 255
+  %455 = and i64 %454, %432
+  %456 = select i1 %451, i64 1, i64 %455
+  %457 = icmp ne i64 %447, %456
+  %458 = icmp eq i64 %447, 1
+  %459 = or i1 %457, %458
+  br i1 %459, label %460, label %477
+460:
+  %461 = icmp eq i64 %447, %456
+  %462 = icmp eq i64 %447, 14
+  %463 = or i1 %461, %462
+  %464 = icmp eq i64 %456, 14
+  %465 = or i1 %464, %463
+  br i1 %465, label %467, label %466
+466:
+  store i64 1, ptr %362, align 8
+  br label %467
+467:
+  %468 = phi i64 [ %431, %460 ], [ 1, %466 ]
+  br i1 %458, label %474, label %469
+469:
+  %470 = icmp samesign ult i64 %447, 7
+  br i1 %470, label %471, label %474
+471:
+  %472 = getelementptr inbounds nuw i64, ptr @1, i64 %447
+  %473 = load i64, ptr %472, align 8
+  br label %474
+474:
+  %475 = phi i64 [ %473, %471 ], [ 2, %467 ], [ 0, %469 ]
+  %476 = icmp samesign ult i64 %456, 7
+  br i1 %476, label %638, label %641
+477:
+  br i1 %444, label %478, label %669
+478:
+  %479 = phi i64 [ %468, %641 ], [ %431, %477 ]
+  %480 = icmp eq i64 %447, 4
+  %481 = load i64, ptr %6, align 8
+  %482 = shl nuw nsw i64 %433, 1
+  br i1 %480, label %485, label %483
+483:
+  %484 = shl nsw i64 %432, 1
+  br label %597
+485:
+  %486 = add i64 %481, 4
+  %487 = add i64 %486, %482
+  %488 = inttoptr i64 %487 to ptr
+  %489 = load i32, ptr %488, align 4
+  %490 = shl nsw i64 %432, 1
+  %491 = add i64 %486, %490
+  %492 = inttoptr i64 %491 to ptr
+  %493 = load i32, ptr %492, align 4
+  %494 = icmp eq i32 %489, %493
+  br i1 %494, label %597, label %495
+495:
+  %496 = add nsw i64 %481, %482
+  %497 = add i64 %496, 4
+  %498 = inttoptr i64 %497 to ptr
+  %499 = load i32, ptr %498, align 4
+  %500 = zext i32 %499 to i64
+  %501 = shl nuw nsw i64 %500, 1
+  %502 = add nsw i64 %501, %481
+  %503 = add i64 %502, 4
+  %504 = inttoptr i64 %503 to ptr
+  %505 = load i32, ptr %504, align 4
+  %506 = add nsw i64 %481, %490
+  %507 = add i64 %506, 4
+  %508 = inttoptr i64 %507 to ptr
+  %509 = load i32, ptr %508, align 4
+  %510 = zext i32 %509 to i64
+  %511 = shl nuw nsw i64 %510, 1
+  %512 = add nsw i64 %511, %481
+  %513 = add i64 %512, 4
+  %514 = inttoptr i64 %513 to ptr
+  %515 = load i32, ptr %514, align 4
+  %516 = icmp eq i32 %515, 6
+  %517 = icmp eq i32 %505, 6
+  %518 = and i1 %517, %516
+  br i1 %518, label %597, label %519
+519:
+  %520 = inttoptr i64 %512 to ptr
+  %521 = load i32, ptr %520, align 4
+  %522 = icmp ult i32 %521, 2
+  br i1 %522, label %557, label %523
+523:
+  %524 = and i64 %433, 5
+  %525 = icmp eq i64 %524, 4
+  br i1 %525, label %526, label %540
+526:
+  %527 = inttoptr i64 %496 to ptr
+  %528 = load i32, ptr %527, align 4
+  %529 = and i32 %528, 1
+  %530 = icmp eq i32 %529, 0
+  br i1 %530, label %540, label %531
+531:
+  %532 = xor i32 %528, %521
+  %533 = icmp ult i32 %532, 2
+  br i1 %533, label %534, label %557
+534:
+  %535 = add nsw i64 %512, 8
+  %536 = inttoptr i64 %535 to ptr
+  %537 = load i32, ptr %536, align 4
+  %538 = and i32 %537, 1
+  %539 = icmp eq i32 %538, 0
+  br i1 %539, label %595, label %557
+540:
+  %541 = add nsw i64 %502, 8
+  %542 = inttoptr i64 %541 to ptr
+  %543 = load i32, ptr %542, align 4
+  %544 = zext i32 %543 to i64
+  %545 = and i32 %543, 1
+  %546 = icmp ne i32 %545, 0
+  %547 = and i64 %544, 255
+  %548 = icmp eq i64 %547, 10
+  %549 = or i1 %546, %548
+  br i1 %549, label %557, label %550
+550:
+  %551 = and i32 %543, 2
+  %552 = icmp eq i32 %551, 0
+  %553 = select i1 %552, i64 4, i64 254
+  %554 = and i64 %553, %544
+  %555 = icmp ne i64 %554, 6
+  %556 = or i1 %516, %555
+  br i1 %556, label %557, label %595
+557:
+  %558 = inttoptr i64 %502 to ptr
+  %559 = load i32, ptr %558, align 4
+  %560 = icmp ult i32 %559, 2
+  br i1 %560, label %597, label %561
+561:
+  %562 = and i64 %432, 7
+  %563 = icmp eq i64 %562, 4
+  br i1 %563, label %564, label %578
+564:
+  %565 = inttoptr i64 %506 to ptr
+  %566 = load i32, ptr %565, align 4
+  %567 = and i32 %566, 1
+  %568 = icmp eq i32 %567, 0
+  br i1 %568, label %578, label %569
+569:
+  %570 = xor i32 %566, %559
+  %571 = icmp ult i32 %570, 2
+  br i1 %571, label %572, label %597
+572:
+  %573 = add nsw i64 %502, 8
+  %574 = inttoptr i64 %573 to ptr
+  %575 = load i32, ptr %574, align 4
+  %576 = and i32 %575, 1
+  %577 = icmp eq i32 %576, 0
+  br i1 %577, label %595, label %597
+578:
+  %579 = add nsw i64 %512, 8
+  %580 = inttoptr i64 %579 to ptr
+  %581 = load i32, ptr %580, align 4
+  %582 = zext i32 %581 to i64
+  %583 = and i32 %581, 1
+  %584 = icmp ne i32 %583, 0
+  %585 = and i64 %582, 255
+  %586 = icmp eq i64 %585, 10
+  %587 = or i1 %584, %586
+  br i1 %587, label %597, label %588
+588:
+  %589 = and i32 %581, 2
+  %590 = icmp eq i32 %589, 0
+  %591 = select i1 %590, i64 4, i64 254
+  %592 = and i64 %591, %582
+  %593 = icmp eq i64 %592, 6
+  br i1 %593, label %594, label %597
+594:
+  br i1 %517, label %597, label %595
+595:
+  store i64 1, ptr %362, align 8
+  %596 = load i64, ptr %6, align 8
+  br label %597
+597:
+  %598 = phi i64 [ %484, %483 ], [ %490, %578 ], [ %490, %588 ], [ %490, %557 ], [ %490, %569 ], [ %490, %495 ], [ %490, %594 ], [ %490, %595 ], [ %490, %485 ], [ %490, %572 ]
+  %599 = phi i64 [ %481, %483 ], [ %481, %578 ], [ %481, %588 ], [ %481, %557 ], [ %481, %569 ], [ %481, %495 ], [ %481, %594 ], [ %596, %595 ], [ %481, %485 ], [ %481, %572 ]
+  %600 = phi i64 [ %479, %483 ], [ %479, %578 ], [ %479, %588 ], [ %479, %557 ], [ %479, %569 ], [ %479, %495 ], [ %479, %594 ], [ 1, %595 ], [ %479, %485 ], [ %479, %572 ]
+  %601 = phi i1 [ false, %483 ], [ true, %578 ], [ true, %588 ], [ true, %557 ], [ true, %569 ], [ true, %495 ], [ true, %594 ], [ true, %595 ], [ false, %485 ], [ true, %572 ]
+  %602 = add nsw i64 %599, %482
+  %603 = inttoptr i64 %602 to ptr
+  %604 = load i32, ptr %603, align 4
+  %605 = lshr i32 %604, 1
+  %606 = zext nneg i32 %605 to i64
+  %607 = add nsw i64 %599, %598
+  %608 = inttoptr i64 %607 to ptr
+  %609 = load i32, ptr %608, align 4
+  %610 = lshr i32 %609, 1
+  %611 = icmp eq i32 %605, %610
+  br i1 %611, label %612, label %669
+612:
+  br i1 %601, label %613, label %621
+613:
+  %614 = add i64 %602, 4
+  %615 = inttoptr i64 %614 to ptr
+  %616 = load i32, ptr %615, align 4
+  %617 = add i64 %607, 4
+  %618 = inttoptr i64 %617 to ptr
+  %619 = load i32, ptr %618, align 4
+  %620 = icmp eq i32 %619, %616
+  br i1 %620, label %669, label %633
+621:
+  %622 = add nsw i64 %602, 8
+  %623 = add nsw i64 %607, 8
+  br label %647
+624:
+  %625 = shl i64 %667, 2
+  %626 = add i64 %625, %622
+  %627 = inttoptr i64 %626 to ptr
+  %628 = load i32, ptr %627, align 4
+  %629 = add i64 %625, %623
+  %630 = inttoptr i64 %629 to ptr
+  %631 = load i32, ptr %630, align 4
+  %632 = icmp eq i32 %628, %631
+  br i1 %632, label %669, label %633
+633:
+  %634 = phi i32 [ %631, %624 ], [ %619, %613 ]
+  %635 = phi i32 [ %628, %624 ], [ %616, %613 ]
+  %636 = zext i32 %635 to i64
+  %637 = zext i32 %634 to i64
+  br label %430
+638:
+  %639 = getelementptr inbounds nuw i64, ptr @2, i64 %456
+  %640 = load i64, ptr %639, align 8
+  br label %641
+641:
+  %642 = phi i64 [ 0, %474 ], [ %640, %638 ]
+  %643 = icmp eq i64 %475, %642
+  %644 = xor i1 %458, true
+  %645 = and i1 %643, %644
+  %646 = and i1 %444, %645
+  br i1 %646, label %478, label %669
+647:
+  %648 = phi i64 [ 0, %621 ], [ %664, %663 ]
+  %649 = shl nsw i64 %648, 2
+  %650 = add nsw i64 %649, %622
+  %651 = add nsw i64 %649, %623
+  %652 = inttoptr i64 %650 to ptr
+  %653 = load <8 x i32>, ptr %652, align 4
+  %654 = inttoptr i64 %651 to ptr
+  %655 = load <8 x i32>, ptr %654, align 4
+  %656 = icmp ne <8 x i32> %653, %655
+  %657 = bitcast <8 x i1> %656 to i8
+  %658 = icmp eq i8 %657, 0
+  br i1 %658, label %663, label %659
+659:
+  %660 = tail call i8 @llvm.cttz.i8(i8 %657, i1 true)
+  %661 = zext nneg i8 %660 to i64
+  %662 = or disjoint i64 %648, %661
+  br label %666
+663:
+  %664 = add nuw nsw i64 %648, 8
+  %665 = icmp samesign ult i64 %664, %606
+  br i1 %665, label %647, label %666
+666:
+  %667 = phi i64 [ %662, %659 ], [ %664, %663 ]
+  %668 = icmp slt i64 %667, %606
+  br i1 %668, label %624, label %669
+669:
+  %670 = phi i64 [ %600, %613 ], [ %431, %430 ], [ %431, %477 ], [ %600, %597 ], [ %600, %666 ], [ %600, %624 ], [ %468, %641 ]
+  %671 = icmp eq i64 %670, 0
+  br label %672
+672:
+  %673 = phi i1 [ true, %426 ], [ %671, %669 ]
+  store i64 %427, ptr %362, align 8
+  %674 = icmp eq i64 %692, 1023
+  br i1 %674, label %684, label %677
+675:
+  %676 = icmp eq i64 %692, 1023
+  br i1 %676, label %679, label %677
+677:
+  %678 = phi i1 [ %673, %672 ], [ false, %682 ], [ true, %675 ]
+  br label %689
+679:
+  %680 = add i32 %418, 1
+  store i32 %680, ptr %357, align 4
+  %681 = trunc i64 %2 to i32
+  store i32 %681, ptr %414, align 4
+  br label %1024
+682:
+  %683 = icmp eq i64 %692, 1023
+  br i1 %683, label %1018, label %677
+684:
+  %685 = add i32 %418, 1
+  %686 = select i1 %673, i32 %685, i32 512
+  store i32 %686, ptr %357, align 4
+  %687 = trunc i64 %2 to i32
+  %688 = select i1 %673, i32 %687, i32 0
+  store i32 %688, ptr %414, align 4
+  br i1 %673, label %1024, label %1020
+689:
+  %690 = phi i1 [ %419, %417 ], [ %678, %677 ]
+  %691 = phi i64 [ 0, %417 ], [ %692, %677 ]
+  %692 = add nuw nsw i64 %691, 1
+  br i1 %690, label %420, label %682
+693:
+  %694 = icmp eq i64 %411, 0
+  %695 = add nsw i64 %411, -1
+  %696 = select i1 %694, i64 1022, i64 %695
+  %697 = shl i64 %696, 2
+  %698 = add i64 %697, %355
+  %699 = inttoptr i64 %698 to ptr
+  %700 = load i32, ptr %699, align 4
+  %701 = zext i32 %700 to i64
+  %702 = icmp eq i64 %2, %701
+  br i1 %702, label %1024, label %410
+703:
+  %704 = phi i64 [ 0, %388 ], [ %705, %1003 ]
+  %705 = add nuw nsw i64 %704, 1
+  %706 = shl i64 %704, 2
+  %707 = load i64, ptr %6, align 8
+  %708 = add i64 %389, %706
+  %709 = add i64 %708, %707
+  %710 = inttoptr i64 %709 to ptr
+  %711 = load i32, ptr %710, align 4
+  %712 = zext i32 %711 to i64
+  %713 = xor i64 %712, -7046029254386353131
+  %714 = zext i64 %713 to i128
+  %715 = mul nuw i128 %714, 15485907386658061715
+  %716 = lshr i128 %715, 64
+  %717 = xor i128 %716, %715
+  %718 = trunc i128 %717 to i64
+  %719 = and i64 %718, 4294967295
+  %720 = mul nuw nsw i64 %719, 1023
+  %721 = lshr i64 %720, 32
+  %722 = shl nuw nsw i64 %721, 2
+  %723 = add i64 %722, %355
+  %724 = inttoptr i64 %723 to ptr
+  %725 = load i32, ptr %724, align 4
+  %726 = icmp eq i32 %725, %711
+  br i1 %726, label %1003, label %727
+727:
+  %728 = phi i64 [ %1012, %1009 ], [ %721, %703 ]
+  %729 = shl i64 %728, 2
+  %730 = add i64 %729, %355
+  %731 = inttoptr i64 %730 to ptr
+  %732 = load i32, ptr %731, align 4
+  %733 = icmp eq i32 %732, 0
+  br i1 %733, label %734, label %1009
+734:
+  %735 = load i32, ptr %357, align 4
+  %736 = icmp ult i32 %735, 511
+  br label %1005
+737:
+  %738 = shl i64 %1007, 2
+  %739 = add i64 %738, %355
+  %740 = inttoptr i64 %739 to ptr
+  %741 = load i32, ptr %740, align 4
+  %742 = icmp eq i32 %741, 0
+  br i1 %742, label %991, label %743
+743:
+  %744 = load i64, ptr %362, align 8
+  store i64 0, ptr %362, align 8
+  %745 = icmp eq i32 %711, %741
+  br i1 %745, label %988, label %746
+746:
+  %747 = phi i64 [ %917, %950 ], [ 0, %743 ]
+  %748 = phi i64 [ %953, %950 ], [ %712, %743 ]
+  %749 = phi i32 [ %952, %950 ], [ %741, %743 ]
+  %750 = zext i32 %749 to i64
+  %751 = and i64 %748, 1
+  %752 = and i64 %751, %750
+  %753 = icmp eq i64 %752, 0
+  br i1 %753, label %754, label %985
+754:
+  %755 = and i64 %750, 1
+  %756 = icmp ne i64 %755, 0
+  %757 = and i64 %750, 255
+  %758 = icmp eq i64 %757, 10
+  %759 = or i1 %756, %758
+  %760 = and i64 %750, 2
+  %761 = icmp eq i64 %760, 0
+  %762 = select i1 %761, i64 4, i64 255
+  %763 = and i64 %762, %750
+  %764 = select i1 %759, i64 1, i64 %763
+  %765 = icmp ne i64 %751, 0
+  %766 = and i64 %748, 255
+  %767 = icmp eq i64 %766, 10
+  %768 = or i1 %765, %767
+  %769 = and i64 %748, 2
+  %770 = icmp eq i64 %769, 0
+  %771 = select i1 %770, i64 4, i64 255
+  %772 = and i64 %771, %748
+  %773 = select i1 %768, i64 1, i64 %772
+  %774 = icmp ne i64 %764, %773
+  %775 = icmp eq i64 %764, 1
+  %776 = or i1 %774, %775
+  br i1 %776, label %777, label %794
+777:
+  %778 = icmp eq i64 %764, %773
+  %779 = icmp eq i64 %764, 14
+  %780 = or i1 %778, %779
+  %781 = icmp eq i64 %773, 14
+  %782 = or i1 %781, %780
+  br i1 %782, label %784, label %783
+783:
+  store i64 1, ptr %362, align 8
+  br label %784
+784:
+  %785 = phi i64 [ %747, %777 ], [ 1, %783 ]
+  br i1 %775, label %791, label %786
+786:
+  %787 = icmp samesign ult i64 %764, 7
+  br i1 %787, label %788, label %791
+788:
+  %789 = getelementptr inbounds nuw i64, ptr @1, i64 %764
+  %790 = load i64, ptr %789, align 8
+  br label %791
+791:
+  %792 = phi i64 [ %790, %788 ], [ 2, %784 ], [ 0, %786 ]
+  %793 = icmp samesign ult i64 %773, 7
+  br i1 %793, label %954, label %957
+794:
+  br i1 %761, label %795, label %985
+795:
+  %796 = phi i64 [ %785, %957 ], [ %747, %794 ]
+  %797 = icmp eq i64 %764, 4
+  %798 = load i64, ptr %6, align 8
+  %799 = shl nuw nsw i64 %750, 1
+  br i1 %797, label %802, label %800
+800:
+  %801 = shl nuw nsw i64 %748, 1
+  br label %914
+802:
+  %803 = add i64 %798, 4
+  %804 = add i64 %803, %799
+  %805 = inttoptr i64 %804 to ptr
+  %806 = load i32, ptr %805, align 4
+  %807 = shl nuw nsw i64 %748, 1
+  %808 = add i64 %803, %807
+  %809 = inttoptr i64 %808 to ptr
+  %810 = load i32, ptr %809, align 4
+  %811 = icmp eq i32 %806, %810
+  br i1 %811, label %914, label %812
+812:
+  %813 = add nsw i64 %798, %799
+  %814 = add i64 %813, 4
+  %815 = inttoptr i64 %814 to ptr
+  %816 = load i32, ptr %815, align 4
+  %817 = zext i32 %816 to i64
+  %818 = shl nuw nsw i64 %817, 1
+  %819 = add nsw i64 %818, %798
+  %820 = add i64 %819, 4
+  %821 = inttoptr i64 %820 to ptr
+  %822 = load i32, ptr %821, align 4
+  %823 = add nsw i64 %798, %807
+  %824 = add i64 %823, 4
+  %825 = inttoptr i64 %824 to ptr
+  %826 = load i32, ptr %825, align 4
+  %827 = zext i32 %826 to i64
+  %828 = shl nuw nsw i64 %827, 1
+  %829 = add nsw i64 %828, %798
+  %830 = add i64 %829, 4
+  %831 = inttoptr i64 %830 to ptr
+  %832 = load i32, ptr %831, align 4
+  %833 = icmp eq i32 %832, 6
+  %834 = icmp eq i32 %822, 6
+  %835 = and i1 %834, %833
+  br i1 %835, label %914, label %836
+836:
+  %837 = inttoptr i64 %829 to ptr
+  %838 = load i32, ptr %837, align 4
+  %839 = icmp ult i32 %838, 2
+  br i1 %839, label %874, label %840
+840:
+  %841 = and i64 %750, 5
+  %842 = icmp eq i64 %841, 4
+  br i1 %842, label %843, label %857
+843:
+  %844 = inttoptr i64 %813 to ptr
+  %845 = load i32, ptr %844, align 4
+  %846 = and i32 %845, 1
+  %847 = icmp eq i32 %846, 0
+  br i1 %847, label %857, label %848
+848:
+  %849 = xor i32 %845, %838
+  %850 = icmp ult i32 %849, 2
+  br i1 %850, label %851, label %874
+851:
+  %852 = add nsw i64 %829, 8
+  %853 = inttoptr i64 %852 to ptr
+  %854 = load i32, ptr %853, align 4
+  %855 = and i32 %854, 1
+  %856 = icmp eq i32 %855, 0
+  br i1 %856, label %912, label %874
+857:
+  %858 = add nsw i64 %819, 8
+  %859 = inttoptr i64 %858 to ptr
+  %860 = load i32, ptr %859, align 4
+  %861 = zext i32 %860 to i64
+  %862 = and i32 %860, 1
+  %863 = icmp ne i32 %862, 0
+  %864 = and i64 %861, 255
+  %865 = icmp eq i64 %864, 10
+  %866 = or i1 %863, %865
+  br i1 %866, label %874, label %867
+867:
+  %868 = and i32 %860, 2
+  %869 = icmp eq i32 %868, 0
+  %870 = select i1 %869, i64 4, i64 254
+  %871 = and i64 %870, %861
+  %872 = icmp ne i64 %871, 6
+  %873 = or i1 %833, %872
+  br i1 %873, label %874, label %912
+874:
+  %875 = inttoptr i64 %819 to ptr
+  %876 = load i32, ptr %875, align 4
+  %877 = icmp ult i32 %876, 2
+  br i1 %877, label %914, label %878
+878:
+  %879 = and i64 %748, 7
+  %880 = icmp eq i64 %879, 4
+  br i1 %880, label %881, label %895
+881:
+  %882 = inttoptr i64 %823 to ptr
+  %883 = load i32, ptr %882, align 4
+  %884 = and i32 %883, 1
+  %885 = icmp eq i32 %884, 0
+  br i1 %885, label %895, label %886
+886:
+  %887 = xor i32 %883, %876
+  %888 = icmp ult i32 %887, 2
+  br i1 %888, label %889, label %914
+889:
+  %890 = add nsw i64 %819, 8
+  %891 = inttoptr i64 %890 to ptr
+  %892 = load i32, ptr %891, align 4
+  %893 = and i32 %892, 1
+  %894 = icmp eq i32 %893, 0
+  br i1 %894, label %912, label %914
+895:
+  %896 = add nsw i64 %829, 8
+  %897 = inttoptr i64 %896 to ptr
+  %898 = load i32, ptr %897, align 4
+  %899 = zext i32 %898 to i64
+  %900 = and i32 %898, 1
+  %901 = icmp ne i32 %900, 0
+  %902 = and i64 %899, 255
+  %903 = icmp eq i64 %902, 10
+  %904 = or i1 %901, %903
+  br i1 %904, label %914, label %905
+905:
+  %906 = and i32 %898, 2
+  %907 = icmp eq i32 %906, 0
+  %908 = select i1 %907, i64 4, i64 254
+  %909 = and i64 %908, %899
+  %910 = icmp eq i64 %909, 6
+  br i1 %910, label %911, label %914
+911:
+  br i1 %834, label %914, label %912
+912:
+  store i64 1, ptr %362, align 8
+  %913 = load i64, ptr %6, align 8
+  br label %914
+914:
+  %915 = phi i64 [ %801, %800 ], [ %807, %895 ], [ %807, %905 ], [ %807, %874 ], [ %807, %886 ], [ %807, %812 ], [ %807, %911 ], [ %807, %912 ], [ %807, %802 ], [ %807, %889 ]
+  %916 = phi i64 [ %798, %800 ], [ %798, %895 ], [ %798, %905 ], [ %798, %874 ], [ %798, %886 ], [ %798, %812 ], [ %798, %911 ], [ %913, %912 ], [ %798, %802 ], [ %798, %889 ]
+  %917 = phi i64 [ %796, %800 ], [ %796, %895 ], [ %796, %905 ], [ %796, %874 ], [ %796, %886 ], [ %796, %812 ], [ %796, %911 ], [ 1, %912 ], [ %796, %802 ], [ %796, %889 ]
+  %918 = phi i1 [ false, %800 ], [ true, %895 ], [ true, %905 ], [ true, %874 ], [ true, %886 ], [ true, %812 ], [ true, %911 ], [ true, %912 ], [ false, %802 ], [ true, %889 ]
+  %919 = add nsw i64 %916, %799
+  %920 = inttoptr i64 %919 to ptr
+  %921 = load i32, ptr %920, align 4
+  %922 = lshr i32 %921, 1
+  %923 = zext nneg i32 %922 to i64
+  %924 = add nsw i64 %916, %915
+  %925 = inttoptr i64 %924 to ptr
+  %926 = load i32, ptr %925, align 4
+  %927 = lshr i32 %926, 1
+  %928 = icmp eq i32 %922, %927
+  br i1 %928, label %929, label %985
+929:
+  br i1 %918, label %930, label %938
+930:
+  %931 = add i64 %919, 4
+  %932 = inttoptr i64 %931 to ptr
+  %933 = load i32, ptr %932, align 4
+  %934 = add i64 %924, 4
+  %935 = inttoptr i64 %934 to ptr
+  %936 = load i32, ptr %935, align 4
+  %937 = icmp eq i32 %936, %933
+  br i1 %937, label %985, label %950
+938:
+  %939 = add nsw i64 %919, 8
+  %940 = add nsw i64 %924, 8
+  br label %963
+941:
+  %942 = shl i64 %983, 2
+  %943 = add i64 %942, %939
+  %944 = inttoptr i64 %943 to ptr
+  %945 = load i32, ptr %944, align 4
+  %946 = add i64 %942, %940
+  %947 = inttoptr i64 %946 to ptr
+  %948 = load i32, ptr %947, align 4
+  %949 = icmp eq i32 %945, %948
+  br i1 %949, label %985, label %950
+950:
+  %951 = phi i32 [ %948, %941 ], [ %936, %930 ]
+  %952 = phi i32 [ %945, %941 ], [ %933, %930 ]
+  %953 = zext i32 %951 to i64
+  br label %746
+954:
+  %955 = getelementptr inbounds nuw i64, ptr @2, i64 %773
+  %956 = load i64, ptr %955, align 8
+  br label %957
+957:
+  %958 = phi i64 [ 0, %791 ], [ %956, %954 ]
+  %959 = icmp eq i64 %792, %958
+  %960 = xor i1 %775, true
+  %961 = and i1 %959, %960
+  %962 = and i1 %761, %961
+  br i1 %962, label %795, label %985
+963:
+  %964 = phi i64 [ 0, %938 ], [ %980, %979 ]
+  %965 = shl nsw i64 %964, 2
+  %966 = add nsw i64 %965, %939
+  %967 = add nsw i64 %965, %940
+  %968 = inttoptr i64 %966 to ptr
+  %969 = load <8 x i32>, ptr %968, align 4
+  %970 = inttoptr i64 %967 to ptr
+  %971 = load <8 x i32>, ptr %970, align 4
+  %972 = icmp ne <8 x i32> %969, %971
+  %973 = bitcast <8 x i1> %972 to i8
+  %974 = icmp eq i8 %973, 0
+  br i1 %974, label %979, label %975
+975:
+  %976 = tail call i8 @llvm.cttz.i8(i8 %973, i1 true)
+  %977 = zext nneg i8 %976 to i64
+  %978 = or disjoint i64 %964, %977
+  br label %982
+979:
+  %980 = add nuw nsw i64 %964, 8
+  %981 = icmp samesign ult i64 %980, %923
+  br i1 %981, label %963, label %982
+982:
+  %983 = phi i64 [ %978, %975 ], [ %980, %979 ]
+  %984 = icmp slt i64 %983, %923
+  br i1 %984, label %941, label %985
+985:
+  %986 = phi i64 [ %917, %930 ], [ %747, %746 ], [ %747, %794 ], [ %917, %914 ], [ %917, %982 ], [ %917, %941 ], [ %785, %957 ]
+  %987 = icmp eq i64 %986, 0
+  br label %988
+988:
+  %989 = phi i1 [ true, %743 ], [ %987, %985 ]
+  store i64 %744, ptr %362, align 8
+  %990 = icmp eq i64 %1008, 1023
+  br i1 %990, label %999, label %993
+991:
+  %992 = icmp eq i64 %1008, 1023
+  br i1 %992, label %995, label %993
+993:
+  %994 = phi i1 [ %989, %988 ], [ false, %997 ], [ true, %991 ]
+  br label %1005
+995:
+  %996 = add i32 %735, 1
+  store i32 %996, ptr %357, align 4
+  store i32 %711, ptr %731, align 4
+  br label %1003
+997:
+  %998 = icmp eq i64 %1008, 1023
+  br i1 %998, label %1018, label %993
+999:
+  %1000 = add i32 %735, 1
+  %1001 = select i1 %989, i32 %1000, i32 512
+  store i32 %1001, ptr %357, align 4
+  %1002 = select i1 %989, i32 %711, i32 0
+  store i32 %1002, ptr %731, align 4
+  br i1 %989, label %1003, label %1020
+1003:
+  %1004 = icmp eq i64 %705, %309
+  br i1 %1004, label %390, label %703
+1005:
+  %1006 = phi i1 [ %736, %734 ], [ %994, %993 ]
+  %1007 = phi i64 [ 0, %734 ], [ %1008, %993 ]
+  %1008 = add nuw nsw i64 %1007, 1
+  br i1 %1006, label %737, label %997
+1009:
+  %1010 = icmp eq i64 %728, 0
+  %1011 = add nsw i64 %728, -1
+  %1012 = select i1 %1010, i64 1022, i64 %1011
+  %1013 = shl i64 %1012, 2
+  %1014 = add i64 %1013, %355
+  %1015 = inttoptr i64 %1014 to ptr
+  %1016 = load i32, ptr %1015, align 4
+  %1017 = icmp eq i32 %1016, %711
+  br i1 %1017, label %1003, label %727
+1018:
+  %1019 = phi ptr [ %414, %682 ], [ %731, %997 ]
+  store i32 512, ptr %357, align 4
+  store i32 0, ptr %1019, align 4
+  br label %1020
+1020:
+  %1021 = load i64, ptr %6, align 8
+  %1022 = add i64 %7, 8
+  %1023 = add i64 %1022, %1021
+  call fastcc void @4(ptr %4, i64 %0, i64 %1023, i64 %309, i64 %2)
+  br label %1024
+1024:
+  %1025 = add i64 %0, 40
+  %1026 = inttoptr i64 %1025 to ptr
+  %1027 = load i64, ptr %1026, align 8
+  %1028 = icmp eq i64 %1027, 0
+  br i1 %1028, label %1029, label %1044
+1029:
+  %1030 = add nsw i64 %0, 35914240
+  %1031 = shl i64 %2, 32
+  %1032 = or i64 %1031, %1
+  %1033 = xor i64 %1032, -7046029254386353131
+  %1034 = zext i64 %1033 to i128
+  %1035 = mul nuw i128 %1034, 15485907386658061781
+  %1036 = lshr i128 %1035, 64
+  %1037 = xor i128 %1036, %1035
+  %1038 = trunc i128 %1037 to i64
+  %1039 = and i64 %1038, 32752
+  %1040 = add nsw i64 %1030, %1039
+  %1041 = inttoptr i64 %1040 to ptr
+  store i64 %1032, ptr %1041, align 8
+  %1042 = add i64 %1040, 8
+  %1043 = inttoptr i64 %1042 to ptr
+  store i64 1108101562438, ptr %1043, align 8
+  br label %1044
+1044:
   ret i64 0
 }
 define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
@@ -10433,6 +11294,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
+  store i64 0, ptr %6, align 8
   %7 = shl i64 %2, 32
   %8 = or i64 %7, %1
   %9 = add nsw i64 %0, 35914240
@@ -10443,7 +11305,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %14 = xor i128 %13, %12
   %15 = trunc i128 %14 to i64
   %16 = and i64 %15, 32752
-  %17 = add nsw i64 %9, %16
+  %17 = add nsw i64 %16, %9
   %18 = add i64 %17, 8
   %19 = inttoptr i64 %18 to ptr
   %20 = load i64, ptr %19, align 8
@@ -10456,7 +11318,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %27 = lshr i64 %20, 32
   %28 = icmp eq i64 %27, 0
   %29 = or i1 %28, %26
-  br i1 %29, label %30, label %203
+  br i1 %29, label %30, label %917
 30:
   %31 = and i64 %1, 7
   %32 = icmp eq i64 %31, 0
@@ -10467,7 +11329,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %36 = load i64, ptr %35, align 8
   %37 = or i64 %36, 1
   store i64 %37, ptr %35, align 8
-  br label %203
+  br label %917
 38:
   %39 = add i64 %0, 32
   %40 = inttoptr i64 %39 to ptr
@@ -10532,13 +11394,13 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %88 = icmp slt i64 %87, %48
   br i1 %88, label %89, label %90
 89:
-  br label %130
+  br label %844
 90:
   %91 = phi i64 [ %77, %76 ], [ %41, %86 ], [ %85, %78 ]
   br label %94
 92:
   %93 = icmp slt i64 %74, 0
-  br i1 %93, label %94, label %130
+  br i1 %93, label %94, label %844
 94:
   %95 = phi i64 [ %91, %90 ], [ %85, %92 ]
   %96 = add nsw i64 %95, %42
@@ -10568,114 +11430,973 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %119 = load i64, ptr %118, align 8
   %120 = or i64 %119, 1
   store i64 %120, ptr %118, align 8
-  br label %141
+  br label %855
 121:
   %122 = and i64 %2, 3
   %123 = icmp eq i64 %122, 0
-  br i1 %123, label %124, label %141
+  br i1 %123, label %124, label %855
 124:
-  %125 = add nsw i64 %96, 8
-  %126 = inttoptr i64 %96 to ptr
-  %127 = load i32, ptr %126, align 4
-  %128 = lshr i32 %127, 1
-  %129 = zext nneg i32 %128 to i64
-  call fastcc void @4(ptr %5, i64 %0, i64 %125, i64 %129, i64 %2)
-  br label %141
-130:
-  %131 = phi i64 [ %41, %89 ], [ %85, %92 ]
-  %132 = phi i64 [ %87, %89 ], [ %74, %92 ]
-  %133 = or disjoint i64 %42, 8
-  %134 = add i64 %131, %133
-  %135 = add i64 %0, 48
-  %136 = inttoptr i64 %135 to ptr
-  %137 = load i64, ptr %136, align 8
-  %138 = add nuw nsw i64 %132, 7
-  %139 = lshr i64 %138, 3
-  %140 = icmp eq i64 %139, 0
-  br i1 %140, label %149, label %168
-141:
-  %142 = add i64 %0, 40
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load i64, ptr %143, align 8
-  %145 = icmp eq i64 %144, 0
-  br i1 %145, label %146, label %203
-146:
-  store i64 %8, ptr %21, align 8
-  %147 = shl i64 %1, 32
-  %148 = or disjoint i64 %147, 26
-  store i64 %148, ptr %19, align 8
-  br label %203
+  %125 = inttoptr i64 %96 to ptr
+  %126 = load i32, ptr %125, align 4
+  %127 = icmp ult i32 %126, 2
+  br i1 %127, label %855, label %128
+128:
+  %129 = lshr i32 %126, 1
+  %130 = zext nneg i32 %129 to i64
+  %131 = icmp ugt i32 %126, 257
+  br i1 %131, label %840, label %132
+132:
+  %133 = and i64 %2, 4
+  %134 = icmp eq i64 %133, 0
+  %135 = shl nsw i64 %2, 1
+  br i1 %134, label %143, label %136
+136:
+  %137 = or disjoint i64 %135, 4
+  %138 = add i64 %137, %95
+  %139 = inttoptr i64 %138 to ptr
+  %140 = load i32, ptr %139, align 4
+  %141 = zext i32 %140 to i64
+  %142 = xor i64 %141, -7046029254386353131
+  br label %143
+143:
+  %144 = phi i64 [ %142, %136 ], [ -7046029254386353131, %132 ]
+  %145 = add nsw i64 %95, %135
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i32, ptr %146, align 4
+  %148 = icmp ult i32 %147, 2
+  br i1 %148, label %165, label %149
 149:
-  %150 = shl i64 %132, 2
-  %151 = add nsw i64 %137, %150
-  store i64 %151, ptr %136, align 8
-  %152 = load i64, ptr %40, align 8
-  %153 = add nsw i64 %152, %42
-  %154 = inttoptr i64 %153 to ptr
-  %155 = load i32, ptr %154, align 4
-  %156 = lshr i32 %155, 1
-  %157 = zext nneg i32 %156 to i64
-  %158 = xor i64 %132, -1
-  %159 = add nsw i64 %157, %158
-  %160 = add nuw i64 %159, 7
-  %161 = lshr i64 %160, 3
-  %162 = icmp slt i64 %159, 1
-  %163 = icmp eq i64 %161, 0
-  %164 = select i1 %162, i1 true, i1 %163
-  br i1 %164, label %180, label %165
+  %150 = add nsw i64 %145, 8
+  %151 = inttoptr i64 %150 to ptr
+  %152 = load i32, ptr %151, align 4
+  %153 = zext i32 %152 to i64
+  %154 = and i32 %152, 1
+  %155 = icmp ne i32 %154, 0
+  %156 = and i64 %153, 255
+  %157 = icmp eq i64 %156, 10
+  %158 = or i1 %155, %157
+  br i1 %158, label %165, label %159
+159:
+  %160 = and i32 %152, 2
+  %161 = icmp eq i32 %160, 0
+  %162 = select i1 %161, i64 4, i64 254
+  %163 = and i64 %162, %153
+  %164 = xor i64 %163, -2960836687051489901
+  br label %165
 165:
-  %166 = add i64 %134, 4
-  %167 = add i64 %166, %150
-  br label %188
-168:
-  %169 = phi i64 [ %171, %168 ], [ %139, %130 ]
-  %170 = phi i64 [ %172, %168 ], [ 0, %130 ]
-  %171 = add nsw i64 %169, -1
-  %172 = add nuw i64 %170, 8
-  %173 = shl nsw i64 %170, 2
-  %174 = add nsw i64 %173, %134
-  %175 = add nsw i64 %173, %137
-  %176 = inttoptr i64 %174 to ptr
-  %177 = load <8 x i32>, ptr %176, align 4
-  %178 = inttoptr i64 %175 to ptr
-  store <8 x i32> %177, ptr %178, align 4
-  %179 = icmp samesign ugt i64 %169, 1
-  br i1 %179, label %168, label %149
-180:
-  %181 = shl nsw i64 %159, 2
-  %182 = add nsw i64 %181, %151
-  store i64 %182, ptr %136, align 8
-  store i64 0, ptr %6, align 8
-  call fastcc void @6(ptr %6, i64 %0, i64 %137, i64 0)
-  %183 = load i64, ptr %6, align 8
-  %184 = add i64 %0, 40
-  %185 = inttoptr i64 %184 to ptr
-  %186 = load i64, ptr %185, align 8
-  %187 = icmp eq i64 %186, 0
-  br i1 %187, label %200, label %203
-188:
-  %189 = phi i64 [ %192, %188 ], [ 0, %165 ]
-  %190 = phi i64 [ %191, %188 ], [ %161, %165 ]
-  %191 = add nsw i64 %190, -1
-  %192 = add nuw i64 %189, 8
-  %193 = shl nsw i64 %189, 2
-  %194 = add nsw i64 %167, %193
-  %195 = add nsw i64 %193, %151
-  %196 = inttoptr i64 %194 to ptr
-  %197 = load <8 x i32>, ptr %196, align 4
-  %198 = inttoptr i64 %195 to ptr
-  store <8 x i32> %197, ptr %198, align 4
-  %199 = icmp samesign ugt i64 %190, 1
-  br i1 %199, label %188, label %180
-200:
+  %166 = phi i64 [ -2960836687051489901, %143 ], [ %164, %159 ], [ -2960836687051489902, %149 ]
+  %167 = zext i64 %144 to i128
+  %168 = zext i64 %166 to i128
+  %169 = mul nuw i128 %168, %167
+  %170 = lshr i128 %169, 64
+  %171 = xor i128 %170, %169
+  %172 = trunc i128 %171 to i64
+  %173 = and i64 %172, 15
+  %174 = add nsw i64 %0, 37134848
+  %175 = shl nuw nsw i64 %173, 12
+  %176 = add nsw i64 %174, %175
+  %177 = add i64 %176, 4092
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load i32, ptr %178, align 4
+  %180 = icmp eq i32 %179, 512
+  br i1 %180, label %840, label %181
+181:
+  %182 = add i64 %0, 40
+  %183 = inttoptr i64 %182 to ptr
+  %184 = load i64, ptr %183, align 8
+  %185 = icmp eq i64 %184, 0
+  br i1 %185, label %186, label %840
+186:
+  %187 = shl nuw nsw i64 %173, 32
+  %188 = or i64 %187, %1
+  %189 = xor i64 %188, -7046029254386353131
+  %190 = zext i64 %189 to i128
+  %191 = mul nuw i128 %190, 15485907386658061765
+  %192 = lshr i128 %191, 64
+  %193 = xor i128 %192, %191
+  %194 = trunc i128 %193 to i64
+  %195 = and i64 %194, 32752
+  %196 = add nsw i64 %195, %9
+  %197 = add i64 %196, 8
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load i64, ptr %198, align 8
+  %200 = inttoptr i64 %196 to ptr
+  %201 = load i64, ptr %200, align 8
+  %202 = and i64 %199, 4294967295
+  %203 = icmp ne i64 %201, %188
+  %204 = icmp ne i64 %202, 86
+  %205 = or i1 %203, %204
+  %206 = icmp ult i64 %199, 4294967296
+  %207 = or i1 %206, %205
+  br i1 %207, label %208, label %214
+208:
+  %209 = or disjoint i64 %42, 8
+  br label %523
+210:
+  %211 = load i64, ptr %183, align 8
+  %212 = icmp eq i64 %211, 0
+  br i1 %212, label %213, label %214
+213:
+  store i64 %188, ptr %200, align 8
+  store i64 1108101562454, ptr %198, align 8
+  br label %214
+214:
+  %215 = xor i64 %2, -7046029254386353131
+  %216 = zext i64 %215 to i128
+  %217 = mul nuw i128 %216, 15485907386658061715
+  %218 = lshr i128 %217, 64
+  %219 = xor i128 %218, %217
+  %220 = trunc i128 %219 to i64
+  %221 = and i64 %220, 4294967295
+  %222 = mul nuw nsw i64 %221, 1023
+  %223 = lshr i64 %222, 32
+  %224 = shl nuw nsw i64 %223, 2
+  %225 = add i64 %176, %224
+  %226 = inttoptr i64 %225 to ptr
+  %227 = load i32, ptr %226, align 4
+  %228 = zext i32 %227 to i64
+  %229 = icmp eq i64 %2, %228
+  br i1 %229, label %855, label %230
+230:
+  %231 = phi i64 [ %516, %513 ], [ %223, %214 ]
+  %232 = shl i64 %231, 2
+  %233 = add i64 %232, %176
+  %234 = inttoptr i64 %233 to ptr
+  %235 = load i32, ptr %234, align 4
+  %236 = icmp eq i32 %235, 0
+  br i1 %236, label %237, label %513
+237:
+  %238 = load i32, ptr %178, align 4
+  %239 = icmp ult i32 %238, 511
+  br label %509
+240:
+  %241 = shl i64 %511, 2
+  %242 = add i64 %241, %176
+  %243 = inttoptr i64 %242 to ptr
+  %244 = load i32, ptr %243, align 4
+  %245 = icmp eq i32 %244, 0
+  br i1 %245, label %495, label %246
+246:
+  %247 = load i64, ptr %183, align 8
+  store i64 0, ptr %183, align 8
+  %248 = zext i32 %244 to i64
+  %249 = icmp eq i64 %2, %248
+  br i1 %249, label %492, label %250
+250:
+  %251 = phi i64 [ %420, %453 ], [ 0, %246 ]
+  %252 = phi i64 [ %457, %453 ], [ %248, %246 ]
+  %253 = phi i64 [ %456, %453 ], [ %2, %246 ]
+  %254 = and i64 %252, 1
+  %255 = and i64 %254, %253
+  %256 = icmp eq i64 %255, 0
+  br i1 %256, label %257, label %489
+257:
+  %258 = icmp ne i64 %254, 0
+  %259 = and i64 %252, 255
+  %260 = icmp eq i64 %259, 10
+  %261 = or i1 %258, %260
+  %262 = and i64 %252, 2
+  %263 = icmp eq i64 %262, 0
+  %264 = select i1 %263, i64 4, i64 255
+  %265 = and i64 %264, %252
+  %266 = select i1 %261, i64 1, i64 %265
+  %267 = and i64 %253, 1
+  %268 = icmp ne i64 %267, 0
+  %269 = and i64 %253, 255
+  %270 = icmp eq i64 %269, 10
+  %271 = or i1 %268, %270
+  %272 = and i64 %253, 2
+  %273 = icmp eq i64 %272, 0
+  %274 = select i1 %273, i64 4, i64 255
+  %275 = and i64 %274, %253
+  %276 = select i1 %271, i64 1, i64 %275
+  %277 = icmp ne i64 %266, %276
+  %278 = icmp eq i64 %266, 1
+  %279 = or i1 %278, %277
+  br i1 %279, label %280, label %297
+280:
+  %281 = icmp eq i64 %266, %276
+  %282 = icmp eq i64 %266, 14
+  %283 = or i1 %282, %281
+  %284 = icmp eq i64 %276, 14
+  %285 = or i1 %284, %283
+  br i1 %285, label %287, label %286
+286:
+  store i64 1, ptr %183, align 8
+  br label %287
+287:
+  %288 = phi i64 [ %251, %280 ], [ 1, %286 ]
+  br i1 %278, label %294, label %289
+289:
+  %290 = icmp samesign ult i64 %266, 7
+  br i1 %290, label %291, label %294
+291:
+  %292 = getelementptr inbounds nuw i64, ptr @1, i64 %266
+  %293 = load i64, ptr %292, align 8
+  br label %294
+294:
+  %295 = phi i64 [ %293, %291 ], [ 2, %287 ], [ 0, %289 ]
+  %296 = icmp samesign ult i64 %276, 7
+  br i1 %296, label %458, label %461
+297:
+  br i1 %263, label %298, label %489
+298:
+  %299 = phi i64 [ %288, %461 ], [ %251, %297 ]
+  %300 = icmp eq i64 %266, 4
+  %301 = load i64, ptr %40, align 8
+  %302 = shl nuw nsw i64 %252, 1
+  br i1 %300, label %305, label %303
+303:
+  %304 = shl nsw i64 %253, 1
+  br label %417
+305:
+  %306 = add i64 %301, 4
+  %307 = add i64 %306, %302
+  %308 = inttoptr i64 %307 to ptr
+  %309 = load i32, ptr %308, align 4
+  %310 = shl nsw i64 %253, 1
+  %311 = add i64 %306, %310
+  %312 = inttoptr i64 %311 to ptr
+  %313 = load i32, ptr %312, align 4
+  %314 = icmp eq i32 %309, %313
+  br i1 %314, label %417, label %315
+315:
+  %316 = add nsw i64 %301, %302
+  %317 = add i64 %316, 4
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i32, ptr %318, align 4
+  %320 = zext i32 %319 to i64
+  %321 = shl nuw nsw i64 %320, 1
+  %322 = add nsw i64 %321, %301
+  %323 = add i64 %322, 4
+  %324 = inttoptr i64 %323 to ptr
+  %325 = load i32, ptr %324, align 4
+  %326 = add nsw i64 %301, %310
+  %327 = add i64 %326, 4
+  %328 = inttoptr i64 %327 to ptr
+  %329 = load i32, ptr %328, align 4
+  %330 = zext i32 %329 to i64
+  %331 = shl nuw nsw i64 %330, 1
+  %332 = add nsw i64 %331, %301
+  %333 = add i64 %332, 4
+  %334 = inttoptr i64 %333 to ptr
+  %335 = load i32, ptr %334, align 4
+  %336 = icmp eq i32 %335, 6
+  %337 = icmp eq i32 %325, 6
+  %338 = and i1 %337, %336
+  br i1 %338, label %417, label %339
+339:
+  %340 = inttoptr i64 %332 to ptr
+  %341 = load i32, ptr %340, align 4
+  %342 = icmp ult i32 %341, 2
+  br i1 %342, label %377, label %343
+343:
+  %344 = and i64 %252, 5
+  %345 = icmp eq i64 %344, 4
+  br i1 %345, label %346, label %360
+346:
+  %347 = inttoptr i64 %316 to ptr
+  %348 = load i32, ptr %347, align 4
+  %349 = and i32 %348, 1
+  %350 = icmp eq i32 %349, 0
+  br i1 %350, label %360, label %351
+351:
+  %352 = xor i32 %348, %341
+  %353 = icmp ult i32 %352, 2
+  br i1 %353, label %354, label %377
+354:
+  %355 = add nsw i64 %332, 8
+  %356 = inttoptr i64 %355 to ptr
+  %357 = load i32, ptr %356, align 4
+  %358 = and i32 %357, 1
+  %359 = icmp eq i32 %358, 0
+  br i1 %359, label %415, label %377
+360:
+  %361 = add nsw i64 %322, 8
+  %362 = inttoptr i64 %361 to ptr
+  %363 = load i32, ptr %362, align 4
+  %364 = zext i32 %363 to i64
+  %365 = and i32 %363, 1
+  %366 = icmp ne i32 %365, 0
+  %367 = and i64 %364, 255
+  %368 = icmp eq i64 %367, 10
+  %369 = or i1 %366, %368
+  br i1 %369, label %377, label %370
+370:
+  %371 = and i32 %363, 2
+  %372 = icmp eq i32 %371, 0
+  %373 = select i1 %372, i64 4, i64 254
+  %374 = and i64 %373, %364
+  %375 = icmp ne i64 %374, 6
+  %376 = or i1 %336, %375
+  br i1 %376, label %377, label %415
+377:
+  %378 = inttoptr i64 %322 to ptr
+  %379 = load i32, ptr %378, align 4
+  %380 = icmp ult i32 %379, 2
+  br i1 %380, label %417, label %381
+381:
+  %382 = and i64 %253, 7
+  %383 = icmp eq i64 %382, 4
+  br i1 %383, label %384, label %398
+384:
+  %385 = inttoptr i64 %326 to ptr
+  %386 = load i32, ptr %385, align 4
+  %387 = and i32 %386, 1
+  %388 = icmp eq i32 %387, 0
+  br i1 %388, label %398, label %389
+389:
+  %390 = xor i32 %386, %379
+  %391 = icmp ult i32 %390, 2
+  br i1 %391, label %392, label %417
+392:
+  %393 = add nsw i64 %322, 8
+  %394 = inttoptr i64 %393 to ptr
+  %395 = load i32, ptr %394, align 4
+  %396 = and i32 %395, 1
+  %397 = icmp eq i32 %396, 0
+  br i1 %397, label %415, label %417
+398:
+  %399 = add nsw i64 %332, 8
+  %400 = inttoptr i64 %399 to ptr
+  %401 = load i32, ptr %400, align 4
+  %402 = zext i32 %401 to i64
+  %403 = and i32 %401, 1
+  %404 = icmp ne i32 %403, 0
+  %405 = and i64 %402, 255
+  %406 = icmp eq i64 %405, 10
+  %407 = or i1 %404, %406
+  br i1 %407, label %417, label %408
+408:
+  %409 = and i32 %401, 2
+  %410 = icmp eq i32 %409, 0
+  %411 = select i1 %410, i64 4, i64 254
+  %412 = and i64 %411, %402
+  %413 = icmp eq i64 %412, 6
+  br i1 %413, label %414, label %417
+414:
+  br i1 %337, label %417, label %415
+415:
+  store i64 1, ptr %183, align 8
+  %416 = load i64, ptr %40, align 8
+  br label %417
+417:
+  %418 = phi i64 [ %304, %303 ], [ %310, %398 ], [ %310, %408 ], [ %310, %377 ], [ %310, %389 ], [ %310, %315 ], [ %310, %414 ], [ %310, %415 ], [ %310, %305 ], [ %310, %392 ]
+  %419 = phi i64 [ %301, %303 ], [ %301, %398 ], [ %301, %408 ], [ %301, %377 ], [ %301, %389 ], [ %301, %315 ], [ %301, %414 ], [ %416, %415 ], [ %301, %305 ], [ %301, %392 ]
+  %420 = phi i64 [ %299, %303 ], [ %299, %398 ], [ %299, %408 ], [ %299, %377 ], [ %299, %389 ], [ %299, %315 ], [ %299, %414 ], [ 1, %415 ], [ %299, %305 ], [ %299, %392 ]
+  %421 = phi i1 [ false, %303 ], [ true, %398 ], [ true, %408 ], [ true, %377 ], [ true, %389 ], [ true, %315 ], [ true, %414 ], [ true, %415 ], [ false, %305 ], [ true, %392 ]
+  %422 = add nsw i64 %419, %302
+  %423 = inttoptr i64 %422 to ptr
+  %424 = load i32, ptr %423, align 4
+  %425 = lshr i32 %424, 1
+  %426 = zext nneg i32 %425 to i64
+  %427 = add nsw i64 %419, %418
+  %428 = inttoptr i64 %427 to ptr
+  %429 = load i32, ptr %428, align 4
+  %430 = lshr i32 %429, 1
+  %431 = icmp eq i32 %425, %430
+  br i1 %431, label %432, label %489
+432:
+  br i1 %421, label %433, label %441
+433:
+  %434 = add i64 %422, 4
+  %435 = inttoptr i64 %434 to ptr
+  %436 = load i32, ptr %435, align 4
+  %437 = add i64 %427, 4
+  %438 = inttoptr i64 %437 to ptr
+  %439 = load i32, ptr %438, align 4
+  %440 = icmp eq i32 %439, %436
+  br i1 %440, label %489, label %453
+441:
+  %442 = add nsw i64 %422, 8
+  %443 = add nsw i64 %427, 8
+  br label %467
+444:
+  %445 = shl i64 %487, 2
+  %446 = add i64 %445, %442
+  %447 = inttoptr i64 %446 to ptr
+  %448 = load i32, ptr %447, align 4
+  %449 = add i64 %445, %443
+  %450 = inttoptr i64 %449 to ptr
+  %451 = load i32, ptr %450, align 4
+  %452 = icmp eq i32 %448, %451
+  br i1 %452, label %489, label %453
+453:
+  %454 = phi i32 [ %448, %444 ], [ %436, %433 ]
+  %455 = phi i32 [ %451, %444 ], [ %439, %433 ]
+  %456 = zext i32 %455 to i64
+  %457 = zext i32 %454 to i64
+  br label %250
+458:
+  %459 = getelementptr inbounds nuw i64, ptr @2, i64 %276
+  %460 = load i64, ptr %459, align 8
+  br label %461
+461:
+  %462 = phi i64 [ 0, %294 ], [ %460, %458 ]
+  %463 = icmp eq i64 %295, %462
+  %464 = xor i1 %278, true
+  %465 = and i1 %463, %464
+  %466 = and i1 %263, %465
+  br i1 %466, label %298, label %489
+467:
+  %468 = phi i64 [ 0, %441 ], [ %484, %483 ]
+  %469 = shl nsw i64 %468, 2
+  %470 = add nsw i64 %469, %442
+  %471 = add nsw i64 %469, %443
+  %472 = inttoptr i64 %470 to ptr
+  %473 = load <8 x i32>, ptr %472, align 4
+  %474 = inttoptr i64 %471 to ptr
+  %475 = load <8 x i32>, ptr %474, align 4
+  %476 = icmp ne <8 x i32> %473, %475
+  %477 = bitcast <8 x i1> %476 to i8
+  %478 = icmp eq i8 %477, 0
+  br i1 %478, label %483, label %479
+479:
+  %480 = tail call i8 @llvm.cttz.i8(i8 %477, i1 true)
+  %481 = zext nneg i8 %480 to i64
+  %482 = or disjoint i64 %468, %481
+  br label %486
+483:
+  %484 = add nuw nsw i64 %468, 8
+  %485 = icmp samesign ult i64 %484, %426
+  br i1 %485, label %467, label %486
+486:
+  %487 = phi i64 [ %482, %479 ], [ %484, %483 ]
+  %488 = icmp slt i64 %487, %426
+  br i1 %488, label %444, label %489
+489:
+  %490 = phi i64 [ %420, %433 ], [ %251, %250 ], [ %251, %297 ], [ %420, %417 ], [ %420, %486 ], [ %420, %444 ], [ %288, %461 ]
+  %491 = icmp eq i64 %490, 0
+  br label %492
+492:
+  %493 = phi i1 [ true, %246 ], [ %491, %489 ]
+  store i64 %247, ptr %183, align 8
+  %494 = icmp eq i64 %512, 1023
+  br i1 %494, label %504, label %497
+495:
+  %496 = icmp eq i64 %512, 1023
+  br i1 %496, label %499, label %497
+497:
+  %498 = phi i1 [ %493, %492 ], [ false, %502 ], [ true, %495 ]
+  br label %509
+499:
+  %500 = add i32 %238, 1
+  store i32 %500, ptr %178, align 4
+  %501 = trunc i64 %2 to i32
+  store i32 %501, ptr %234, align 4
+  br label %855
+502:
+  %503 = icmp eq i64 %512, 1023
+  br i1 %503, label %838, label %497
+504:
+  %505 = add i32 %238, 1
+  %506 = select i1 %493, i32 %505, i32 512
+  store i32 %506, ptr %178, align 4
+  %507 = trunc i64 %2 to i32
+  %508 = select i1 %493, i32 %507, i32 0
+  store i32 %508, ptr %234, align 4
+  br i1 %493, label %855, label %840
+509:
+  %510 = phi i1 [ %239, %237 ], [ %498, %497 ]
+  %511 = phi i64 [ 0, %237 ], [ %512, %497 ]
+  %512 = add nuw nsw i64 %511, 1
+  br i1 %510, label %240, label %502
+513:
+  %514 = icmp eq i64 %231, 0
+  %515 = add nsw i64 %231, -1
+  %516 = select i1 %514, i64 1022, i64 %515
+  %517 = shl i64 %516, 2
+  %518 = add i64 %517, %176
+  %519 = inttoptr i64 %518 to ptr
+  %520 = load i32, ptr %519, align 4
+  %521 = zext i32 %520 to i64
+  %522 = icmp eq i64 %2, %521
+  br i1 %522, label %855, label %230
+523:
+  %524 = phi i64 [ 0, %208 ], [ %525, %823 ]
+  %525 = add nuw nsw i64 %524, 1
+  %526 = shl i64 %524, 2
+  %527 = load i64, ptr %40, align 8
+  %528 = add i64 %209, %526
+  %529 = add i64 %528, %527
+  %530 = inttoptr i64 %529 to ptr
+  %531 = load i32, ptr %530, align 4
+  %532 = zext i32 %531 to i64
+  %533 = xor i64 %532, -7046029254386353131
+  %534 = zext i64 %533 to i128
+  %535 = mul nuw i128 %534, 15485907386658061715
+  %536 = lshr i128 %535, 64
+  %537 = xor i128 %536, %535
+  %538 = trunc i128 %537 to i64
+  %539 = and i64 %538, 4294967295
+  %540 = mul nuw nsw i64 %539, 1023
+  %541 = lshr i64 %540, 32
+  %542 = shl nuw nsw i64 %541, 2
+  %543 = add i64 %542, %176
+  %544 = inttoptr i64 %543 to ptr
+  %545 = load i32, ptr %544, align 4
+  %546 = icmp eq i32 %545, %531
+  br i1 %546, label %823, label %547
+547:
+  %548 = phi i64 [ %832, %829 ], [ %541, %523 ]
+  %549 = shl i64 %548, 2
+  %550 = add i64 %549, %176
+  %551 = inttoptr i64 %550 to ptr
+  %552 = load i32, ptr %551, align 4
+  %553 = icmp eq i32 %552, 0
+  br i1 %553, label %554, label %829
+554:
+  %555 = load i32, ptr %178, align 4
+  %556 = icmp ult i32 %555, 511
+  br label %825
+557:
+  %558 = shl i64 %827, 2
+  %559 = add i64 %558, %176
+  %560 = inttoptr i64 %559 to ptr
+  %561 = load i32, ptr %560, align 4
+  %562 = icmp eq i32 %561, 0
+  br i1 %562, label %811, label %563
+563:
+  %564 = load i64, ptr %183, align 8
+  store i64 0, ptr %183, align 8
+  %565 = icmp eq i32 %531, %561
+  br i1 %565, label %808, label %566
+566:
+  %567 = phi i64 [ %737, %770 ], [ 0, %563 ]
+  %568 = phi i64 [ %773, %770 ], [ %532, %563 ]
+  %569 = phi i32 [ %772, %770 ], [ %561, %563 ]
+  %570 = zext i32 %569 to i64
+  %571 = and i64 %568, 1
+  %572 = and i64 %571, %570
+  %573 = icmp eq i64 %572, 0
+  br i1 %573, label %574, label %805
+574:
+  %575 = and i64 %570, 1
+  %576 = icmp ne i64 %575, 0
+  %577 = and i64 %570, 255
+  %578 = icmp eq i64 %577, 10
+  %579 = or i1 %576, %578
+  %580 = and i64 %570, 2
+  %581 = icmp eq i64 %580, 0
+  %582 = select i1 %581, i64 4, i64 255
+  %583 = and i64 %582, %570
+  %584 = select i1 %579, i64 1, i64 %583
+  %585 = icmp ne i64 %571, 0
+  %586 = and i64 %568, 255
+  %587 = icmp eq i64 %586, 10
+  %588 = or i1 %585, %587
+  %589 = and i64 %568, 2
+  %590 = icmp eq i64 %589, 0
+  %591 = select i1 %590, i64 4, i64 255
+  %592 = and i64 %591, %568
+  %593 = select i1 %588, i64 1, i64 %592
+  %594 = icmp ne i64 %584, %593
+  %595 = icmp eq i64 %584, 1
+  %596 = or i1 %594, %595
+  br i1 %596, label %597, label %614
+597:
+  %598 = icmp eq i64 %584, %593
+  %599 = icmp eq i64 %584, 14
+  %600 = or i1 %598, %599
+  %601 = icmp eq i64 %593, 14
+  %602 = or i1 %601, %600
+  br i1 %602, label %604, label %603
+603:
+  store i64 1, ptr %183, align 8
+  br label %604
+604:
+  %605 = phi i64 [ %567, %597 ], [ 1, %603 ]
+  br i1 %595, label %611, label %606
+606:
+  %607 = icmp samesign ult i64 %584, 7
+  br i1 %607, label %608, label %611
+608:
+  %609 = getelementptr inbounds nuw i64, ptr @1, i64 %584
+  %610 = load i64, ptr %609, align 8
+  br label %611
+611:
+  %612 = phi i64 [ %610, %608 ], [ 2, %604 ], [ 0, %606 ]
+  %613 = icmp samesign ult i64 %593, 7
+  br i1 %613, label %774, label %777
+614:
+  br i1 %581, label %615, label %805
+615:
+  %616 = phi i64 [ %605, %777 ], [ %567, %614 ]
+  %617 = icmp eq i64 %584, 4
+  %618 = load i64, ptr %40, align 8
+  %619 = shl nuw nsw i64 %570, 1
+  br i1 %617, label %622, label %620
+620:
+  %621 = shl nuw nsw i64 %568, 1
+  br label %734
+622:
+  %623 = add i64 %618, 4
+  %624 = add i64 %623, %619
+  %625 = inttoptr i64 %624 to ptr
+  %626 = load i32, ptr %625, align 4
+  %627 = shl nuw nsw i64 %568, 1
+  %628 = add i64 %623, %627
+  %629 = inttoptr i64 %628 to ptr
+  %630 = load i32, ptr %629, align 4
+  %631 = icmp eq i32 %626, %630
+  br i1 %631, label %734, label %632
+632:
+  %633 = add nsw i64 %618, %619
+  %634 = add i64 %633, 4
+  %635 = inttoptr i64 %634 to ptr
+  %636 = load i32, ptr %635, align 4
+  %637 = zext i32 %636 to i64
+  %638 = shl nuw nsw i64 %637, 1
+  %639 = add nsw i64 %638, %618
+  %640 = add i64 %639, 4
+  %641 = inttoptr i64 %640 to ptr
+  %642 = load i32, ptr %641, align 4
+  %643 = add nsw i64 %618, %627
+  %644 = add i64 %643, 4
+  %645 = inttoptr i64 %644 to ptr
+  %646 = load i32, ptr %645, align 4
+  %647 = zext i32 %646 to i64
+  %648 = shl nuw nsw i64 %647, 1
+  %649 = add nsw i64 %648, %618
+  %650 = add i64 %649, 4
+  %651 = inttoptr i64 %650 to ptr
+  %652 = load i32, ptr %651, align 4
+  %653 = icmp eq i32 %652, 6
+  %654 = icmp eq i32 %642, 6
+  %655 = and i1 %654, %653
+  br i1 %655, label %734, label %656
+656:
+  %657 = inttoptr i64 %649 to ptr
+  %658 = load i32, ptr %657, align 4
+  %659 = icmp ult i32 %658, 2
+  br i1 %659, label %694, label %660
+660:
+  %661 = and i64 %570, 5
+  %662 = icmp eq i64 %661, 4
+  br i1 %662, label %663, label %677
+663:
+  %664 = inttoptr i64 %633 to ptr
+  %665 = load i32, ptr %664, align 4
+  %666 = and i32 %665, 1
+  %667 = icmp eq i32 %666, 0
+  br i1 %667, label %677, label %668
+668:
+  %669 = xor i32 %665, %658
+  %670 = icmp ult i32 %669, 2
+  br i1 %670, label %671, label %694
+671:
+  %672 = add nsw i64 %649, 8
+  %673 = inttoptr i64 %672 to ptr
+  %674 = load i32, ptr %673, align 4
+  %675 = and i32 %674, 1
+  %676 = icmp eq i32 %675, 0
+  br i1 %676, label %732, label %694
+677:
+  %678 = add nsw i64 %639, 8
+  %679 = inttoptr i64 %678 to ptr
+  %680 = load i32, ptr %679, align 4
+  %681 = zext i32 %680 to i64
+  %682 = and i32 %680, 1
+  %683 = icmp ne i32 %682, 0
+  %684 = and i64 %681, 255
+  %685 = icmp eq i64 %684, 10
+  %686 = or i1 %683, %685
+  br i1 %686, label %694, label %687
+687:
+  %688 = and i32 %680, 2
+  %689 = icmp eq i32 %688, 0
+  %690 = select i1 %689, i64 4, i64 254
+  %691 = and i64 %690, %681
+  %692 = icmp ne i64 %691, 6
+  %693 = or i1 %653, %692
+  br i1 %693, label %694, label %732
+694:
+  %695 = inttoptr i64 %639 to ptr
+  %696 = load i32, ptr %695, align 4
+  %697 = icmp ult i32 %696, 2
+  br i1 %697, label %734, label %698
+698:
+  %699 = and i64 %568, 7
+  %700 = icmp eq i64 %699, 4
+  br i1 %700, label %701, label %715
+701:
+  %702 = inttoptr i64 %643 to ptr
+  %703 = load i32, ptr %702, align 4
+  %704 = and i32 %703, 1
+  %705 = icmp eq i32 %704, 0
+  br i1 %705, label %715, label %706
+706:
+  %707 = xor i32 %703, %696
+  %708 = icmp ult i32 %707, 2
+  br i1 %708, label %709, label %734
+709:
+  %710 = add nsw i64 %639, 8
+  %711 = inttoptr i64 %710 to ptr
+  %712 = load i32, ptr %711, align 4
+  %713 = and i32 %712, 1
+  %714 = icmp eq i32 %713, 0
+  br i1 %714, label %732, label %734
+715:
+  %716 = add nsw i64 %649, 8
+  %717 = inttoptr i64 %716 to ptr
+  %718 = load i32, ptr %717, align 4
+  %719 = zext i32 %718 to i64
+  %720 = and i32 %718, 1
+  %721 = icmp ne i32 %720, 0
+  %722 = and i64 %719, 255
+  %723 = icmp eq i64 %722, 10
+  %724 = or i1 %721, %723
+  br i1 %724, label %734, label %725
+725:
+  %726 = and i32 %718, 2
+  %727 = icmp eq i32 %726, 0
+  %728 = select i1 %727, i64 4, i64 254
+  %729 = and i64 %728, %719
+  %730 = icmp eq i64 %729, 6
+  br i1 %730, label %731, label %734
+731:
+  br i1 %654, label %734, label %732
+732:
+  store i64 1, ptr %183, align 8
+  %733 = load i64, ptr %40, align 8
+  br label %734
+734:
+  %735 = phi i64 [ %621, %620 ], [ %627, %715 ], [ %627, %725 ], [ %627, %694 ], [ %627, %706 ], [ %627, %632 ], [ %627, %731 ], [ %627, %732 ], [ %627, %622 ], [ %627, %709 ]
+  %736 = phi i64 [ %618, %620 ], [ %618, %715 ], [ %618, %725 ], [ %618, %694 ], [ %618, %706 ], [ %618, %632 ], [ %618, %731 ], [ %733, %732 ], [ %618, %622 ], [ %618, %709 ]
+  %737 = phi i64 [ %616, %620 ], [ %616, %715 ], [ %616, %725 ], [ %616, %694 ], [ %616, %706 ], [ %616, %632 ], [ %616, %731 ], [ 1, %732 ], [ %616, %622 ], [ %616, %709 ]
+  %738 = phi i1 [ false, %620 ], [ true, %715 ], [ true, %725 ], [ true, %694 ], [ true, %706 ], [ true, %632 ], [ true, %731 ], [ true, %732 ], [ false, %622 ], [ true, %709 ]
+  %739 = add nsw i64 %736, %619
+  %740 = inttoptr i64 %739 to ptr
+  %741 = load i32, ptr %740, align 4
+  %742 = lshr i32 %741, 1
+  %743 = zext nneg i32 %742 to i64
+  %744 = add nsw i64 %736, %735
+  %745 = inttoptr i64 %744 to ptr
+  %746 = load i32, ptr %745, align 4
+  %747 = lshr i32 %746, 1
+  %748 = icmp eq i32 %742, %747
+  br i1 %748, label %749, label %805
+749:
+  br i1 %738, label %750, label %758
+750:
+  %751 = add i64 %739, 4
+  %752 = inttoptr i64 %751 to ptr
+  %753 = load i32, ptr %752, align 4
+  %754 = add i64 %744, 4
+  %755 = inttoptr i64 %754 to ptr
+  %756 = load i32, ptr %755, align 4
+  %757 = icmp eq i32 %756, %753
+  br i1 %757, label %805, label %770
+758:
+  %759 = add nsw i64 %739, 8
+  %760 = add nsw i64 %744, 8
+  br label %783
+761:
+  %762 = shl i64 %803, 2
+  %763 = add i64 %762, %759
+  %764 = inttoptr i64 %763 to ptr
+  %765 = load i32, ptr %764, align 4
+  %766 = add i64 %762, %760
+  %767 = inttoptr i64 %766 to ptr
+  %768 = load i32, ptr %767, align 4
+  %769 = icmp eq i32 %765, %768
+  br i1 %769, label %805, label %770
+770:
+  %771 = phi i32 [ %768, %761 ], [ %756, %750 ]
+  %772 = phi i32 [ %765, %761 ], [ %753, %750 ]
+  %773 = zext i32 %771 to i64
+  br label %566
+774:
+  %775 = getelementptr inbounds nuw i64, ptr @2, i64 %593
+  %776 = load i64, ptr %775, align 8
+  br label %777
+777:
+  %778 = phi i64 [ 0, %611 ], [ %776, %774 ]
+  %779 = icmp eq i64 %612, %778
+  %780 = xor i1 %595, true
+  %781 = and i1 %779, %780
+  %782 = and i1 %581, %781
+  br i1 %782, label %615, label %805
+783:
+  %784 = phi i64 [ 0, %758 ], [ %800, %799 ]
+  %785 = shl nsw i64 %784, 2
+  %786 = add nsw i64 %785, %759
+  %787 = add nsw i64 %785, %760
+  %788 = inttoptr i64 %786 to ptr
+  %789 = load <8 x i32>, ptr %788, align 4
+  %790 = inttoptr i64 %787 to ptr
+  %791 = load <8 x i32>, ptr %790, align 4
+  %792 = icmp ne <8 x i32> %789, %791
+  %793 = bitcast <8 x i1> %792 to i8
+  %794 = icmp eq i8 %793, 0
+  br i1 %794, label %799, label %795
+795:
+  %796 = tail call i8 @llvm.cttz.i8(i8 %793, i1 true)
+  %797 = zext nneg i8 %796 to i64
+  %798 = or disjoint i64 %784, %797
+  br label %802
+799:
+  %800 = add nuw nsw i64 %784, 8
+  %801 = icmp samesign ult i64 %800, %743
+  br i1 %801, label %783, label %802
+802:
+  %803 = phi i64 [ %798, %795 ], [ %800, %799 ]
+  %804 = icmp slt i64 %803, %743
+  br i1 %804, label %761, label %805
+805:
+  %806 = phi i64 [ %737, %750 ], [ %567, %566 ], [ %567, %614 ], [ %737, %734 ], [ %737, %802 ], [ %737, %761 ], [ %605, %777 ]
+  %807 = icmp eq i64 %806, 0
+  br label %808
+808:
+  %809 = phi i1 [ true, %563 ], [ %807, %805 ]
+  store i64 %564, ptr %183, align 8
+  %810 = icmp eq i64 %828, 1023
+  br i1 %810, label %819, label %813
+811:
+  %812 = icmp eq i64 %828, 1023
+  br i1 %812, label %815, label %813
+813:
+  %814 = phi i1 [ %809, %808 ], [ false, %817 ], [ true, %811 ]
+  br label %825
+815:
+  %816 = add i32 %555, 1
+  store i32 %816, ptr %178, align 4
+  store i32 %531, ptr %551, align 4
+  br label %823
+817:
+  %818 = icmp eq i64 %828, 1023
+  br i1 %818, label %838, label %813
+819:
+  %820 = add i32 %555, 1
+  %821 = select i1 %809, i32 %820, i32 512
+  store i32 %821, ptr %178, align 4
+  %822 = select i1 %809, i32 %531, i32 0
+  store i32 %822, ptr %551, align 4
+  br i1 %809, label %823, label %840
+823:
+  %824 = icmp eq i64 %525, %130
+  br i1 %824, label %210, label %523
+825:
+  %826 = phi i1 [ %556, %554 ], [ %814, %813 ]
+  %827 = phi i64 [ 0, %554 ], [ %828, %813 ]
+  %828 = add nuw nsw i64 %827, 1
+  br i1 %826, label %557, label %817
+829:
+  %830 = icmp eq i64 %548, 0
+  %831 = add nsw i64 %548, -1
+  %832 = select i1 %830, i64 1022, i64 %831
+  %833 = shl i64 %832, 2
+  %834 = add i64 %833, %176
+  %835 = inttoptr i64 %834 to ptr
+  %836 = load i32, ptr %835, align 4
+  %837 = icmp eq i32 %836, %531
+  br i1 %837, label %823, label %547
+838:
+  %839 = phi ptr [ %234, %502 ], [ %551, %817 ]
+  store i32 512, ptr %178, align 4
+  store i32 0, ptr %839, align 4
+  br label %840
+840:
+  %841 = load i64, ptr %40, align 8
+  %842 = or disjoint i64 %42, 8
+  %843 = add i64 %842, %841
+  call fastcc void @4(ptr %5, i64 %0, i64 %843, i64 %130, i64 %2)
+  br label %855
+844:
+  %845 = phi i64 [ %41, %89 ], [ %85, %92 ]
+  %846 = phi i64 [ %87, %89 ], [ %74, %92 ]
+  %847 = or disjoint i64 %42, 8
+  %848 = add i64 %845, %847
+  %849 = add i64 %0, 48
+  %850 = inttoptr i64 %849 to ptr
+  %851 = load i64, ptr %850, align 8
+  %852 = add nuw nsw i64 %846, 7
+  %853 = lshr i64 %852, 3
+  %854 = icmp eq i64 %853, 0
+  br i1 %854, label %863, label %882
+855:
+  %856 = add i64 %0, 40
+  %857 = inttoptr i64 %856 to ptr
+  %858 = load i64, ptr %857, align 8
+  %859 = icmp eq i64 %858, 0
+  br i1 %859, label %860, label %917
+860:
   store i64 %8, ptr %21, align 8
-  %201 = shl i64 %183, 32
-  %202 = or disjoint i64 %201, 26
-  store i64 %202, ptr %19, align 8
-  br label %203
-203:
-  %204 = phi i64 [ %1, %146 ], [ %27, %3 ], [ 0, %33 ], [ %1, %141 ], [ %183, %180 ], [ %183, %200 ]
-  ret i64 %204
+  %861 = shl i64 %1, 32
+  %862 = or disjoint i64 %861, 26
+  store i64 %862, ptr %19, align 8
+  br label %917
+863:
+  %864 = shl i64 %846, 2
+  %865 = add nsw i64 %851, %864
+  store i64 %865, ptr %850, align 8
+  %866 = load i64, ptr %40, align 8
+  %867 = add nsw i64 %866, %42
+  %868 = inttoptr i64 %867 to ptr
+  %869 = load i32, ptr %868, align 4
+  %870 = lshr i32 %869, 1
+  %871 = zext nneg i32 %870 to i64
+  %872 = xor i64 %846, -1
+  %873 = add nsw i64 %871, %872
+  %874 = add nuw i64 %873, 7
+  %875 = lshr i64 %874, 3
+  %876 = icmp slt i64 %873, 1
+  %877 = icmp eq i64 %875, 0
+  %878 = select i1 %876, i1 true, i1 %877
+  br i1 %878, label %894, label %879
+879:
+  %880 = add i64 %848, 4
+  %881 = add i64 %880, %864
+  br label %902
+882:
+  %883 = phi i64 [ %885, %882 ], [ %853, %844 ]
+  %884 = phi i64 [ %886, %882 ], [ 0, %844 ]
+  %885 = add nsw i64 %883, -1
+  %886 = add nuw i64 %884, 8
+  %887 = shl nsw i64 %884, 2
+  %888 = add nsw i64 %887, %848
+  %889 = add nsw i64 %887, %851
+  %890 = inttoptr i64 %888 to ptr
+  %891 = load <8 x i32>, ptr %890, align 4
+  %892 = inttoptr i64 %889 to ptr
+  store <8 x i32> %891, ptr %892, align 4
+  %893 = icmp samesign ugt i64 %883, 1
+  br i1 %893, label %882, label %863
+894:
+  %895 = shl nsw i64 %873, 2
+  %896 = add nsw i64 %895, %865
+  store i64 %896, ptr %850, align 8
+  store i64 0, ptr %6, align 8
+  call fastcc void @6(ptr %6, i64 %0, i64 %851, i64 0)
+  %897 = load i64, ptr %6, align 8
+  %898 = add i64 %0, 40
+  %899 = inttoptr i64 %898 to ptr
+  %900 = load i64, ptr %899, align 8
+  %901 = icmp eq i64 %900, 0
+  br i1 %901, label %914, label %917
+902:
+  %903 = phi i64 [ %906, %902 ], [ 0, %879 ]
+  %904 = phi i64 [ %905, %902 ], [ %875, %879 ]
+  %905 = add nsw i64 %904, -1
+  %906 = add nuw i64 %903, 8
+  %907 = shl nsw i64 %903, 2
+  %908 = add nsw i64 %881, %907
+  %909 = add nsw i64 %907, %865
+  %910 = inttoptr i64 %908 to ptr
+  %911 = load <8 x i32>, ptr %910, align 4
+  %912 = inttoptr i64 %909 to ptr
+  store <8 x i32> %911, ptr %912, align 4
+  %913 = icmp samesign ugt i64 %904, 1
+  br i1 %913, label %902, label %894
+914:
+  store i64 %8, ptr %21, align 8
+  %915 = shl i64 %897, 32
+  %916 = or disjoint i64 %915, 26
+  store i64 %916, ptr %19, align 8
+  br label %917
+917:
+  %918 = phi i64 [ %1, %860 ], [ %27, %3 ], [ 0, %33 ], [ %1, %855 ], [ %897, %894 ], [ %897, %914 ]
+  ret i64 %918
 }
 define internal fastcc void @14(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -10817,6 +12538,7 @@ define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
+  store i64 0, ptr %8, align 8
   %9 = shl i64 %3, 32
   %10 = or i64 %9, %2
   %11 = add nsw i64 %1, 35652096
@@ -10844,7 +12566,7 @@ define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %33 = or i1 %32, %30
   br i1 %33, label %36, label %34
 34:
-  %35 = phi i64 [ %31, %5 ], [ 0, %40 ], [ %112, %110 ], [ %112, %168 ]
+  %35 = phi i64 [ %31, %5 ], [ 0, %40 ], [ %814, %812 ], [ %814, %871 ]
   store i64 %35, ptr %0, align 8
   ret void
 36:
@@ -10876,148 +12598,992 @@ define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 58:
   %59 = add i64 %1, 40
   %60 = inttoptr i64 %59 to ptr
-  br label %110
+  br label %812
 61:
   %62 = zext nneg i32 %56 to i64
   %63 = add i64 %51, 8
   %64 = shl nsw i64 %3, 1
   %65 = add i64 %1, 40
   %66 = inttoptr i64 %65 to ptr
-  %67 = icmp eq i64 %4, 34
-  br label %115
-68:
-  %69 = load i64, ptr %50, align 8
-  %70 = add nsw i64 %69, %64
-  %71 = add i64 %70, 4
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i32, ptr %72, align 4
-  %74 = zext i32 %73 to i64
-  %75 = and i32 %123, 1
-  %76 = icmp ne i32 %75, 0
-  %77 = and i64 %124, 255
-  %78 = icmp eq i64 %77, 10
-  %79 = or i1 %76, %78
-  %80 = and i32 %123, 2
-  %81 = icmp eq i32 %80, 0
-  %82 = select i1 %81, i64 4, i64 255
-  %83 = and i64 %82, %124
-  %84 = select i1 %79, i64 1, i64 %83
-  %85 = icmp eq i64 %84, %74
-  %86 = icmp eq i32 %73, 14
-  %87 = or i1 %86, %85
-  %88 = icmp eq i64 %84, 14
-  %89 = or i1 %88, %87
-  br i1 %89, label %93, label %90
-90:
-  %91 = load i64, ptr %66, align 8
-  %92 = or i64 %91, 1
-  store i64 %92, ptr %66, align 8
-  br label %102
+  %67 = add nsw i64 %1, 37134848
+  %68 = add nsw i64 %1, 35914240
+  %69 = add i64 %64, 8
+  %70 = icmp eq i64 %4, 34
+  br label %817
+71:
+  %72 = load i64, ptr %50, align 8
+  %73 = add nsw i64 %72, %64
+  %74 = add i64 %73, 4
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i32, ptr %75, align 4
+  %77 = zext i32 %76 to i64
+  %78 = and i32 %825, 1
+  %79 = icmp ne i32 %78, 0
+  %80 = and i64 %826, 255
+  %81 = icmp eq i64 %80, 10
+  %82 = or i1 %79, %81
+  %83 = and i32 %825, 2
+  %84 = icmp eq i32 %83, 0
+  %85 = select i1 %84, i64 4, i64 255
+  %86 = and i64 %85, %826
+  %87 = select i1 %82, i64 1, i64 %86
+  %88 = icmp eq i64 %87, %77
+  %89 = icmp eq i32 %76, 14
+  %90 = or i1 %89, %88
+  %91 = icmp eq i64 %87, 14
+  %92 = or i1 %91, %90
+  br i1 %92, label %96, label %93
 93:
-  %94 = and i64 %124, 3
-  %95 = icmp eq i64 %94, 0
-  br i1 %95, label %96, label %102
+  %94 = load i64, ptr %66, align 8
+  %95 = or i64 %94, 1
+  store i64 %95, ptr %66, align 8
+  br label %804
 96:
-  %97 = add nsw i64 %70, 8
-  %98 = inttoptr i64 %70 to ptr
-  %99 = load i32, ptr %98, align 4
-  %100 = lshr i32 %99, 1
-  %101 = zext nneg i32 %100 to i64
-  call fastcc void @4(ptr %7, i64 %1, i64 %97, i64 %101, i64 %124)
-  br label %102
-102:
-  br i1 %67, label %108, label %104
+  %97 = and i64 %826, 3
+  %98 = icmp eq i64 %97, 0
+  br i1 %98, label %99, label %804
+99:
+  %100 = inttoptr i64 %73 to ptr
+  %101 = load i32, ptr %100, align 4
+  %102 = icmp ult i32 %101, 2
+  br i1 %102, label %804, label %103
 103:
-  br i1 %67, label %104, label %108
-104:
-  %105 = load i64, ptr %47, align 8
-  %106 = inttoptr i64 %105 to ptr
-  store i32 %123, ptr %106, align 4
-  %107 = add nsw i64 %105, 4
-  store i64 %107, ptr %47, align 8
-  br label %108
-108:
-  %109 = icmp eq i64 %117, %62
-  br i1 %109, label %110, label %115
-110:
-  %111 = phi ptr [ %60, %58 ], [ %66, %108 ]
+  store i64 0, ptr %7, align 8
+  %104 = lshr i32 %101, 1
+  %105 = zext nneg i32 %104 to i64
+  %106 = icmp ugt i32 %101, 257
+  br i1 %106, label %801, label %107
+107:
+  %108 = and i32 %825, 4
+  %109 = icmp eq i32 %108, 0
+  %110 = shl nuw nsw i64 %826, 1
+  br i1 %109, label %118, label %111
+111:
+  %112 = or disjoint i64 %110, 4
+  %113 = add i64 %112, %72
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i32, ptr %114, align 4
+  %116 = zext i32 %115 to i64
+  %117 = xor i64 %116, -7046029254386353131
+  br label %118
+118:
+  %119 = phi i64 [ %117, %111 ], [ -7046029254386353131, %107 ]
+  %120 = add nsw i64 %72, %110
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i32, ptr %121, align 4
+  %123 = icmp ult i32 %122, 2
+  br i1 %123, label %140, label %124
+124:
+  %125 = add nsw i64 %120, 8
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load i32, ptr %126, align 4
+  %128 = zext i32 %127 to i64
+  %129 = and i32 %127, 1
+  %130 = icmp ne i32 %129, 0
+  %131 = and i64 %128, 255
+  %132 = icmp eq i64 %131, 10
+  %133 = or i1 %130, %132
+  br i1 %133, label %140, label %134
+134:
+  %135 = and i32 %127, 2
+  %136 = icmp eq i32 %135, 0
+  %137 = select i1 %136, i64 4, i64 254
+  %138 = and i64 %137, %128
+  %139 = xor i64 %138, -2960836687051489901
+  br label %140
+140:
+  %141 = phi i64 [ -2960836687051489901, %118 ], [ %139, %134 ], [ -2960836687051489902, %124 ]
+  %142 = zext i64 %119 to i128
+  %143 = zext i64 %141 to i128
+  %144 = mul nuw i128 %143, %142
+  %145 = lshr i128 %144, 64
+  %146 = xor i128 %145, %144
+  %147 = trunc i128 %146 to i64
+  %148 = and i64 %147, 15
+  %149 = shl nuw nsw i64 %148, 12
+  %150 = add nsw i64 %67, %149
+  %151 = add i64 %150, 4092
+  %152 = inttoptr i64 %151 to ptr
+  %153 = load i32, ptr %152, align 4
+  %154 = icmp eq i32 %153, 512
+  br i1 %154, label %801, label %155
+155:
+  %156 = load i64, ptr %66, align 8
+  %157 = icmp eq i64 %156, 0
+  br i1 %157, label %158, label %801
+158:
+  %159 = shl nuw nsw i64 %148, 32
+  %160 = or i64 %159, %3
+  %161 = xor i64 %160, -7046029254386353131
+  %162 = zext i64 %161 to i128
+  %163 = mul nuw i128 %162, 15485907386658061765
+  %164 = lshr i128 %163, 64
+  %165 = xor i128 %164, %163
+  %166 = trunc i128 %165 to i64
+  %167 = and i64 %166, 32752
+  %168 = add nsw i64 %68, %167
+  %169 = add i64 %168, 8
+  %170 = inttoptr i64 %169 to ptr
+  %171 = load i64, ptr %170, align 8
+  %172 = inttoptr i64 %168 to ptr
+  %173 = load i64, ptr %172, align 8
+  %174 = and i64 %171, 4294967295
+  %175 = icmp ne i64 %173, %160
+  %176 = icmp ne i64 %174, 86
+  %177 = or i1 %175, %176
+  %178 = icmp ult i64 %171, 4294967296
+  %179 = or i1 %178, %177
+  br i1 %179, label %486, label %184
+180:
+  %181 = load i64, ptr %66, align 8
+  %182 = icmp eq i64 %181, 0
+  br i1 %182, label %183, label %184
+183:
+  store i64 %160, ptr %172, align 8
+  store i64 1108101562454, ptr %170, align 8
+  br label %184
+184:
+  %185 = xor i64 %826, -7046029254386353131
+  %186 = zext i64 %185 to i128
+  %187 = mul nuw i128 %186, 15485907386658061715
+  %188 = lshr i128 %187, 64
+  %189 = xor i128 %188, %187
+  %190 = trunc i128 %189 to i64
+  %191 = and i64 %190, 4294967295
+  %192 = mul nuw nsw i64 %191, 1023
+  %193 = lshr i64 %192, 32
+  %194 = shl nuw nsw i64 %193, 2
+  %195 = add i64 %150, %194
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i32, ptr %196, align 4
+  %198 = icmp eq i32 %197, %825
+  br i1 %198, label %805, label %199
+199:
+  %200 = phi i64 [ %480, %477 ], [ %193, %184 ]
+  %201 = shl i64 %200, 2
+  %202 = add i64 %201, %150
+  %203 = inttoptr i64 %202 to ptr
+  %204 = load i32, ptr %203, align 4
+  %205 = icmp eq i32 %204, 0
+  br i1 %205, label %206, label %477
+206:
+  %207 = load i32, ptr %152, align 4
+  %208 = icmp ult i32 %207, 511
+  br label %473
+209:
+  %210 = shl i64 %475, 2
+  %211 = add i64 %210, %150
+  %212 = inttoptr i64 %211 to ptr
+  %213 = load i32, ptr %212, align 4
+  %214 = icmp eq i32 %213, 0
+  br i1 %214, label %462, label %215
+215:
+  %216 = load i64, ptr %66, align 8
+  store i64 0, ptr %66, align 8
+  %217 = icmp eq i32 %825, %213
+  br i1 %217, label %460, label %218
+218:
+  %219 = phi i64 [ %389, %422 ], [ 0, %215 ]
+  %220 = phi i32 [ %423, %422 ], [ %213, %215 ]
+  %221 = phi i64 [ %425, %422 ], [ %826, %215 ]
+  %222 = zext i32 %220 to i64
+  %223 = and i64 %222, 1
+  %224 = and i64 %223, %221
+  %225 = icmp eq i64 %224, 0
+  br i1 %225, label %226, label %457
+226:
+  %227 = icmp ne i64 %223, 0
+  %228 = and i64 %222, 255
+  %229 = icmp eq i64 %228, 10
+  %230 = or i1 %227, %229
+  %231 = and i64 %222, 2
+  %232 = icmp eq i64 %231, 0
+  %233 = select i1 %232, i64 4, i64 255
+  %234 = and i64 %233, %222
+  %235 = select i1 %230, i64 1, i64 %234
+  %236 = and i64 %221, 1
+  %237 = icmp ne i64 %236, 0
+  %238 = and i64 %221, 255
+  %239 = icmp eq i64 %238, 10
+  %240 = or i1 %237, %239
+  %241 = and i64 %221, 2
+  %242 = icmp eq i64 %241, 0
+  %243 = select i1 %242, i64 4, i64 255
+  %244 = and i64 %243, %221
+  %245 = select i1 %240, i64 1, i64 %244
+  %246 = icmp ne i64 %235, %245
+  %247 = icmp eq i64 %235, 1
+  %248 = or i1 %247, %246
+  br i1 %248, label %249, label %266
+249:
+  %250 = icmp eq i64 %235, %245
+  %251 = icmp eq i64 %235, 14
+  %252 = or i1 %251, %250
+  %253 = icmp eq i64 %245, 14
+  %254 = or i1 %253, %252
+  br i1 %254, label %256, label %255
+255:
+  store i64 1, ptr %66, align 8
+  br label %256
+256:
+  %257 = phi i64 [ %219, %249 ], [ 1, %255 ]
+  br i1 %247, label %263, label %258
+258:
+  %259 = icmp samesign ult i64 %235, 7
+  br i1 %259, label %260, label %263
+260:
+  %261 = getelementptr inbounds nuw i64, ptr @1, i64 %235
+  %262 = load i64, ptr %261, align 8
+  br label %263
+263:
+  %264 = phi i64 [ %262, %260 ], [ 2, %256 ], [ 0, %258 ]
+  %265 = icmp samesign ult i64 %245, 7
+  br i1 %265, label %426, label %429
+266:
+  br i1 %232, label %267, label %457
+267:
+  %268 = phi i64 [ %257, %429 ], [ %219, %266 ]
+  %269 = icmp eq i64 %235, 4
+  %270 = load i64, ptr %50, align 8
+  %271 = shl nuw nsw i64 %222, 1
+  br i1 %269, label %274, label %272
+272:
+  %273 = shl nuw nsw i64 %221, 1
+  br label %386
+274:
+  %275 = add i64 %270, 4
+  %276 = add i64 %275, %271
+  %277 = inttoptr i64 %276 to ptr
+  %278 = load i32, ptr %277, align 4
+  %279 = shl nuw nsw i64 %221, 1
+  %280 = add i64 %275, %279
+  %281 = inttoptr i64 %280 to ptr
+  %282 = load i32, ptr %281, align 4
+  %283 = icmp eq i32 %278, %282
+  br i1 %283, label %386, label %284
+284:
+  %285 = add nsw i64 %270, %271
+  %286 = add i64 %285, 4
+  %287 = inttoptr i64 %286 to ptr
+  %288 = load i32, ptr %287, align 4
+  %289 = zext i32 %288 to i64
+  %290 = shl nuw nsw i64 %289, 1
+  %291 = add nsw i64 %290, %270
+  %292 = add i64 %291, 4
+  %293 = inttoptr i64 %292 to ptr
+  %294 = load i32, ptr %293, align 4
+  %295 = add nsw i64 %270, %279
+  %296 = add i64 %295, 4
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load i32, ptr %297, align 4
+  %299 = zext i32 %298 to i64
+  %300 = shl nuw nsw i64 %299, 1
+  %301 = add nsw i64 %300, %270
+  %302 = add i64 %301, 4
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i32, ptr %303, align 4
+  %305 = icmp eq i32 %304, 6
+  %306 = icmp eq i32 %294, 6
+  %307 = and i1 %306, %305
+  br i1 %307, label %386, label %308
+308:
+  %309 = inttoptr i64 %301 to ptr
+  %310 = load i32, ptr %309, align 4
+  %311 = icmp ult i32 %310, 2
+  br i1 %311, label %346, label %312
+312:
+  %313 = and i64 %222, 5
+  %314 = icmp eq i64 %313, 4
+  br i1 %314, label %315, label %329
+315:
+  %316 = inttoptr i64 %285 to ptr
+  %317 = load i32, ptr %316, align 4
+  %318 = and i32 %317, 1
+  %319 = icmp eq i32 %318, 0
+  br i1 %319, label %329, label %320
+320:
+  %321 = xor i32 %317, %310
+  %322 = icmp ult i32 %321, 2
+  br i1 %322, label %323, label %346
+323:
+  %324 = add nsw i64 %301, 8
+  %325 = inttoptr i64 %324 to ptr
+  %326 = load i32, ptr %325, align 4
+  %327 = and i32 %326, 1
+  %328 = icmp eq i32 %327, 0
+  br i1 %328, label %384, label %346
+329:
+  %330 = add nsw i64 %291, 8
+  %331 = inttoptr i64 %330 to ptr
+  %332 = load i32, ptr %331, align 4
+  %333 = zext i32 %332 to i64
+  %334 = and i32 %332, 1
+  %335 = icmp ne i32 %334, 0
+  %336 = and i64 %333, 255
+  %337 = icmp eq i64 %336, 10
+  %338 = or i1 %335, %337
+  br i1 %338, label %346, label %339
+339:
+  %340 = and i32 %332, 2
+  %341 = icmp eq i32 %340, 0
+  %342 = select i1 %341, i64 4, i64 254
+  %343 = and i64 %342, %333
+  %344 = icmp ne i64 %343, 6
+  %345 = or i1 %344, %305
+  br i1 %345, label %346, label %384
+346:
+  %347 = inttoptr i64 %291 to ptr
+  %348 = load i32, ptr %347, align 4
+  %349 = icmp ult i32 %348, 2
+  br i1 %349, label %386, label %350
+350:
+  %351 = and i64 %221, 7
+  %352 = icmp eq i64 %351, 4
+  br i1 %352, label %353, label %367
+353:
+  %354 = inttoptr i64 %295 to ptr
+  %355 = load i32, ptr %354, align 4
+  %356 = and i32 %355, 1
+  %357 = icmp eq i32 %356, 0
+  br i1 %357, label %367, label %358
+358:
+  %359 = xor i32 %355, %348
+  %360 = icmp ult i32 %359, 2
+  br i1 %360, label %361, label %386
+361:
+  %362 = add nsw i64 %291, 8
+  %363 = inttoptr i64 %362 to ptr
+  %364 = load i32, ptr %363, align 4
+  %365 = and i32 %364, 1
+  %366 = icmp eq i32 %365, 0
+  br i1 %366, label %384, label %386
+367:
+  %368 = add nsw i64 %301, 8
+  %369 = inttoptr i64 %368 to ptr
+  %370 = load i32, ptr %369, align 4
+  %371 = zext i32 %370 to i64
+  %372 = and i32 %370, 1
+  %373 = icmp ne i32 %372, 0
+  %374 = and i64 %371, 255
+  %375 = icmp eq i64 %374, 10
+  %376 = or i1 %373, %375
+  br i1 %376, label %386, label %377
+377:
+  %378 = and i32 %370, 2
+  %379 = icmp eq i32 %378, 0
+  %380 = select i1 %379, i64 4, i64 254
+  %381 = and i64 %380, %371
+  %382 = icmp eq i64 %381, 6
+  br i1 %382, label %383, label %386
+383:
+  br i1 %306, label %386, label %384
+384:
+  store i64 1, ptr %66, align 8
+  %385 = load i64, ptr %50, align 8
+  br label %386
+386:
+  %387 = phi i64 [ %273, %272 ], [ %279, %367 ], [ %279, %377 ], [ %279, %346 ], [ %279, %358 ], [ %279, %284 ], [ %279, %383 ], [ %279, %384 ], [ %279, %274 ], [ %279, %361 ]
+  %388 = phi i64 [ %270, %272 ], [ %270, %367 ], [ %270, %377 ], [ %270, %346 ], [ %270, %358 ], [ %270, %284 ], [ %270, %383 ], [ %385, %384 ], [ %270, %274 ], [ %270, %361 ]
+  %389 = phi i64 [ %268, %272 ], [ %268, %367 ], [ %268, %377 ], [ %268, %346 ], [ %268, %358 ], [ %268, %284 ], [ %268, %383 ], [ 1, %384 ], [ %268, %274 ], [ %268, %361 ]
+  %390 = phi i1 [ false, %272 ], [ true, %367 ], [ true, %377 ], [ true, %346 ], [ true, %358 ], [ true, %284 ], [ true, %383 ], [ true, %384 ], [ false, %274 ], [ true, %361 ]
+  %391 = add nsw i64 %388, %271
+  %392 = inttoptr i64 %391 to ptr
+  %393 = load i32, ptr %392, align 4
+  %394 = lshr i32 %393, 1
+  %395 = zext nneg i32 %394 to i64
+  %396 = add nsw i64 %388, %387
+  %397 = inttoptr i64 %396 to ptr
+  %398 = load i32, ptr %397, align 4
+  %399 = lshr i32 %398, 1
+  %400 = icmp eq i32 %394, %399
+  br i1 %400, label %401, label %457
+401:
+  br i1 %390, label %402, label %410
+402:
+  %403 = add i64 %391, 4
+  %404 = inttoptr i64 %403 to ptr
+  %405 = load i32, ptr %404, align 4
+  %406 = add i64 %396, 4
+  %407 = inttoptr i64 %406 to ptr
+  %408 = load i32, ptr %407, align 4
+  %409 = icmp eq i32 %408, %405
+  br i1 %409, label %457, label %422
+410:
+  %411 = add nsw i64 %391, 8
+  %412 = add nsw i64 %396, 8
+  br label %435
+413:
+  %414 = shl i64 %455, 2
+  %415 = add i64 %414, %411
+  %416 = inttoptr i64 %415 to ptr
+  %417 = load i32, ptr %416, align 4
+  %418 = add i64 %414, %412
+  %419 = inttoptr i64 %418 to ptr
+  %420 = load i32, ptr %419, align 4
+  %421 = icmp eq i32 %417, %420
+  br i1 %421, label %457, label %422
+422:
+  %423 = phi i32 [ %417, %413 ], [ %405, %402 ]
+  %424 = phi i32 [ %420, %413 ], [ %408, %402 ]
+  %425 = zext i32 %424 to i64
+  br label %218
+426:
+  %427 = getelementptr inbounds nuw i64, ptr @2, i64 %245
+  %428 = load i64, ptr %427, align 8
+  br label %429
+429:
+  %430 = phi i64 [ 0, %263 ], [ %428, %426 ]
+  %431 = icmp eq i64 %264, %430
+  %432 = xor i1 %247, true
+  %433 = and i1 %431, %432
+  %434 = and i1 %232, %433
+  br i1 %434, label %267, label %457
+435:
+  %436 = phi i64 [ 0, %410 ], [ %452, %451 ]
+  %437 = shl nsw i64 %436, 2
+  %438 = add nsw i64 %437, %411
+  %439 = add nsw i64 %437, %412
+  %440 = inttoptr i64 %438 to ptr
+  %441 = load <8 x i32>, ptr %440, align 4
+  %442 = inttoptr i64 %439 to ptr
+  %443 = load <8 x i32>, ptr %442, align 4
+  %444 = icmp ne <8 x i32> %441, %443
+  %445 = bitcast <8 x i1> %444 to i8
+  %446 = icmp eq i8 %445, 0
+  br i1 %446, label %451, label %447
+447:
+  %448 = tail call i8 @llvm.cttz.i8(i8 %445, i1 true)
+  %449 = zext nneg i8 %448 to i64
+  %450 = or disjoint i64 %436, %449
+  br label %454
+451:
+  %452 = add nuw nsw i64 %436, 8
+  %453 = icmp samesign ult i64 %452, %395
+  br i1 %453, label %435, label %454
+454:
+  %455 = phi i64 [ %450, %447 ], [ %452, %451 ]
+  %456 = icmp slt i64 %455, %395
+  br i1 %456, label %413, label %457
+457:
+  %458 = phi i64 [ %389, %402 ], [ %389, %413 ], [ %389, %454 ], [ %389, %386 ], [ %219, %266 ], [ %219, %218 ], [ %257, %429 ]
+  %459 = icmp eq i64 %458, 0
+  br label %460
+460:
+  %461 = phi i1 [ true, %215 ], [ %459, %457 ]
+  store i64 %216, ptr %66, align 8
+  br label %462
+462:
+  %463 = phi i1 [ %461, %460 ], [ true, %209 ]
+  %464 = icmp eq i64 %476, 1023
+  br i1 %464, label %469, label %465
+465:
+  %466 = phi i1 [ %463, %462 ], [ false, %467 ]
+  br label %473
+467:
+  %468 = icmp eq i64 %476, 1023
+  br i1 %468, label %799, label %465
+469:
+  %470 = add i32 %207, 1
+  %471 = select i1 %463, i32 %470, i32 512
+  store i32 %471, ptr %152, align 4
+  %472 = select i1 %463, i32 %825, i32 0
+  store i32 %472, ptr %203, align 4
+  br i1 %463, label %805, label %801
+473:
+  %474 = phi i1 [ %208, %206 ], [ %466, %465 ]
+  %475 = phi i64 [ 0, %206 ], [ %476, %465 ]
+  %476 = add nuw nsw i64 %475, 1
+  br i1 %474, label %209, label %467
+477:
+  %478 = icmp eq i64 %200, 0
+  %479 = add nsw i64 %200, -1
+  %480 = select i1 %478, i64 1022, i64 %479
+  %481 = shl i64 %480, 2
+  %482 = add i64 %481, %150
+  %483 = inttoptr i64 %482 to ptr
+  %484 = load i32, ptr %483, align 4
+  %485 = icmp eq i32 %484, %825
+  br i1 %485, label %805, label %199
+486:
+  %487 = phi i64 [ %488, %784 ], [ 0, %158 ]
+  %488 = add nuw nsw i64 %487, 1
+  %489 = shl i64 %487, 2
+  %490 = load i64, ptr %50, align 8
+  %491 = add i64 %69, %489
+  %492 = add i64 %491, %490
+  %493 = inttoptr i64 %492 to ptr
+  %494 = load i32, ptr %493, align 4
+  %495 = zext i32 %494 to i64
+  %496 = xor i64 %495, -7046029254386353131
+  %497 = zext i64 %496 to i128
+  %498 = mul nuw i128 %497, 15485907386658061715
+  %499 = lshr i128 %498, 64
+  %500 = xor i128 %499, %498
+  %501 = trunc i128 %500 to i64
+  %502 = and i64 %501, 4294967295
+  %503 = mul nuw nsw i64 %502, 1023
+  %504 = lshr i64 %503, 32
+  %505 = shl nuw nsw i64 %504, 2
+  %506 = add i64 %505, %150
+  %507 = inttoptr i64 %506 to ptr
+  %508 = load i32, ptr %507, align 4
+  %509 = icmp eq i32 %508, %494
+  br i1 %509, label %784, label %510
+510:
+  %511 = phi i64 [ %793, %790 ], [ %504, %486 ]
+  %512 = shl i64 %511, 2
+  %513 = add i64 %512, %150
+  %514 = inttoptr i64 %513 to ptr
+  %515 = load i32, ptr %514, align 4
+  %516 = icmp eq i32 %515, 0
+  br i1 %516, label %517, label %790
+517:
+  %518 = load i32, ptr %152, align 4
+  %519 = icmp ult i32 %518, 511
+  br label %786
+520:
+  %521 = shl i64 %788, 2
+  %522 = add i64 %521, %150
+  %523 = inttoptr i64 %522 to ptr
+  %524 = load i32, ptr %523, align 4
+  %525 = icmp eq i32 %524, 0
+  br i1 %525, label %773, label %526
+526:
+  %527 = load i64, ptr %66, align 8
+  store i64 0, ptr %66, align 8
+  %528 = icmp eq i32 %494, %524
+  br i1 %528, label %771, label %529
+529:
+  %530 = phi i64 [ %700, %733 ], [ 0, %526 ]
+  %531 = phi i64 [ %736, %733 ], [ %495, %526 ]
+  %532 = phi i32 [ %735, %733 ], [ %524, %526 ]
+  %533 = zext i32 %532 to i64
+  %534 = and i64 %531, 1
+  %535 = and i64 %534, %533
+  %536 = icmp eq i64 %535, 0
+  br i1 %536, label %537, label %768
+537:
+  %538 = and i64 %533, 1
+  %539 = icmp ne i64 %538, 0
+  %540 = and i64 %533, 255
+  %541 = icmp eq i64 %540, 10
+  %542 = or i1 %539, %541
+  %543 = and i64 %533, 2
+  %544 = icmp eq i64 %543, 0
+  %545 = select i1 %544, i64 4, i64 255
+  %546 = and i64 %545, %533
+  %547 = select i1 %542, i64 1, i64 %546
+  %548 = icmp ne i64 %534, 0
+  %549 = and i64 %531, 255
+  %550 = icmp eq i64 %549, 10
+  %551 = or i1 %548, %550
+  %552 = and i64 %531, 2
+  %553 = icmp eq i64 %552, 0
+  %554 = select i1 %553, i64 4, i64 255
+  %555 = and i64 %554, %531
+  %556 = select i1 %551, i64 1, i64 %555
+  %557 = icmp ne i64 %547, %556
+  %558 = icmp eq i64 %547, 1
+  %559 = or i1 %557, %558
+  br i1 %559, label %560, label %577
+560:
+  %561 = icmp eq i64 %547, %556
+  %562 = icmp eq i64 %547, 14
+  %563 = or i1 %561, %562
+  %564 = icmp eq i64 %556, 14
+  %565 = or i1 %564, %563
+  br i1 %565, label %567, label %566
+566:
+  store i64 1, ptr %66, align 8
+  br label %567
+567:
+  %568 = phi i64 [ %530, %560 ], [ 1, %566 ]
+  br i1 %558, label %574, label %569
+569:
+  %570 = icmp samesign ult i64 %547, 7
+  br i1 %570, label %571, label %574
+571:
+  %572 = getelementptr inbounds nuw i64, ptr @1, i64 %547
+  %573 = load i64, ptr %572, align 8
+  br label %574
+574:
+  %575 = phi i64 [ %573, %571 ], [ 2, %567 ], [ 0, %569 ]
+  %576 = icmp samesign ult i64 %556, 7
+  br i1 %576, label %737, label %740
+577:
+  br i1 %544, label %578, label %768
+578:
+  %579 = phi i64 [ %568, %740 ], [ %530, %577 ]
+  %580 = icmp eq i64 %547, 4
+  %581 = load i64, ptr %50, align 8
+  %582 = shl nuw nsw i64 %533, 1
+  br i1 %580, label %585, label %583
+583:
+  %584 = shl nuw nsw i64 %531, 1
+  br label %697
+585:
+  %586 = add i64 %581, 4
+  %587 = add i64 %586, %582
+  %588 = inttoptr i64 %587 to ptr
+  %589 = load i32, ptr %588, align 4
+  %590 = shl nuw nsw i64 %531, 1
+  %591 = add i64 %586, %590
+  %592 = inttoptr i64 %591 to ptr
+  %593 = load i32, ptr %592, align 4
+  %594 = icmp eq i32 %589, %593
+  br i1 %594, label %697, label %595
+595:
+  %596 = add nsw i64 %581, %582
+  %597 = add i64 %596, 4
+  %598 = inttoptr i64 %597 to ptr
+  %599 = load i32, ptr %598, align 4
+  %600 = zext i32 %599 to i64
+  %601 = shl nuw nsw i64 %600, 1
+  %602 = add nsw i64 %601, %581
+  %603 = add i64 %602, 4
+  %604 = inttoptr i64 %603 to ptr
+  %605 = load i32, ptr %604, align 4
+  %606 = add nsw i64 %581, %590
+  %607 = add i64 %606, 4
+  %608 = inttoptr i64 %607 to ptr
+  %609 = load i32, ptr %608, align 4
+  %610 = zext i32 %609 to i64
+  %611 = shl nuw nsw i64 %610, 1
+  %612 = add nsw i64 %611, %581
+  %613 = add i64 %612, 4
+  %614 = inttoptr i64 %613 to ptr
+  %615 = load i32, ptr %614, align 4
+  %616 = icmp eq i32 %615, 6
+  %617 = icmp eq i32 %605, 6
+  %618 = and i1 %617, %616
+  br i1 %618, label %697, label %619
+619:
+  %620 = inttoptr i64 %612 to ptr
+  %621 = load i32, ptr %620, align 4
+  %622 = icmp ult i32 %621, 2
+  br i1 %622, label %657, label %623
+623:
+  %624 = and i64 %533, 5
+  %625 = icmp eq i64 %624, 4
+  br i1 %625, label %626, label %640
+626:
+  %627 = inttoptr i64 %596 to ptr
+  %628 = load i32, ptr %627, align 4
+  %629 = and i32 %628, 1
+  %630 = icmp eq i32 %629, 0
+  br i1 %630, label %640, label %631
+631:
+  %632 = xor i32 %628, %621
+  %633 = icmp ult i32 %632, 2
+  br i1 %633, label %634, label %657
+634:
+  %635 = add nsw i64 %612, 8
+  %636 = inttoptr i64 %635 to ptr
+  %637 = load i32, ptr %636, align 4
+  %638 = and i32 %637, 1
+  %639 = icmp eq i32 %638, 0
+  br i1 %639, label %695, label %657
+640:
+  %641 = add nsw i64 %602, 8
+  %642 = inttoptr i64 %641 to ptr
+  %643 = load i32, ptr %642, align 4
+  %644 = zext i32 %643 to i64
+  %645 = and i32 %643, 1
+  %646 = icmp ne i32 %645, 0
+  %647 = and i64 %644, 255
+  %648 = icmp eq i64 %647, 10
+  %649 = or i1 %646, %648
+  br i1 %649, label %657, label %650
+650:
+  %651 = and i32 %643, 2
+  %652 = icmp eq i32 %651, 0
+  %653 = select i1 %652, i64 4, i64 254
+  %654 = and i64 %653, %644
+  %655 = icmp ne i64 %654, 6
+  %656 = or i1 %655, %616
+  br i1 %656, label %657, label %695
+657:
+  %658 = inttoptr i64 %602 to ptr
+  %659 = load i32, ptr %658, align 4
+  %660 = icmp ult i32 %659, 2
+  br i1 %660, label %697, label %661
+661:
+  %662 = and i64 %531, 7
+  %663 = icmp eq i64 %662, 4
+  br i1 %663, label %664, label %678
+664:
+  %665 = inttoptr i64 %606 to ptr
+  %666 = load i32, ptr %665, align 4
+  %667 = and i32 %666, 1
+  %668 = icmp eq i32 %667, 0
+  br i1 %668, label %678, label %669
+669:
+  %670 = xor i32 %666, %659
+  %671 = icmp ult i32 %670, 2
+  br i1 %671, label %672, label %697
+672:
+  %673 = add nsw i64 %602, 8
+  %674 = inttoptr i64 %673 to ptr
+  %675 = load i32, ptr %674, align 4
+  %676 = and i32 %675, 1
+  %677 = icmp eq i32 %676, 0
+  br i1 %677, label %695, label %697
+678:
+  %679 = add nsw i64 %612, 8
+  %680 = inttoptr i64 %679 to ptr
+  %681 = load i32, ptr %680, align 4
+  %682 = zext i32 %681 to i64
+  %683 = and i32 %681, 1
+  %684 = icmp ne i32 %683, 0
+  %685 = and i64 %682, 255
+  %686 = icmp eq i64 %685, 10
+  %687 = or i1 %684, %686
+  br i1 %687, label %697, label %688
+688:
+  %689 = and i32 %681, 2
+  %690 = icmp eq i32 %689, 0
+  %691 = select i1 %690, i64 4, i64 254
+  %692 = and i64 %691, %682
+  %693 = icmp eq i64 %692, 6
+  br i1 %693, label %694, label %697
+694:
+  br i1 %617, label %697, label %695
+695:
+  store i64 1, ptr %66, align 8
+  %696 = load i64, ptr %50, align 8
+  br label %697
+697:
+  %698 = phi i64 [ %584, %583 ], [ %590, %678 ], [ %590, %688 ], [ %590, %657 ], [ %590, %669 ], [ %590, %595 ], [ %590, %694 ], [ %590, %695 ], [ %590, %585 ], [ %590, %672 ]
+  %699 = phi i64 [ %581, %583 ], [ %581, %678 ], [ %581, %688 ], [ %581, %657 ], [ %581, %669 ], [ %581, %595 ], [ %581, %694 ], [ %696, %695 ], [ %581, %585 ], [ %581, %672 ]
+  %700 = phi i64 [ %579, %583 ], [ %579, %678 ], [ %579, %688 ], [ %579, %657 ], [ %579, %669 ], [ %579, %595 ], [ %579, %694 ], [ 1, %695 ], [ %579, %585 ], [ %579, %672 ]
+  %701 = phi i1 [ false, %583 ], [ true, %678 ], [ true, %688 ], [ true, %657 ], [ true, %669 ], [ true, %595 ], [ true, %694 ], [ true, %695 ], [ false, %585 ], [ true, %672 ]
+  %702 = add nsw i64 %699, %582
+  %703 = inttoptr i64 %702 to ptr
+  %704 = load i32, ptr %703, align 4
+  %705 = lshr i32 %704, 1
+  %706 = zext nneg i32 %705 to i64
+  %707 = add nsw i64 %699, %698
+  %708 = inttoptr i64 %707 to ptr
+  %709 = load i32, ptr %708, align 4
+  %710 = lshr i32 %709, 1
+  %711 = icmp eq i32 %705, %710
+  br i1 %711, label %712, label %768
+712:
+  br i1 %701, label %713, label %721
+713:
+  %714 = add i64 %702, 4
+  %715 = inttoptr i64 %714 to ptr
+  %716 = load i32, ptr %715, align 4
+  %717 = add i64 %707, 4
+  %718 = inttoptr i64 %717 to ptr
+  %719 = load i32, ptr %718, align 4
+  %720 = icmp eq i32 %719, %716
+  br i1 %720, label %768, label %733
+721:
+  %722 = add nsw i64 %702, 8
+  %723 = add nsw i64 %707, 8
+  br label %746
+724:
+  %725 = shl i64 %766, 2
+  %726 = add i64 %725, %722
+  %727 = inttoptr i64 %726 to ptr
+  %728 = load i32, ptr %727, align 4
+  %729 = add i64 %725, %723
+  %730 = inttoptr i64 %729 to ptr
+  %731 = load i32, ptr %730, align 4
+  %732 = icmp eq i32 %728, %731
+  br i1 %732, label %768, label %733
+733:
+  %734 = phi i32 [ %731, %724 ], [ %719, %713 ]
+  %735 = phi i32 [ %728, %724 ], [ %716, %713 ]
+  %736 = zext i32 %734 to i64
+  br label %529
+737:
+  %738 = getelementptr inbounds nuw i64, ptr @2, i64 %556
+  %739 = load i64, ptr %738, align 8
+  br label %740
+740:
+  %741 = phi i64 [ 0, %574 ], [ %739, %737 ]
+  %742 = icmp eq i64 %575, %741
+  %743 = xor i1 %558, true
+  %744 = and i1 %742, %743
+  %745 = and i1 %544, %744
+  br i1 %745, label %578, label %768
+746:
+  %747 = phi i64 [ 0, %721 ], [ %763, %762 ]
+  %748 = shl nsw i64 %747, 2
+  %749 = add nsw i64 %748, %722
+  %750 = add nsw i64 %748, %723
+  %751 = inttoptr i64 %749 to ptr
+  %752 = load <8 x i32>, ptr %751, align 4
+  %753 = inttoptr i64 %750 to ptr
+  %754 = load <8 x i32>, ptr %753, align 4
+  %755 = icmp ne <8 x i32> %752, %754
+  %756 = bitcast <8 x i1> %755 to i8
+  %757 = icmp eq i8 %756, 0
+  br i1 %757, label %762, label %758
+758:
+  %759 = tail call i8 @llvm.cttz.i8(i8 %756, i1 true)
+  %760 = zext nneg i8 %759 to i64
+  %761 = or disjoint i64 %747, %760
+  br label %765
+762:
+  %763 = add nuw nsw i64 %747, 8
+  %764 = icmp samesign ult i64 %763, %706
+  br i1 %764, label %746, label %765
+765:
+  %766 = phi i64 [ %761, %758 ], [ %763, %762 ]
+  %767 = icmp slt i64 %766, %706
+  br i1 %767, label %724, label %768
+768:
+  %769 = phi i64 [ %700, %713 ], [ %700, %724 ], [ %700, %765 ], [ %700, %697 ], [ %530, %577 ], [ %530, %529 ], [ %568, %740 ]
+  %770 = icmp eq i64 %769, 0
+  br label %771
+771:
+  %772 = phi i1 [ true, %526 ], [ %770, %768 ]
+  store i64 %527, ptr %66, align 8
+  br label %773
+773:
+  %774 = phi i1 [ %772, %771 ], [ true, %520 ]
+  %775 = icmp eq i64 %789, 1023
+  br i1 %775, label %780, label %776
+776:
+  %777 = phi i1 [ %774, %773 ], [ false, %778 ]
+  br label %786
+778:
+  %779 = icmp eq i64 %789, 1023
+  br i1 %779, label %799, label %776
+780:
+  %781 = add i32 %518, 1
+  %782 = select i1 %774, i32 %781, i32 512
+  store i32 %782, ptr %152, align 4
+  %783 = select i1 %774, i32 %494, i32 0
+  store i32 %783, ptr %514, align 4
+  br i1 %774, label %784, label %801
+784:
+  %785 = icmp eq i64 %488, %105
+  br i1 %785, label %180, label %486
+786:
+  %787 = phi i1 [ %519, %517 ], [ %777, %776 ]
+  %788 = phi i64 [ 0, %517 ], [ %789, %776 ]
+  %789 = add nuw nsw i64 %788, 1
+  br i1 %787, label %520, label %778
+790:
+  %791 = icmp eq i64 %511, 0
+  %792 = add nsw i64 %511, -1
+  %793 = select i1 %791, i64 1022, i64 %792
+  %794 = shl i64 %793, 2
+  %795 = add i64 %794, %150
+  %796 = inttoptr i64 %795 to ptr
+  %797 = load i32, ptr %796, align 4
+  %798 = icmp eq i32 %797, %494
+  br i1 %798, label %784, label %510
+799:
+  %800 = phi ptr [ %514, %778 ], [ %203, %467 ]
+  store i32 512, ptr %152, align 4
+  store i32 0, ptr %800, align 4
+  br label %801
+801:
+  %802 = load i64, ptr %50, align 8
+  %803 = add i64 %69, %802
+  store i64 0, ptr %7, align 8
+  call fastcc void @4(ptr %7, i64 %1, i64 %803, i64 %105, i64 %826)
+  br label %805
+804:
+  br i1 %70, label %810, label %806
+805:
+  br i1 %70, label %810, label %806
+806:
+  %807 = load i64, ptr %47, align 8
+  %808 = inttoptr i64 %807 to ptr
+  store i32 %825, ptr %808, align 4
+  %809 = add nsw i64 %807, 4
+  store i64 %809, ptr %47, align 8
+  br label %810
+810:
+  %811 = icmp eq i64 %819, %62
+  br i1 %811, label %812, label %817
+812:
+  %813 = phi ptr [ %60, %58 ], [ %66, %810 ]
   store i64 0, ptr %8, align 8
   call fastcc void @6(ptr %8, i64 %1, i64 %48, i64 0)
-  %112 = load i64, ptr %8, align 8
-  %113 = load i64, ptr %111, align 8
-  %114 = icmp eq i64 %113, 0
-  br i1 %114, label %168, label %34
-115:
-  %116 = phi i64 [ 0, %61 ], [ %117, %108 ]
-  %117 = add nuw nsw i64 %116, 1
-  %118 = shl i64 %116, 2
-  %119 = load i64, ptr %50, align 8
-  %120 = add i64 %63, %118
-  %121 = add i64 %120, %119
-  %122 = inttoptr i64 %121 to ptr
-  %123 = load i32, ptr %122, align 4
-  %124 = zext i32 %123 to i64
-  %125 = add nsw i64 %119, %64
-  %126 = add nsw i64 %125, 8
-  %127 = inttoptr i64 %125 to ptr
-  %128 = load i32, ptr %127, align 4
-  %129 = lshr i32 %128, 1
-  %130 = zext nneg i32 %129 to i64
-  %131 = icmp ult i32 %128, 258
-  br i1 %131, label %132, label %151
-132:
-  %133 = insertelement <8 x i32> poison, i32 %123, i64 0
-  %134 = shufflevector <8 x i32> %133, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %135
-135:
-  %136 = phi i64 [ %149, %148 ], [ 0, %132 ]
-  %137 = shl nsw i64 %136, 2
-  %138 = add nsw i64 %137, %126
-  %139 = inttoptr i64 %138 to ptr
-  %140 = load <8 x i32>, ptr %139, align 4
-  %141 = icmp eq <8 x i32> %140, %134
-  %142 = bitcast <8 x i1> %141 to i8
-  %143 = icmp eq i8 %142, 0
-  br i1 %143, label %148, label %144
-144:
-  %145 = tail call i8 @llvm.cttz.i8(i8 %142, i1 true)
-  %146 = zext nneg i8 %145 to i64
-  %147 = or disjoint i64 %136, %146
-  br label %161
-148:
-  %149 = add nuw nsw i64 %136, 8
-  %150 = icmp samesign ult i64 %149, %130
-  br i1 %150, label %135, label %161
-151:
-  %152 = load i64, ptr %66, align 8
+  %814 = load i64, ptr %8, align 8
+  %815 = load i64, ptr %813, align 8
+  %816 = icmp eq i64 %815, 0
+  br i1 %816, label %871, label %34
+817:
+  %818 = phi i64 [ 0, %61 ], [ %819, %810 ]
+  %819 = add nuw nsw i64 %818, 1
+  %820 = shl i64 %818, 2
+  %821 = load i64, ptr %50, align 8
+  %822 = add i64 %63, %820
+  %823 = add i64 %822, %821
+  %824 = inttoptr i64 %823 to ptr
+  %825 = load i32, ptr %824, align 4
+  %826 = zext i32 %825 to i64
+  %827 = add nsw i64 %821, %64
+  %828 = add nsw i64 %827, 8
+  %829 = inttoptr i64 %827 to ptr
+  %830 = load i32, ptr %829, align 4
+  %831 = lshr i32 %830, 1
+  %832 = zext nneg i32 %831 to i64
+  %833 = icmp ult i32 %830, 258
+  br i1 %833, label %834, label %853
+834:
+  %835 = insertelement <8 x i32> poison, i32 %825, i64 0
+  %836 = shufflevector <8 x i32> %835, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %837
+837:
+  %838 = phi i64 [ %851, %850 ], [ 0, %834 ]
+  %839 = shl nsw i64 %838, 2
+  %840 = add nsw i64 %839, %828
+  %841 = inttoptr i64 %840 to ptr
+  %842 = load <8 x i32>, ptr %841, align 4
+  %843 = icmp eq <8 x i32> %842, %836
+  %844 = bitcast <8 x i1> %843 to i8
+  %845 = icmp eq i8 %844, 0
+  br i1 %845, label %850, label %846
+846:
+  %847 = tail call i8 @llvm.cttz.i8(i8 %844, i1 true)
+  %848 = zext nneg i8 %847 to i64
+  %849 = or disjoint i64 %838, %848
+  br label %863
+850:
+  %851 = add nuw nsw i64 %838, 8
+  %852 = icmp samesign ult i64 %851, %832
+  br i1 %852, label %837, label %863
+853:
+  %854 = load i64, ptr %66, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @4(ptr %6, i64 %1, i64 %126, i64 %130, i64 %124)
-  %153 = load i64, ptr %6, align 8
-  store i64 %152, ptr %66, align 8
-  %154 = icmp slt i64 %153, %130
-  br i1 %154, label %155, label %164
-155:
-  %156 = shl i64 %153, 2
-  %157 = add i64 %156, %126
-  %158 = inttoptr i64 %157 to ptr
-  %159 = load i32, ptr %158, align 4
-  %160 = icmp eq i32 %123, %159
-  br i1 %160, label %165, label %164
-161:
-  %162 = phi i64 [ %147, %144 ], [ %149, %148 ]
-  %163 = icmp slt i64 %162, %130
-  br i1 %163, label %165, label %164
-164:
-  br label %68
-165:
-  %166 = phi i64 [ %153, %155 ], [ %162, %161 ]
-  %167 = icmp sgt i64 %166, -1
-  br i1 %167, label %103, label %68
-168:
+  call fastcc void @4(ptr %6, i64 %1, i64 %828, i64 %832, i64 %826)
+  %855 = load i64, ptr %6, align 8
+  store i64 %854, ptr %66, align 8
+  %856 = icmp slt i64 %855, %832
+  br i1 %856, label %857, label %866
+857:
+  %858 = shl i64 %855, 2
+  %859 = add i64 %858, %828
+  %860 = inttoptr i64 %859 to ptr
+  %861 = load i32, ptr %860, align 4
+  %862 = icmp eq i32 %825, %861
+  br i1 %862, label %867, label %866
+863:
+  %864 = phi i64 [ %849, %846 ], [ %851, %850 ]
+  %865 = icmp slt i64 %864, %832
+  br i1 %865, label %867, label %866
+866:
+  br label %71
+867:
+  %868 = phi i64 [ %855, %857 ], [ %864, %863 ]
+  %869 = icmp sgt i64 %868, -1
+  br i1 %869, label %870, label %71
+870:
+  br i1 %70, label %806, label %810
+871:
   store i64 %10, ptr %25, align 8
-  %169 = shl i64 %112, 32
-  %170 = or disjoint i64 %169, %4
-  store i64 %170, ptr %23, align 8
+  %872 = shl i64 %814, 32
+  %873 = or disjoint i64 %872, %4
+  store i64 %873, ptr %23, align 8
   br label %34
 }
 define i64 @intersection(i64 %0, i64 %1, i64 %2) nounwind {
@@ -11047,7 +13613,7 @@ define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
   %12 = load i64, ptr %11, align 8
   %13 = or i64 %12, 1
   store i64 %13, ptr %11, align 8
-  br label %117
+  br label %825
 14:
   %15 = add i64 %0, 32
   %16 = inttoptr i64 %15 to ptr
@@ -11064,9 +13630,9 @@ define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
   %27 = inttoptr i64 %26 to ptr
   br label %28
 28:
-  %29 = phi i64 [ 0, %14 ], [ %66, %114 ]
+  %29 = phi i64 [ 0, %14 ], [ %774, %822 ]
   %30 = icmp eq i64 %29, %23
-  br i1 %30, label %117, label %65
+  br i1 %30, label %825, label %773
 31:
   %32 = load i64, ptr %16, align 8
   %33 = add nsw i64 %32, %25
@@ -11074,15 +13640,15 @@ define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = inttoptr i64 %34 to ptr
   %36 = load i32, ptr %35, align 4
   %37 = zext i32 %36 to i64
-  %38 = and i32 %72, 1
+  %38 = and i32 %780, 1
   %39 = icmp ne i32 %38, 0
-  %40 = and i64 %73, 255
+  %40 = and i64 %781, 255
   %41 = icmp eq i64 %40, 10
   %42 = or i1 %39, %41
-  %43 = and i32 %72, 2
+  %43 = and i32 %780, 2
   %44 = icmp eq i32 %43, 0
   %45 = select i1 %44, i64 4, i64 255
-  %46 = and i64 %45, %73
+  %46 = and i64 %45, %781
   %47 = select i1 %42, i64 1, i64 %46
   %48 = icmp eq i64 %47, %37
   %49 = icmp eq i32 %36, 14
@@ -11094,87 +13660,940 @@ define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
   %54 = load i64, ptr %27, align 8
   %55 = or i64 %54, 1
   store i64 %55, ptr %27, align 8
-  br label %117
+  br label %825
 56:
-  %57 = and i64 %73, 3
+  %57 = and i64 %781, 3
   %58 = icmp eq i64 %57, 0
-  br i1 %58, label %59, label %117
+  br i1 %58, label %59, label %825
 59:
-  %60 = add nsw i64 %33, 8
-  %61 = inttoptr i64 %33 to ptr
-  %62 = load i32, ptr %61, align 4
-  %63 = lshr i32 %62, 1
-  %64 = zext nneg i32 %63 to i64
-  call fastcc void @4(ptr %5, i64 %0, i64 %60, i64 %64, i64 %73)
-  br label %117
-65:
-  %66 = add nuw nsw i64 %29, 1
-  %67 = shl i64 %29, 2
-  %68 = load i64, ptr %16, align 8
-  %69 = add i64 %24, %67
-  %70 = add i64 %69, %68
-  %71 = inttoptr i64 %70 to ptr
-  %72 = load i32, ptr %71, align 4
-  %73 = zext i32 %72 to i64
-  %74 = add nsw i64 %68, %25
-  %75 = add nsw i64 %74, 8
-  %76 = inttoptr i64 %74 to ptr
-  %77 = load i32, ptr %76, align 4
-  %78 = lshr i32 %77, 1
-  %79 = zext nneg i32 %78 to i64
-  %80 = icmp ult i32 %77, 258
-  br i1 %80, label %81, label %100
-81:
-  %82 = insertelement <8 x i32> poison, i32 %72, i64 0
-  %83 = shufflevector <8 x i32> %82, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %84
+  %60 = inttoptr i64 %33 to ptr
+  %61 = load i32, ptr %60, align 4
+  %62 = icmp ult i32 %61, 2
+  br i1 %62, label %825, label %63
+63:
+  %64 = lshr i32 %61, 1
+  %65 = zext nneg i32 %64 to i64
+  %66 = icmp ugt i32 %61, 257
+  br i1 %66, label %769, label %67
+67:
+  %68 = and i32 %780, 4
+  %69 = icmp eq i32 %68, 0
+  %70 = shl nuw nsw i64 %781, 1
+  br i1 %69, label %78, label %71
+71:
+  %72 = or disjoint i64 %70, 4
+  %73 = add i64 %72, %32
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i32, ptr %74, align 4
+  %76 = zext i32 %75 to i64
+  %77 = xor i64 %76, -7046029254386353131
+  br label %78
+78:
+  %79 = phi i64 [ %77, %71 ], [ -7046029254386353131, %67 ]
+  %80 = add nsw i64 %32, %70
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i32, ptr %81, align 4
+  %83 = icmp ult i32 %82, 2
+  br i1 %83, label %100, label %84
 84:
-  %85 = phi i64 [ %98, %97 ], [ 0, %81 ]
-  %86 = shl nsw i64 %85, 2
-  %87 = add nsw i64 %86, %75
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load <8 x i32>, ptr %88, align 4
-  %90 = icmp eq <8 x i32> %89, %83
-  %91 = bitcast <8 x i1> %90 to i8
-  %92 = icmp eq i8 %91, 0
-  br i1 %92, label %97, label %93
-93:
-  %94 = tail call i8 @llvm.cttz.i8(i8 %91, i1 true)
-  %95 = zext nneg i8 %94 to i64
-  %96 = or disjoint i64 %85, %95
-  br label %110
-97:
-  %98 = add nuw nsw i64 %85, 8
-  %99 = icmp samesign ult i64 %98, %79
-  br i1 %99, label %84, label %110
+  %85 = add nsw i64 %80, 8
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load i32, ptr %86, align 4
+  %88 = zext i32 %87 to i64
+  %89 = and i32 %87, 1
+  %90 = icmp ne i32 %89, 0
+  %91 = and i64 %88, 255
+  %92 = icmp eq i64 %91, 10
+  %93 = or i1 %90, %92
+  br i1 %93, label %100, label %94
+94:
+  %95 = and i32 %87, 2
+  %96 = icmp eq i32 %95, 0
+  %97 = select i1 %96, i64 4, i64 254
+  %98 = and i64 %97, %88
+  %99 = xor i64 %98, -2960836687051489901
+  br label %100
 100:
-  %101 = load i64, ptr %27, align 8
+  %101 = phi i64 [ -2960836687051489901, %78 ], [ %99, %94 ], [ -2960836687051489902, %84 ]
+  %102 = zext i64 %79 to i128
+  %103 = zext i64 %101 to i128
+  %104 = mul nuw i128 %103, %102
+  %105 = lshr i128 %104, 64
+  %106 = xor i128 %105, %104
+  %107 = trunc i128 %106 to i64
+  %108 = and i64 %107, 15
+  %109 = add nsw i64 %0, 37134848
+  %110 = shl nuw nsw i64 %108, 12
+  %111 = add nsw i64 %109, %110
+  %112 = add i64 %111, 4092
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i32, ptr %113, align 4
+  %115 = icmp eq i32 %114, 512
+  br i1 %115, label %769, label %116
+116:
+  %117 = load i64, ptr %27, align 8
+  %118 = icmp eq i64 %117, 0
+  br i1 %118, label %119, label %769
+119:
+  %120 = shl nuw nsw i64 %108, 32
+  %121 = or i64 %120, %2
+  %122 = xor i64 %121, -7046029254386353131
+  %123 = zext i64 %122 to i128
+  %124 = mul nuw i128 %123, 15485907386658061765
+  %125 = lshr i128 %124, 64
+  %126 = xor i128 %125, %124
+  %127 = trunc i128 %126 to i64
+  %128 = add nsw i64 %0, 35914240
+  %129 = and i64 %127, 32752
+  %130 = add nsw i64 %128, %129
+  %131 = add i64 %130, 8
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load i64, ptr %132, align 8
+  %134 = inttoptr i64 %130 to ptr
+  %135 = load i64, ptr %134, align 8
+  %136 = and i64 %133, 4294967295
+  %137 = icmp ne i64 %135, %121
+  %138 = icmp ne i64 %136, 86
+  %139 = or i1 %137, %138
+  %140 = icmp ult i64 %133, 4294967296
+  %141 = or i1 %140, %139
+  br i1 %141, label %142, label %148
+142:
+  %143 = add i64 %25, 8
+  br label %452
+144:
+  %145 = load i64, ptr %27, align 8
+  %146 = icmp eq i64 %145, 0
+  br i1 %146, label %147, label %148
+147:
+  store i64 %121, ptr %134, align 8
+  store i64 1108101562454, ptr %132, align 8
+  br label %148
+148:
+  %149 = xor i64 %781, -7046029254386353131
+  %150 = zext i64 %149 to i128
+  %151 = mul nuw i128 %150, 15485907386658061715
+  %152 = lshr i128 %151, 64
+  %153 = xor i128 %152, %151
+  %154 = trunc i128 %153 to i64
+  %155 = and i64 %154, 4294967295
+  %156 = mul nuw nsw i64 %155, 1023
+  %157 = lshr i64 %156, 32
+  %158 = shl nuw nsw i64 %157, 2
+  %159 = add i64 %111, %158
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load i32, ptr %160, align 4
+  %162 = icmp eq i32 %161, %780
+  br i1 %162, label %825, label %163
+163:
+  %164 = phi i64 [ %446, %443 ], [ %157, %148 ]
+  %165 = shl i64 %164, 2
+  %166 = add i64 %165, %111
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i32, ptr %167, align 4
+  %169 = icmp eq i32 %168, 0
+  br i1 %169, label %170, label %443
+170:
+  %171 = load i32, ptr %113, align 4
+  %172 = icmp ult i32 %171, 511
+  br label %439
+173:
+  %174 = shl i64 %441, 2
+  %175 = add i64 %174, %111
+  %176 = inttoptr i64 %175 to ptr
+  %177 = load i32, ptr %176, align 4
+  %178 = icmp eq i32 %177, 0
+  br i1 %178, label %427, label %179
+179:
+  %180 = load i64, ptr %27, align 8
+  store i64 0, ptr %27, align 8
+  %181 = icmp eq i32 %780, %177
+  br i1 %181, label %424, label %182
+182:
+  %183 = phi i64 [ %353, %386 ], [ 0, %179 ]
+  %184 = phi i32 [ %387, %386 ], [ %177, %179 ]
+  %185 = phi i64 [ %389, %386 ], [ %781, %179 ]
+  %186 = zext i32 %184 to i64
+  %187 = and i64 %186, 1
+  %188 = and i64 %187, %185
+  %189 = icmp eq i64 %188, 0
+  br i1 %189, label %190, label %421
+190:
+  %191 = icmp ne i64 %187, 0
+  %192 = and i64 %186, 255
+  %193 = icmp eq i64 %192, 10
+  %194 = or i1 %191, %193
+  %195 = and i64 %186, 2
+  %196 = icmp eq i64 %195, 0
+  %197 = select i1 %196, i64 4, i64 255
+  %198 = and i64 %197, %186
+  %199 = select i1 %194, i64 1, i64 %198
+  %200 = and i64 %185, 1
+  %201 = icmp ne i64 %200, 0
+  %202 = and i64 %185, 255
+  %203 = icmp eq i64 %202, 10
+  %204 = or i1 %201, %203
+  %205 = and i64 %185, 2
+  %206 = icmp eq i64 %205, 0
+  %207 = select i1 %206, i64 4, i64 255
+  %208 = and i64 %207, %185
+  %209 = select i1 %204, i64 1, i64 %208
+  %210 = icmp ne i64 %199, %209
+  %211 = icmp eq i64 %199, 1
+  %212 = or i1 %211, %210
+  br i1 %212, label %213, label %230
+213:
+  %214 = icmp eq i64 %199, %209
+  %215 = icmp eq i64 %199, 14
+  %216 = or i1 %215, %214
+  %217 = icmp eq i64 %209, 14
+  %218 = or i1 %217, %216
+  br i1 %218, label %220, label %219
+219:
+  store i64 1, ptr %27, align 8
+  br label %220
+220:
+  %221 = phi i64 [ %183, %213 ], [ 1, %219 ]
+  br i1 %211, label %227, label %222
+222:
+  %223 = icmp samesign ult i64 %199, 7
+  br i1 %223, label %224, label %227
+224:
+  %225 = getelementptr inbounds nuw i64, ptr @1, i64 %199
+  %226 = load i64, ptr %225, align 8
+  br label %227
+227:
+  %228 = phi i64 [ %226, %224 ], [ 2, %220 ], [ 0, %222 ]
+  %229 = icmp samesign ult i64 %209, 7
+  br i1 %229, label %390, label %393
+230:
+  br i1 %196, label %231, label %421
+231:
+  %232 = phi i64 [ %221, %393 ], [ %183, %230 ]
+  %233 = icmp eq i64 %199, 4
+  %234 = load i64, ptr %16, align 8
+  %235 = shl nuw nsw i64 %186, 1
+  br i1 %233, label %238, label %236
+236:
+  %237 = shl nuw nsw i64 %185, 1
+  br label %350
+238:
+  %239 = add i64 %234, 4
+  %240 = add i64 %239, %235
+  %241 = inttoptr i64 %240 to ptr
+  %242 = load i32, ptr %241, align 4
+  %243 = shl nuw nsw i64 %185, 1
+  %244 = add i64 %239, %243
+  %245 = inttoptr i64 %244 to ptr
+  %246 = load i32, ptr %245, align 4
+  %247 = icmp eq i32 %242, %246
+  br i1 %247, label %350, label %248
+248:
+  %249 = add nsw i64 %234, %235
+  %250 = add i64 %249, 4
+  %251 = inttoptr i64 %250 to ptr
+  %252 = load i32, ptr %251, align 4
+  %253 = zext i32 %252 to i64
+  %254 = shl nuw nsw i64 %253, 1
+  %255 = add nsw i64 %254, %234
+  %256 = add i64 %255, 4
+  %257 = inttoptr i64 %256 to ptr
+  %258 = load i32, ptr %257, align 4
+  %259 = add nsw i64 %234, %243
+  %260 = add i64 %259, 4
+  %261 = inttoptr i64 %260 to ptr
+  %262 = load i32, ptr %261, align 4
+  %263 = zext i32 %262 to i64
+  %264 = shl nuw nsw i64 %263, 1
+  %265 = add nsw i64 %264, %234
+  %266 = add i64 %265, 4
+  %267 = inttoptr i64 %266 to ptr
+  %268 = load i32, ptr %267, align 4
+  %269 = icmp eq i32 %268, 6
+  %270 = icmp eq i32 %258, 6
+  %271 = and i1 %270, %269
+  br i1 %271, label %350, label %272
+272:
+  %273 = inttoptr i64 %265 to ptr
+  %274 = load i32, ptr %273, align 4
+  %275 = icmp ult i32 %274, 2
+  br i1 %275, label %310, label %276
+276:
+  %277 = and i64 %186, 5
+  %278 = icmp eq i64 %277, 4
+  br i1 %278, label %279, label %293
+279:
+  %280 = inttoptr i64 %249 to ptr
+  %281 = load i32, ptr %280, align 4
+  %282 = and i32 %281, 1
+  %283 = icmp eq i32 %282, 0
+  br i1 %283, label %293, label %284
+284:
+  %285 = xor i32 %281, %274
+  %286 = icmp ult i32 %285, 2
+  br i1 %286, label %287, label %310
+287:
+  %288 = add nsw i64 %265, 8
+  %289 = inttoptr i64 %288 to ptr
+  %290 = load i32, ptr %289, align 4
+  %291 = and i32 %290, 1
+  %292 = icmp eq i32 %291, 0
+  br i1 %292, label %348, label %310
+293:
+  %294 = add nsw i64 %255, 8
+  %295 = inttoptr i64 %294 to ptr
+  %296 = load i32, ptr %295, align 4
+  %297 = zext i32 %296 to i64
+  %298 = and i32 %296, 1
+  %299 = icmp ne i32 %298, 0
+  %300 = and i64 %297, 255
+  %301 = icmp eq i64 %300, 10
+  %302 = or i1 %299, %301
+  br i1 %302, label %310, label %303
+303:
+  %304 = and i32 %296, 2
+  %305 = icmp eq i32 %304, 0
+  %306 = select i1 %305, i64 4, i64 254
+  %307 = and i64 %306, %297
+  %308 = icmp ne i64 %307, 6
+  %309 = or i1 %269, %308
+  br i1 %309, label %310, label %348
+310:
+  %311 = inttoptr i64 %255 to ptr
+  %312 = load i32, ptr %311, align 4
+  %313 = icmp ult i32 %312, 2
+  br i1 %313, label %350, label %314
+314:
+  %315 = and i64 %185, 7
+  %316 = icmp eq i64 %315, 4
+  br i1 %316, label %317, label %331
+317:
+  %318 = inttoptr i64 %259 to ptr
+  %319 = load i32, ptr %318, align 4
+  %320 = and i32 %319, 1
+  %321 = icmp eq i32 %320, 0
+  br i1 %321, label %331, label %322
+322:
+  %323 = xor i32 %319, %312
+  %324 = icmp ult i32 %323, 2
+  br i1 %324, label %325, label %350
+325:
+  %326 = add nsw i64 %255, 8
+  %327 = inttoptr i64 %326 to ptr
+  %328 = load i32, ptr %327, align 4
+  %329 = and i32 %328, 1
+  %330 = icmp eq i32 %329, 0
+  br i1 %330, label %348, label %350
+331:
+  %332 = add nsw i64 %265, 8
+  %333 = inttoptr i64 %332 to ptr
+  %334 = load i32, ptr %333, align 4
+  %335 = zext i32 %334 to i64
+  %336 = and i32 %334, 1
+  %337 = icmp ne i32 %336, 0
+  %338 = and i64 %335, 255
+  %339 = icmp eq i64 %338, 10
+  %340 = or i1 %337, %339
+  br i1 %340, label %350, label %341
+341:
+  %342 = and i32 %334, 2
+  %343 = icmp eq i32 %342, 0
+  %344 = select i1 %343, i64 4, i64 254
+  %345 = and i64 %344, %335
+  %346 = icmp eq i64 %345, 6
+  br i1 %346, label %347, label %350
+347:
+  br i1 %270, label %350, label %348
+348:
+  store i64 1, ptr %27, align 8
+  %349 = load i64, ptr %16, align 8
+  br label %350
+350:
+  %351 = phi i64 [ %237, %236 ], [ %243, %331 ], [ %243, %341 ], [ %243, %310 ], [ %243, %322 ], [ %243, %248 ], [ %243, %347 ], [ %243, %348 ], [ %243, %238 ], [ %243, %325 ]
+  %352 = phi i64 [ %234, %236 ], [ %234, %331 ], [ %234, %341 ], [ %234, %310 ], [ %234, %322 ], [ %234, %248 ], [ %234, %347 ], [ %349, %348 ], [ %234, %238 ], [ %234, %325 ]
+  %353 = phi i64 [ %232, %236 ], [ %232, %331 ], [ %232, %341 ], [ %232, %310 ], [ %232, %322 ], [ %232, %248 ], [ %232, %347 ], [ 1, %348 ], [ %232, %238 ], [ %232, %325 ]
+  %354 = phi i1 [ false, %236 ], [ true, %331 ], [ true, %341 ], [ true, %310 ], [ true, %322 ], [ true, %248 ], [ true, %347 ], [ true, %348 ], [ false, %238 ], [ true, %325 ]
+  %355 = add nsw i64 %352, %235
+  %356 = inttoptr i64 %355 to ptr
+  %357 = load i32, ptr %356, align 4
+  %358 = lshr i32 %357, 1
+  %359 = zext nneg i32 %358 to i64
+  %360 = add nsw i64 %352, %351
+  %361 = inttoptr i64 %360 to ptr
+  %362 = load i32, ptr %361, align 4
+  %363 = lshr i32 %362, 1
+  %364 = icmp eq i32 %358, %363
+  br i1 %364, label %365, label %421
+365:
+  br i1 %354, label %366, label %374
+366:
+  %367 = add i64 %355, 4
+  %368 = inttoptr i64 %367 to ptr
+  %369 = load i32, ptr %368, align 4
+  %370 = add i64 %360, 4
+  %371 = inttoptr i64 %370 to ptr
+  %372 = load i32, ptr %371, align 4
+  %373 = icmp eq i32 %372, %369
+  br i1 %373, label %421, label %386
+374:
+  %375 = add nsw i64 %355, 8
+  %376 = add nsw i64 %360, 8
+  br label %399
+377:
+  %378 = shl i64 %419, 2
+  %379 = add i64 %378, %375
+  %380 = inttoptr i64 %379 to ptr
+  %381 = load i32, ptr %380, align 4
+  %382 = add i64 %378, %376
+  %383 = inttoptr i64 %382 to ptr
+  %384 = load i32, ptr %383, align 4
+  %385 = icmp eq i32 %381, %384
+  br i1 %385, label %421, label %386
+386:
+  %387 = phi i32 [ %381, %377 ], [ %369, %366 ]
+  %388 = phi i32 [ %384, %377 ], [ %372, %366 ]
+  %389 = zext i32 %388 to i64
+  br label %182
+390:
+  %391 = getelementptr inbounds nuw i64, ptr @2, i64 %209
+  %392 = load i64, ptr %391, align 8
+  br label %393
+393:
+  %394 = phi i64 [ 0, %227 ], [ %392, %390 ]
+  %395 = icmp eq i64 %228, %394
+  %396 = xor i1 %211, true
+  %397 = and i1 %395, %396
+  %398 = and i1 %196, %397
+  br i1 %398, label %231, label %421
+399:
+  %400 = phi i64 [ 0, %374 ], [ %416, %415 ]
+  %401 = shl nsw i64 %400, 2
+  %402 = add nsw i64 %401, %375
+  %403 = add nsw i64 %401, %376
+  %404 = inttoptr i64 %402 to ptr
+  %405 = load <8 x i32>, ptr %404, align 4
+  %406 = inttoptr i64 %403 to ptr
+  %407 = load <8 x i32>, ptr %406, align 4
+  %408 = icmp ne <8 x i32> %405, %407
+  %409 = bitcast <8 x i1> %408 to i8
+  %410 = icmp eq i8 %409, 0
+  br i1 %410, label %415, label %411
+411:
+  %412 = tail call i8 @llvm.cttz.i8(i8 %409, i1 true)
+  %413 = zext nneg i8 %412 to i64
+  %414 = or disjoint i64 %400, %413
+  br label %418
+415:
+  %416 = add nuw nsw i64 %400, 8
+  %417 = icmp samesign ult i64 %416, %359
+  br i1 %417, label %399, label %418
+418:
+  %419 = phi i64 [ %414, %411 ], [ %416, %415 ]
+  %420 = icmp slt i64 %419, %359
+  br i1 %420, label %377, label %421
+421:
+  %422 = phi i64 [ %353, %366 ], [ %183, %182 ], [ %183, %230 ], [ %353, %350 ], [ %353, %418 ], [ %353, %377 ], [ %221, %393 ]
+  %423 = icmp eq i64 %422, 0
+  br label %424
+424:
+  %425 = phi i1 [ true, %179 ], [ %423, %421 ]
+  store i64 %180, ptr %27, align 8
+  %426 = icmp eq i64 %442, 1023
+  br i1 %426, label %435, label %429
+427:
+  %428 = icmp eq i64 %442, 1023
+  br i1 %428, label %431, label %429
+429:
+  %430 = phi i1 [ %425, %424 ], [ false, %433 ], [ true, %427 ]
+  br label %439
+431:
+  %432 = add i32 %171, 1
+  store i32 %432, ptr %113, align 4
+  store i32 %780, ptr %167, align 4
+  br label %825
+433:
+  %434 = icmp eq i64 %442, 1023
+  br i1 %434, label %767, label %429
+435:
+  %436 = add i32 %171, 1
+  %437 = select i1 %425, i32 %436, i32 512
+  store i32 %437, ptr %113, align 4
+  %438 = select i1 %425, i32 %780, i32 0
+  store i32 %438, ptr %167, align 4
+  br i1 %425, label %825, label %769
+439:
+  %440 = phi i1 [ %172, %170 ], [ %430, %429 ]
+  %441 = phi i64 [ 0, %170 ], [ %442, %429 ]
+  %442 = add nuw nsw i64 %441, 1
+  br i1 %440, label %173, label %433
+443:
+  %444 = icmp eq i64 %164, 0
+  %445 = add nsw i64 %164, -1
+  %446 = select i1 %444, i64 1022, i64 %445
+  %447 = shl i64 %446, 2
+  %448 = add i64 %447, %111
+  %449 = inttoptr i64 %448 to ptr
+  %450 = load i32, ptr %449, align 4
+  %451 = icmp eq i32 %450, %780
+  br i1 %451, label %825, label %163
+452:
+  %453 = phi i64 [ 0, %142 ], [ %454, %752 ]
+  %454 = add nuw nsw i64 %453, 1
+  %455 = shl i64 %453, 2
+  %456 = load i64, ptr %16, align 8
+  %457 = add i64 %143, %455
+  %458 = add i64 %457, %456
+  %459 = inttoptr i64 %458 to ptr
+  %460 = load i32, ptr %459, align 4
+  %461 = zext i32 %460 to i64
+  %462 = xor i64 %461, -7046029254386353131
+  %463 = zext i64 %462 to i128
+  %464 = mul nuw i128 %463, 15485907386658061715
+  %465 = lshr i128 %464, 64
+  %466 = xor i128 %465, %464
+  %467 = trunc i128 %466 to i64
+  %468 = and i64 %467, 4294967295
+  %469 = mul nuw nsw i64 %468, 1023
+  %470 = lshr i64 %469, 32
+  %471 = shl nuw nsw i64 %470, 2
+  %472 = add i64 %471, %111
+  %473 = inttoptr i64 %472 to ptr
+  %474 = load i32, ptr %473, align 4
+  %475 = icmp eq i32 %474, %460
+  br i1 %475, label %752, label %476
+476:
+  %477 = phi i64 [ %761, %758 ], [ %470, %452 ]
+  %478 = shl i64 %477, 2
+  %479 = add i64 %478, %111
+  %480 = inttoptr i64 %479 to ptr
+  %481 = load i32, ptr %480, align 4
+  %482 = icmp eq i32 %481, 0
+  br i1 %482, label %483, label %758
+483:
+  %484 = load i32, ptr %113, align 4
+  %485 = icmp ult i32 %484, 511
+  br label %754
+486:
+  %487 = shl i64 %756, 2
+  %488 = add i64 %487, %111
+  %489 = inttoptr i64 %488 to ptr
+  %490 = load i32, ptr %489, align 4
+  %491 = icmp eq i32 %490, 0
+  br i1 %491, label %740, label %492
+492:
+  %493 = load i64, ptr %27, align 8
+  store i64 0, ptr %27, align 8
+  %494 = icmp eq i32 %460, %490
+  br i1 %494, label %737, label %495
+495:
+  %496 = phi i64 [ %666, %699 ], [ 0, %492 ]
+  %497 = phi i64 [ %702, %699 ], [ %461, %492 ]
+  %498 = phi i32 [ %701, %699 ], [ %490, %492 ]
+  %499 = zext i32 %498 to i64
+  %500 = and i64 %497, 1
+  %501 = and i64 %500, %499
+  %502 = icmp eq i64 %501, 0
+  br i1 %502, label %503, label %734
+503:
+  %504 = and i64 %499, 1
+  %505 = icmp ne i64 %504, 0
+  %506 = and i64 %499, 255
+  %507 = icmp eq i64 %506, 10
+  %508 = or i1 %505, %507
+  %509 = and i64 %499, 2
+  %510 = icmp eq i64 %509, 0
+  %511 = select i1 %510, i64 4, i64 255
+  %512 = and i64 %511, %499
+  %513 = select i1 %508, i64 1, i64 %512
+  %514 = icmp ne i64 %500, 0
+  %515 = and i64 %497, 255
+  %516 = icmp eq i64 %515, 10
+  %517 = or i1 %514, %516
+  %518 = and i64 %497, 2
+  %519 = icmp eq i64 %518, 0
+  %520 = select i1 %519, i64 4, i64 255
+  %521 = and i64 %520, %497
+  %522 = select i1 %517, i64 1, i64 %521
+  %523 = icmp ne i64 %513, %522
+  %524 = icmp eq i64 %513, 1
+  %525 = or i1 %523, %524
+  br i1 %525, label %526, label %543
+526:
+  %527 = icmp eq i64 %513, %522
+  %528 = icmp eq i64 %513, 14
+  %529 = or i1 %527, %528
+  %530 = icmp eq i64 %522, 14
+  %531 = or i1 %530, %529
+  br i1 %531, label %533, label %532
+532:
+  store i64 1, ptr %27, align 8
+  br label %533
+533:
+  %534 = phi i64 [ %496, %526 ], [ 1, %532 ]
+  br i1 %524, label %540, label %535
+535:
+  %536 = icmp samesign ult i64 %513, 7
+  br i1 %536, label %537, label %540
+537:
+  %538 = getelementptr inbounds nuw i64, ptr @1, i64 %513
+  %539 = load i64, ptr %538, align 8
+  br label %540
+540:
+  %541 = phi i64 [ %539, %537 ], [ 2, %533 ], [ 0, %535 ]
+  %542 = icmp samesign ult i64 %522, 7
+  br i1 %542, label %703, label %706
+543:
+  br i1 %510, label %544, label %734
+544:
+  %545 = phi i64 [ %534, %706 ], [ %496, %543 ]
+  %546 = icmp eq i64 %513, 4
+  %547 = load i64, ptr %16, align 8
+  %548 = shl nuw nsw i64 %499, 1
+  br i1 %546, label %551, label %549
+549:
+  %550 = shl nuw nsw i64 %497, 1
+  br label %663
+551:
+  %552 = add i64 %547, 4
+  %553 = add i64 %552, %548
+  %554 = inttoptr i64 %553 to ptr
+  %555 = load i32, ptr %554, align 4
+  %556 = shl nuw nsw i64 %497, 1
+  %557 = add i64 %552, %556
+  %558 = inttoptr i64 %557 to ptr
+  %559 = load i32, ptr %558, align 4
+  %560 = icmp eq i32 %555, %559
+  br i1 %560, label %663, label %561
+561:
+  %562 = add nsw i64 %547, %548
+  %563 = add i64 %562, 4
+  %564 = inttoptr i64 %563 to ptr
+  %565 = load i32, ptr %564, align 4
+  %566 = zext i32 %565 to i64
+  %567 = shl nuw nsw i64 %566, 1
+  %568 = add nsw i64 %567, %547
+  %569 = add i64 %568, 4
+  %570 = inttoptr i64 %569 to ptr
+  %571 = load i32, ptr %570, align 4
+  %572 = add nsw i64 %547, %556
+  %573 = add i64 %572, 4
+  %574 = inttoptr i64 %573 to ptr
+  %575 = load i32, ptr %574, align 4
+  %576 = zext i32 %575 to i64
+  %577 = shl nuw nsw i64 %576, 1
+  %578 = add nsw i64 %577, %547
+  %579 = add i64 %578, 4
+  %580 = inttoptr i64 %579 to ptr
+  %581 = load i32, ptr %580, align 4
+  %582 = icmp eq i32 %581, 6
+  %583 = icmp eq i32 %571, 6
+  %584 = and i1 %583, %582
+  br i1 %584, label %663, label %585
+585:
+  %586 = inttoptr i64 %578 to ptr
+  %587 = load i32, ptr %586, align 4
+  %588 = icmp ult i32 %587, 2
+  br i1 %588, label %623, label %589
+589:
+  %590 = and i64 %499, 5
+  %591 = icmp eq i64 %590, 4
+  br i1 %591, label %592, label %606
+592:
+  %593 = inttoptr i64 %562 to ptr
+  %594 = load i32, ptr %593, align 4
+  %595 = and i32 %594, 1
+  %596 = icmp eq i32 %595, 0
+  br i1 %596, label %606, label %597
+597:
+  %598 = xor i32 %594, %587
+  %599 = icmp ult i32 %598, 2
+  br i1 %599, label %600, label %623
+600:
+  %601 = add nsw i64 %578, 8
+  %602 = inttoptr i64 %601 to ptr
+  %603 = load i32, ptr %602, align 4
+  %604 = and i32 %603, 1
+  %605 = icmp eq i32 %604, 0
+  br i1 %605, label %661, label %623
+606:
+  %607 = add nsw i64 %568, 8
+  %608 = inttoptr i64 %607 to ptr
+  %609 = load i32, ptr %608, align 4
+  %610 = zext i32 %609 to i64
+  %611 = and i32 %609, 1
+  %612 = icmp ne i32 %611, 0
+  %613 = and i64 %610, 255
+  %614 = icmp eq i64 %613, 10
+  %615 = or i1 %612, %614
+  br i1 %615, label %623, label %616
+616:
+  %617 = and i32 %609, 2
+  %618 = icmp eq i32 %617, 0
+  %619 = select i1 %618, i64 4, i64 254
+  %620 = and i64 %619, %610
+  %621 = icmp ne i64 %620, 6
+  %622 = or i1 %582, %621
+  br i1 %622, label %623, label %661
+623:
+  %624 = inttoptr i64 %568 to ptr
+  %625 = load i32, ptr %624, align 4
+  %626 = icmp ult i32 %625, 2
+  br i1 %626, label %663, label %627
+627:
+  %628 = and i64 %497, 7
+  %629 = icmp eq i64 %628, 4
+  br i1 %629, label %630, label %644
+630:
+  %631 = inttoptr i64 %572 to ptr
+  %632 = load i32, ptr %631, align 4
+  %633 = and i32 %632, 1
+  %634 = icmp eq i32 %633, 0
+  br i1 %634, label %644, label %635
+635:
+  %636 = xor i32 %632, %625
+  %637 = icmp ult i32 %636, 2
+  br i1 %637, label %638, label %663
+638:
+  %639 = add nsw i64 %568, 8
+  %640 = inttoptr i64 %639 to ptr
+  %641 = load i32, ptr %640, align 4
+  %642 = and i32 %641, 1
+  %643 = icmp eq i32 %642, 0
+  br i1 %643, label %661, label %663
+644:
+  %645 = add nsw i64 %578, 8
+  %646 = inttoptr i64 %645 to ptr
+  %647 = load i32, ptr %646, align 4
+  %648 = zext i32 %647 to i64
+  %649 = and i32 %647, 1
+  %650 = icmp ne i32 %649, 0
+  %651 = and i64 %648, 255
+  %652 = icmp eq i64 %651, 10
+  %653 = or i1 %650, %652
+  br i1 %653, label %663, label %654
+654:
+  %655 = and i32 %647, 2
+  %656 = icmp eq i32 %655, 0
+  %657 = select i1 %656, i64 4, i64 254
+  %658 = and i64 %657, %648
+  %659 = icmp eq i64 %658, 6
+  br i1 %659, label %660, label %663
+660:
+  br i1 %583, label %663, label %661
+661:
+  store i64 1, ptr %27, align 8
+  %662 = load i64, ptr %16, align 8
+  br label %663
+663:
+  %664 = phi i64 [ %550, %549 ], [ %556, %644 ], [ %556, %654 ], [ %556, %623 ], [ %556, %635 ], [ %556, %561 ], [ %556, %660 ], [ %556, %661 ], [ %556, %551 ], [ %556, %638 ]
+  %665 = phi i64 [ %547, %549 ], [ %547, %644 ], [ %547, %654 ], [ %547, %623 ], [ %547, %635 ], [ %547, %561 ], [ %547, %660 ], [ %662, %661 ], [ %547, %551 ], [ %547, %638 ]
+  %666 = phi i64 [ %545, %549 ], [ %545, %644 ], [ %545, %654 ], [ %545, %623 ], [ %545, %635 ], [ %545, %561 ], [ %545, %660 ], [ 1, %661 ], [ %545, %551 ], [ %545, %638 ]
+  %667 = phi i1 [ false, %549 ], [ true, %644 ], [ true, %654 ], [ true, %623 ], [ true, %635 ], [ true, %561 ], [ true, %660 ], [ true, %661 ], [ false, %551 ], [ true, %638 ]
+  %668 = add nsw i64 %665, %548
+  %669 = inttoptr i64 %668 to ptr
+  %670 = load i32, ptr %669, align 4
+  %671 = lshr i32 %670, 1
+  %672 = zext nneg i32 %671 to i64
+  %673 = add nsw i64 %665, %664
+  %674 = inttoptr i64 %673 to ptr
+  %675 = load i32, ptr %674, align 4
+  %676 = lshr i32 %675, 1
+  %677 = icmp eq i32 %671, %676
+  br i1 %677, label %678, label %734
+678:
+  br i1 %667, label %679, label %687
+679:
+  %680 = add i64 %668, 4
+  %681 = inttoptr i64 %680 to ptr
+  %682 = load i32, ptr %681, align 4
+  %683 = add i64 %673, 4
+  %684 = inttoptr i64 %683 to ptr
+  %685 = load i32, ptr %684, align 4
+  %686 = icmp eq i32 %685, %682
+  br i1 %686, label %734, label %699
+687:
+  %688 = add nsw i64 %668, 8
+  %689 = add nsw i64 %673, 8
+  br label %712
+690:
+  %691 = shl i64 %732, 2
+  %692 = add i64 %691, %688
+  %693 = inttoptr i64 %692 to ptr
+  %694 = load i32, ptr %693, align 4
+  %695 = add i64 %691, %689
+  %696 = inttoptr i64 %695 to ptr
+  %697 = load i32, ptr %696, align 4
+  %698 = icmp eq i32 %694, %697
+  br i1 %698, label %734, label %699
+699:
+  %700 = phi i32 [ %697, %690 ], [ %685, %679 ]
+  %701 = phi i32 [ %694, %690 ], [ %682, %679 ]
+  %702 = zext i32 %700 to i64
+  br label %495
+703:
+  %704 = getelementptr inbounds nuw i64, ptr @2, i64 %522
+  %705 = load i64, ptr %704, align 8
+  br label %706
+706:
+  %707 = phi i64 [ 0, %540 ], [ %705, %703 ]
+  %708 = icmp eq i64 %541, %707
+  %709 = xor i1 %524, true
+  %710 = and i1 %708, %709
+  %711 = and i1 %510, %710
+  br i1 %711, label %544, label %734
+712:
+  %713 = phi i64 [ 0, %687 ], [ %729, %728 ]
+  %714 = shl nsw i64 %713, 2
+  %715 = add nsw i64 %714, %688
+  %716 = add nsw i64 %714, %689
+  %717 = inttoptr i64 %715 to ptr
+  %718 = load <8 x i32>, ptr %717, align 4
+  %719 = inttoptr i64 %716 to ptr
+  %720 = load <8 x i32>, ptr %719, align 4
+  %721 = icmp ne <8 x i32> %718, %720
+  %722 = bitcast <8 x i1> %721 to i8
+  %723 = icmp eq i8 %722, 0
+  br i1 %723, label %728, label %724
+724:
+  %725 = tail call i8 @llvm.cttz.i8(i8 %722, i1 true)
+  %726 = zext nneg i8 %725 to i64
+  %727 = or disjoint i64 %713, %726
+  br label %731
+728:
+  %729 = add nuw nsw i64 %713, 8
+  %730 = icmp samesign ult i64 %729, %672
+  br i1 %730, label %712, label %731
+731:
+  %732 = phi i64 [ %727, %724 ], [ %729, %728 ]
+  %733 = icmp slt i64 %732, %672
+  br i1 %733, label %690, label %734
+734:
+  %735 = phi i64 [ %666, %679 ], [ %496, %495 ], [ %496, %543 ], [ %666, %663 ], [ %666, %731 ], [ %666, %690 ], [ %534, %706 ]
+  %736 = icmp eq i64 %735, 0
+  br label %737
+737:
+  %738 = phi i1 [ true, %492 ], [ %736, %734 ]
+  store i64 %493, ptr %27, align 8
+  %739 = icmp eq i64 %757, 1023
+  br i1 %739, label %748, label %742
+740:
+  %741 = icmp eq i64 %757, 1023
+  br i1 %741, label %744, label %742
+742:
+  %743 = phi i1 [ %738, %737 ], [ false, %746 ], [ true, %740 ]
+  br label %754
+744:
+  %745 = add i32 %484, 1
+  store i32 %745, ptr %113, align 4
+  store i32 %460, ptr %480, align 4
+  br label %752
+746:
+  %747 = icmp eq i64 %757, 1023
+  br i1 %747, label %767, label %742
+748:
+  %749 = add i32 %484, 1
+  %750 = select i1 %738, i32 %749, i32 512
+  store i32 %750, ptr %113, align 4
+  %751 = select i1 %738, i32 %460, i32 0
+  store i32 %751, ptr %480, align 4
+  br i1 %738, label %752, label %769
+752:
+  %753 = icmp eq i64 %454, %65
+  br i1 %753, label %144, label %452
+754:
+  %755 = phi i1 [ %485, %483 ], [ %743, %742 ]
+  %756 = phi i64 [ 0, %483 ], [ %757, %742 ]
+  %757 = add nuw nsw i64 %756, 1
+  br i1 %755, label %486, label %746
+758:
+  %759 = icmp eq i64 %477, 0
+  %760 = add nsw i64 %477, -1
+  %761 = select i1 %759, i64 1022, i64 %760
+  %762 = shl i64 %761, 2
+  %763 = add i64 %762, %111
+  %764 = inttoptr i64 %763 to ptr
+  %765 = load i32, ptr %764, align 4
+  %766 = icmp eq i32 %765, %460
+  br i1 %766, label %752, label %476
+767:
+  %768 = phi ptr [ %167, %433 ], [ %480, %746 ]
+  store i32 512, ptr %113, align 4
+  store i32 0, ptr %768, align 4
+  br label %769
+769:
+  %770 = load i64, ptr %16, align 8
+  %771 = add i64 %25, 8
+  %772 = add i64 %771, %770
+  call fastcc void @4(ptr %5, i64 %0, i64 %772, i64 %65, i64 %781)
+  br label %825
+773:
+  %774 = add nuw nsw i64 %29, 1
+  %775 = shl i64 %29, 2
+  %776 = load i64, ptr %16, align 8
+  %777 = add i64 %24, %775
+  %778 = add i64 %777, %776
+  %779 = inttoptr i64 %778 to ptr
+  %780 = load i32, ptr %779, align 4
+  %781 = zext i32 %780 to i64
+  %782 = add nsw i64 %776, %25
+  %783 = add nsw i64 %782, 8
+  %784 = inttoptr i64 %782 to ptr
+  %785 = load i32, ptr %784, align 4
+  %786 = lshr i32 %785, 1
+  %787 = zext nneg i32 %786 to i64
+  %788 = icmp ult i32 %785, 258
+  br i1 %788, label %789, label %808
+789:
+  %790 = insertelement <8 x i32> poison, i32 %780, i64 0
+  %791 = shufflevector <8 x i32> %790, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %792
+792:
+  %793 = phi i64 [ %806, %805 ], [ 0, %789 ]
+  %794 = shl nsw i64 %793, 2
+  %795 = add nsw i64 %794, %783
+  %796 = inttoptr i64 %795 to ptr
+  %797 = load <8 x i32>, ptr %796, align 4
+  %798 = icmp eq <8 x i32> %797, %791
+  %799 = bitcast <8 x i1> %798 to i8
+  %800 = icmp eq i8 %799, 0
+  br i1 %800, label %805, label %801
+801:
+  %802 = tail call i8 @llvm.cttz.i8(i8 %799, i1 true)
+  %803 = zext nneg i8 %802 to i64
+  %804 = or disjoint i64 %793, %803
+  br label %818
+805:
+  %806 = add nuw nsw i64 %793, 8
+  %807 = icmp samesign ult i64 %806, %787
+  br i1 %807, label %792, label %818
+808:
+  %809 = load i64, ptr %27, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @4(ptr %4, i64 %0, i64 %75, i64 %79, i64 %73)
-  %102 = load i64, ptr %4, align 8
-  store i64 %101, ptr %27, align 8
-  %103 = icmp slt i64 %102, %79
-  br i1 %103, label %104, label %113
-104:
-  %105 = shl i64 %102, 2
-  %106 = add i64 %105, %75
-  %107 = inttoptr i64 %106 to ptr
-  %108 = load i32, ptr %107, align 4
-  %109 = icmp eq i32 %72, %108
-  br i1 %109, label %114, label %113
-110:
-  %111 = phi i64 [ %96, %93 ], [ %98, %97 ]
-  %112 = icmp slt i64 %111, %79
-  br i1 %112, label %114, label %113
-113:
+  call fastcc void @4(ptr %4, i64 %0, i64 %783, i64 %787, i64 %781)
+  %810 = load i64, ptr %4, align 8
+  store i64 %809, ptr %27, align 8
+  %811 = icmp slt i64 %810, %787
+  br i1 %811, label %812, label %821
+812:
+  %813 = shl i64 %810, 2
+  %814 = add i64 %813, %783
+  %815 = inttoptr i64 %814 to ptr
+  %816 = load i32, ptr %815, align 4
+  %817 = icmp eq i32 %780, %816
+  br i1 %817, label %822, label %821
+818:
+  %819 = phi i64 [ %804, %801 ], [ %806, %805 ]
+  %820 = icmp slt i64 %819, %787
+  br i1 %820, label %822, label %821
+821:
   br label %31
-114:
-  %115 = phi i64 [ %102, %104 ], [ %111, %110 ]
-  %116 = icmp slt i64 %115, 0
-  br i1 %116, label %31, label %28
-117:
-  %118 = phi i64 [ 0, %56 ], [ 0, %9 ], [ 0, %53 ], [ 0, %59 ], [ 1, %28 ]
-  ret i64 %118
+822:
+  %823 = phi i64 [ %810, %812 ], [ %819, %818 ]
+  %824 = icmp slt i64 %823, 0
+  br i1 %824, label %31, label %28
+825:
+  %826 = phi i64 [ 0, %443 ], [ 0, %9 ], [ 0, %431 ], [ 0, %148 ], [ 0, %53 ], [ 0, %56 ], [ 0, %59 ], [ 0, %769 ], [ 0, %435 ], [ 1, %28 ]
+  ret i64 %826
 }
 define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8

@@ -1,4 +1,4 @@
-; made from 0922ef50a4b4f2dc6844d28c82bdf8e79ccbc2dd337092b39a3d25b74510d6bf
+; made from 6cd87fa589f79a9067d2500631434a8abd4331b2b53136226868856fe2b560ca
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1
@@ -970,132 +970,185 @@ define i64 @get_register(i64 %0, i64 %1) nounwind {
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
   %32 = icmp slt i64 %31, 4294967296
-  br i1 %32, label %132, label %33
+  br i1 %32, label %127, label %33
 33:
-  %34 = and i64 %31, 4294967295
-  %35 = lshr i64 %31, 32
-  %36 = add i64 %0, 32
-  %37 = inttoptr i64 %36 to ptr
-  %38 = load i64, ptr %37, align 8
-  %39 = add i64 %38, 8
-  br label %62
-40:
-  %41 = shl nuw nsw i64 %70, 1
-  %42 = add nsw i64 %41, %38
-  %43 = inttoptr i64 %42 to ptr
-  %44 = load i32, ptr %43, align 4
-  %45 = lshr i32 %44, 1
-  %46 = zext nneg i32 %45 to i64
-  %47 = add nuw nsw i64 %35, %46
-  %48 = icmp samesign ugt i64 %47, 16777216
-  br i1 %48, label %49, label %54
-49:
-  %50 = add i64 %0, 40
-  %51 = inttoptr i64 %50 to ptr
-  %52 = load i64, ptr %51, align 8
-  %53 = or i64 %52, 1
-  store i64 %53, ptr %51, align 8
-  br label %132
-54:
-  %55 = add i64 %0, 48
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load i64, ptr %56, align 8
-  %58 = add nsw i64 %42, 8
-  %59 = add nuw nsw i64 %46, 7
-  %60 = lshr i64 %59, 3
-  %61 = icmp eq i64 %60, 0
-  br i1 %61, label %72, label %76
-62:
-  %63 = phi i64 [ %34, %33 ], [ %70, %62 ]
-  %64 = phi i64 [ %35, %33 ], [ %65, %62 ]
-  %65 = add nsw i64 %64, -1
-  %66 = shl nuw nsw i64 %63, 1
-  %67 = add i64 %39, %66
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i32, ptr %68, align 4
-  %70 = zext i32 %69 to i64
-  %71 = icmp samesign ugt i64 %64, 1
-  br i1 %71, label %62, label %40
-72:
-  %73 = shl nuw nsw i64 %46, 2
-  %74 = add nsw i64 %57, %73
-  store i64 %74, ptr %56, align 8
-  %75 = load i64, ptr %37, align 8
-  br label %88
-76:
-  %77 = phi i64 [ %79, %76 ], [ %60, %54 ]
-  %78 = phi i64 [ %80, %76 ], [ 0, %54 ]
-  %79 = add nsw i64 %77, -1
-  %80 = add nuw nsw i64 %78, 8
-  %81 = shl nsw i64 %78, 2
-  %82 = add nsw i64 %58, %81
-  %83 = add nsw i64 %81, %57
-  %84 = inttoptr i64 %82 to ptr
-  %85 = load <8 x i32>, ptr %84, align 4
-  %86 = inttoptr i64 %83 to ptr
-  store <8 x i32> %85, ptr %86, align 4
-  %87 = icmp samesign ugt i64 %77, 1
-  br i1 %87, label %76, label %72
-88:
-  %89 = phi i64 [ %102, %88 ], [ %75, %72 ]
-  %90 = phi i64 [ %107, %88 ], [ %34, %72 ]
-  %91 = phi i64 [ %92, %88 ], [ %35, %72 ]
-  %92 = add nsw i64 %91, -1
-  %93 = shl nuw nsw i64 %90, 1
-  %94 = add i64 %89, 12
-  %95 = add i64 %94, %93
-  %96 = inttoptr i64 %95 to ptr
-  %97 = load i32, ptr %96, align 4
-  %98 = add nuw nsw i64 %92, %46
-  %99 = shl i64 %98, 2
-  %100 = add i64 %99, %57
-  %101 = inttoptr i64 %100 to ptr
-  store i32 %97, ptr %101, align 4
-  %102 = load i64, ptr %37, align 8
-  %103 = add nuw nsw i64 %93, 8
-  %104 = add i64 %103, %102
-  %105 = inttoptr i64 %104 to ptr
-  %106 = load i32, ptr %105, align 4
-  %107 = zext i32 %106 to i64
-  %108 = icmp samesign ugt i64 %91, 1
-  br i1 %108, label %88, label %109
-109:
-  %110 = shl nuw nsw i64 %47, 2
-  %111 = add i64 %57, %110
-  store i64 %111, ptr %56, align 8
-  store i64 0, ptr %3, align 8
-  call fastcc void @0(ptr %3, i64 %0, i64 %57)
-  %112 = load i64, ptr %3, align 8
-  %113 = icmp eq i64 %112, 0
-  br i1 %113, label %132, label %131
-114:
-  %115 = and i64 %1, 2
-  %116 = icmp eq i64 %115, 0
-  %117 = select i1 %116, i64 4, i64 254
-  %118 = and i64 %117, %1
-  %119 = freeze i64 %118
-  %120 = icmp eq i64 %119, 6
-  %121 = and i1 %24, %120
-  br i1 %121, label %126, label %127
-122:
-  %123 = and i64 %1, 254
-  %124 = icmp eq i64 %123, 10
-  br i1 %124, label %127, label %114
-125:
-  br i1 %24, label %126, label %127
-126:
+  %34 = lshr i64 %31, 32
+  %35 = add i64 %0, 32
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  %38 = shl nuw i64 %31, 1
+  %39 = and i64 %38, 8589934590
+  %40 = add nuw nsw i64 %39, 16
+  %41 = add i64 %40, %37
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i32, ptr %42, align 4
+  %44 = zext i32 %43 to i64
+  %45 = shl nuw nsw i64 %44, 1
+  %46 = add nsw i64 %45, %37
+  %47 = inttoptr i64 %46 to ptr
+  %48 = load i32, ptr %47, align 4
+  %49 = lshr i32 %48, 1
+  %50 = zext nneg i32 %49 to i64
+  %51 = add nuw nsw i64 %34, %50
+  %52 = icmp samesign ugt i64 %51, 16777216
+  br i1 %52, label %53, label %58
+53:
+  %54 = add i64 %0, 40
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = or i64 %56, 1
+  store i64 %57, ptr %55, align 8
   br label %127
+58:
+  %59 = add i64 %0, 48
+  %60 = inttoptr i64 %59 to ptr
+  %61 = load i64, ptr %60, align 8
+  %62 = add nsw i64 %46, 8
+  %63 = add nuw nsw i64 %50, 7
+  %64 = lshr i64 %63, 3
+  %65 = icmp eq i64 %64, 0
+  br i1 %65, label %66, label %71
+66:
+  %67 = shl nuw nsw i64 %50, 2
+  %68 = add nsw i64 %61, %67
+  store i64 %68, ptr %60, align 8
+  %69 = and i64 %31, 4294967295
+  %70 = load i64, ptr %36, align 8
+  br label %83
+71:
+  %72 = phi i64 [ %74, %71 ], [ %64, %58 ]
+  %73 = phi i64 [ %75, %71 ], [ 0, %58 ]
+  %74 = add nsw i64 %72, -1
+  %75 = add nuw nsw i64 %73, 8
+  %76 = shl nsw i64 %73, 2
+  %77 = add nsw i64 %62, %76
+  %78 = add nsw i64 %76, %61
+  %79 = inttoptr i64 %77 to ptr
+  %80 = load <8 x i32>, ptr %79, align 4
+  %81 = inttoptr i64 %78 to ptr
+  store <8 x i32> %80, ptr %81, align 4
+  %82 = icmp samesign ugt i64 %72, 1
+  br i1 %82, label %71, label %66
+83:
+  %84 = phi i64 [ %97, %83 ], [ %70, %66 ]
+  %85 = phi i64 [ %102, %83 ], [ %69, %66 ]
+  %86 = phi i64 [ %87, %83 ], [ %34, %66 ]
+  %87 = add nsw i64 %86, -1
+  %88 = shl nuw nsw i64 %85, 1
+  %89 = add i64 %84, 12
+  %90 = add i64 %89, %88
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i32, ptr %91, align 4
+  %93 = add nuw nsw i64 %87, %50
+  %94 = shl i64 %93, 2
+  %95 = add i64 %94, %61
+  %96 = inttoptr i64 %95 to ptr
+  store i32 %92, ptr %96, align 4
+  %97 = load i64, ptr %36, align 8
+  %98 = add nuw nsw i64 %88, 8
+  %99 = add i64 %98, %97
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i32, ptr %100, align 4
+  %102 = zext i32 %101 to i64
+  %103 = icmp samesign ugt i64 %86, 1
+  br i1 %103, label %83, label %104
+104:
+  %105 = shl nuw nsw i64 %51, 2
+  %106 = add i64 %61, %105
+  store i64 %106, ptr %60, align 8
+  store i64 0, ptr %3, align 8
+  call fastcc void @0(ptr %3, i64 %0, i64 %61)
+  %107 = load i64, ptr %3, align 8
+  %108 = icmp eq i64 %107, 0
+  br i1 %108, label %127, label %126
+109:
+  %110 = and i64 %1, 2
+  %111 = icmp eq i64 %110, 0
+  %112 = select i1 %111, i64 4, i64 254
+  %113 = and i64 %112, %1
+  %114 = freeze i64 %113
+  %115 = icmp eq i64 %114, 6
+  %116 = and i1 %24, %115
+  br i1 %116, label %121, label %122
+117:
+  %118 = and i64 %1, 254
+  %119 = icmp eq i64 %118, 10
+  br i1 %119, label %122, label %109
+120:
+  br i1 %24, label %121, label %122
+121:
+  br label %122
+122:
+  %123 = phi i64 [ %27, %121 ], [ 24, %120 ], [ 24, %109 ], [ 24, %117 ]
+  %124 = add i64 %123, %6
+  %125 = inttoptr i64 %124 to ptr
+  store i64 %107, ptr %125, align 8
+  br label %127
+126:
+  br i1 %8, label %117, label %120
 127:
-  %128 = phi i64 [ %27, %126 ], [ 24, %125 ], [ 24, %114 ], [ 24, %122 ]
-  %129 = add i64 %128, %6
-  %130 = inttoptr i64 %129 to ptr
-  store i64 %112, ptr %130, align 8
-  br label %132
-131:
-  br i1 %8, label %122, label %125
-132:
-  %133 = phi i64 [ %31, %22 ], [ %112, %127 ], [ 0, %109 ], [ 0, %49 ]
-  ret i64 %133
+  %128 = phi i64 [ %31, %22 ], [ %107, %122 ], [ 0, %104 ], [ 0, %53 ]
+  ret i64 %128
+}
+define i64 @measure_appended(i64 %0, i64 %1) nounwind {
+  %3 = add i64 %0, 512
+  %4 = inttoptr i64 %3 to ptr
+  %5 = load i64, ptr %4, align 8
+  %6 = and i64 %1, 1
+  %7 = icmp eq i64 %6, 0
+  %8 = ashr i64 %1, 7
+  %9 = and i64 %8, -2
+  %10 = select i1 %7, i64 %9, i64 %1
+  br i1 %7, label %17, label %20
+11:
+  %12 = and i64 %1, 2
+  %13 = icmp eq i64 %12, 0
+  %14 = select i1 %13, i64 4, i64 254
+  %15 = and i64 %14, %1
+  %16 = icmp eq i64 %15, 6
+  br label %20
+17:
+  %18 = and i64 %1, 254
+  %19 = icmp eq i64 %18, 10
+  br i1 %19, label %20, label %11
+20:
+  %21 = phi i1 [ true, %2 ], [ %16, %11 ], [ false, %17 ]
+  %22 = icmp slt i64 %10, 2097144
+  %23 = and i1 %22, %21
+  %24 = shl i64 %10, 3
+  %25 = add i64 %24, 64
+  %26 = select i1 %23, i64 %25, i64 24
+  %27 = add i64 %26, %5
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = icmp slt i64 %29, 4294967296
+  br i1 %30, label %53, label %31
+31:
+  %32 = lshr i64 %29, 32
+  %33 = add i64 %0, 32
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = shl nuw i64 %29, 1
+  %37 = and i64 %36, 8589934590
+  %38 = add nuw nsw i64 %37, 16
+  %39 = add i64 %38, %35
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i32, ptr %40, align 4
+  %42 = zext i32 %41 to i64
+  %43 = shl nuw nsw i64 %42, 1
+  %44 = add nsw i64 %43, %35
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i32, ptr %45, align 4
+  %47 = lshr i32 %46, 1
+  %48 = zext nneg i32 %47 to i64
+  %49 = add nuw nsw i64 %32, %48
+  %50 = shl nuw nsw i64 %49, 1
+  %51 = and i64 %50, 4294967294
+  %52 = or disjoint i64 %51, 1
+  br label %53
+53:
+  %54 = phi i64 [ %52, %31 ], [ 0, %20 ]
+  ret i64 %54
 }
 define i64 @set_register(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = add i64 %0, 512
@@ -1294,134 +1347,153 @@ define i64 @append_to_register(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   store i32 %12, ptr %13, align 4
   %14 = add nsw i64 %8, 8
   store i64 %14, ptr %7, align 8
+  %15 = icmp ult i64 %2, 4294967296
+  br i1 %15, label %26, label %16
+16:
+  %17 = add i64 %0, 32
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = shl i64 %2, 1
+  %21 = and i64 %20, 8589934590
+  %22 = add nuw nsw i64 %21, 16
+  %23 = add i64 %22, %19
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i32, ptr %24, align 4
+  br label %26
+26:
+  %27 = phi i32 [ %25, %16 ], [ %9, %4 ]
+  %28 = inttoptr i64 %14 to ptr
+  store i32 %27, ptr %28, align 4
+  %29 = add nsw i64 %8, 12
+  store i64 %29, ptr %7, align 8
   store i64 0, ptr %5, align 8
   call fastcc void @0(ptr %5, i64 %0, i64 %8)
-  %15 = load i64, ptr %5, align 8
-  %16 = and i64 %2, -4294967296
-  %17 = add nsw i64 %16, 4294967296
-  %18 = add nsw i64 %17, %15
-  %19 = add i64 %0, 512
-  %20 = inttoptr i64 %19 to ptr
-  %21 = load i64, ptr %20, align 8
-  %22 = add i64 %0, 40
-  %23 = inttoptr i64 %22 to ptr
-  %24 = load i64, ptr %23, align 8
-  %25 = icmp eq i64 %24, 0
-  br i1 %25, label %26, label %31
-26:
-  %27 = add i64 %21, 8
-  %28 = inttoptr i64 %27 to ptr
-  %29 = load i64, ptr %28, align 8
-  %30 = icmp sgt i64 %29, 4194303
-  br i1 %30, label %31, label %33
-31:
-  %32 = or i64 %24, 1
-  store i64 %32, ptr %23, align 8
-  br label %114
-33:
-  %34 = icmp eq i64 %29, 0
-  %35 = and i64 %1, 1
-  br i1 %34, label %36, label %39
-36:
-  %37 = ashr i64 %1, 7
-  %38 = and i64 %37, -2
-  br label %71
-39:
-  %40 = icmp eq i64 %35, 0
-  %41 = ashr i64 %1, 7
-  %42 = and i64 %41, -2
-  %43 = select i1 %40, i64 %42, i64 %1
-  %44 = add nsw i64 %43, 8
-  br i1 %40, label %51, label %54
-45:
-  %46 = and i64 %1, 2
-  %47 = icmp eq i64 %46, 0
-  %48 = select i1 %47, i64 4, i64 254
-  %49 = and i64 %48, %1
-  %50 = icmp eq i64 %49, 6
-  br label %54
+  %30 = load i64, ptr %5, align 8
+  %31 = and i64 %2, -4294967296
+  %32 = add nsw i64 %31, 4294967296
+  %33 = add nsw i64 %32, %30
+  %34 = add i64 %0, 512
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = add i64 %0, 40
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i64, ptr %38, align 8
+  %40 = icmp eq i64 %39, 0
+  br i1 %40, label %41, label %46
+41:
+  %42 = add i64 %36, 8
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = icmp sgt i64 %44, 4194303
+  br i1 %45, label %46, label %48
+46:
+  %47 = or i64 %39, 1
+  store i64 %47, ptr %38, align 8
+  br label %129
+48:
+  %49 = icmp eq i64 %44, 0
+  %50 = and i64 %1, 1
+  br i1 %49, label %51, label %54
 51:
-  %52 = and i64 %1, 254
-  %53 = icmp eq i64 %52, 10
-  br i1 %53, label %54, label %45
+  %52 = ashr i64 %1, 7
+  %53 = and i64 %52, -2
+  br label %86
 54:
-  %55 = phi i1 [ true, %39 ], [ %50, %45 ], [ false, %51 ]
-  %56 = icmp slt i64 %43, 2097144
-  %57 = select i1 %55, i1 %56, i1 false
-  %58 = select i1 %57, i64 %44, i64 3
-  %59 = shl i64 %29, 3
-  %60 = add i64 %21, 16777216
-  %61 = add i64 %60, %59
-  %62 = inttoptr i64 %61 to ptr
-  store i64 %58, ptr %62, align 8
-  %63 = shl i64 %58, 3
-  %64 = add i64 %63, %21
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load i64, ptr %65, align 8
-  %67 = add i64 %21, 16777224
-  %68 = add i64 %67, %59
-  %69 = inttoptr i64 %68 to ptr
-  store i64 %66, ptr %69, align 8
-  %70 = add nsw i64 %29, 2
-  store i64 %70, ptr %28, align 8
-  br label %71
-71:
-  %72 = phi i64 [ %38, %36 ], [ %42, %54 ]
-  %73 = icmp eq i64 %35, 0
-  %74 = select i1 %73, i64 %72, i64 %1
-  %75 = freeze i64 %74
-  br i1 %73, label %82, label %85
-76:
-  %77 = and i64 %1, 2
-  %78 = icmp eq i64 %77, 0
-  %79 = select i1 %78, i64 4, i64 254
-  %80 = and i64 %79, %1
-  %81 = icmp eq i64 %80, 6
-  br label %85
-82:
-  %83 = and i64 %1, 254
-  %84 = icmp eq i64 %83, 10
-  br i1 %84, label %85, label %76
-85:
-  %86 = phi i1 [ true, %71 ], [ %81, %76 ], [ false, %82 ]
-  %87 = icmp slt i64 %75, 2097144
-  %88 = and i1 %87, %86
-  %89 = shl i64 %75, 3
-  %90 = add i64 %89, 64
-  %91 = select i1 %88, i64 %90, i64 24
-  %92 = add i64 %91, %21
-  %93 = inttoptr i64 %92 to ptr
-  store i64 %18, ptr %93, align 8
-  %94 = add nsw i64 %75, 8
-  br i1 %73, label %103, label %106
-95:
-  %96 = and i64 %1, 2
-  %97 = icmp eq i64 %96, 0
-  %98 = select i1 %97, i64 4, i64 254
-  %99 = and i64 %98, %1
-  %100 = freeze i64 %99
-  %101 = icmp eq i64 %100, 6
-  %102 = and i1 %101, %87
-  br i1 %102, label %107, label %108
-103:
-  %104 = and i64 %1, 254
-  %105 = icmp eq i64 %104, 10
-  br i1 %105, label %108, label %95
-106:
-  br i1 %87, label %107, label %108
-107:
-  br label %108
-108:
-  %109 = phi i64 [ %94, %107 ], [ 3, %106 ], [ 3, %95 ], [ 3, %103 ]
-  %110 = add i64 %21, 32
-  %111 = inttoptr i64 %110 to ptr
-  %112 = load i64, ptr %111, align 8
-  %113 = tail call i64 @llvm.smax.i64(i64 %112, i64 %109)
-  store i64 %113, ptr %111, align 8
-  br label %114
-114:
-  %115 = phi i64 [ 0, %31 ], [ 258, %108 ]
-  ret i64 %115
+  %55 = icmp eq i64 %50, 0
+  %56 = ashr i64 %1, 7
+  %57 = and i64 %56, -2
+  %58 = select i1 %55, i64 %57, i64 %1
+  %59 = add nsw i64 %58, 8
+  br i1 %55, label %66, label %69
+60:
+  %61 = and i64 %1, 2
+  %62 = icmp eq i64 %61, 0
+  %63 = select i1 %62, i64 4, i64 254
+  %64 = and i64 %63, %1
+  %65 = icmp eq i64 %64, 6
+  br label %69
+66:
+  %67 = and i64 %1, 254
+  %68 = icmp eq i64 %67, 10
+  br i1 %68, label %69, label %60
+69:
+  %70 = phi i1 [ true, %54 ], [ %65, %60 ], [ false, %66 ]
+  %71 = icmp slt i64 %58, 2097144
+  %72 = select i1 %70, i1 %71, i1 false
+  %73 = select i1 %72, i64 %59, i64 3
+  %74 = shl i64 %44, 3
+  %75 = add i64 %36, 16777216
+  %76 = add i64 %75, %74
+  %77 = inttoptr i64 %76 to ptr
+  store i64 %73, ptr %77, align 8
+  %78 = shl i64 %73, 3
+  %79 = add i64 %78, %36
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load i64, ptr %80, align 8
+  %82 = add i64 %36, 16777224
+  %83 = add i64 %82, %74
+  %84 = inttoptr i64 %83 to ptr
+  store i64 %81, ptr %84, align 8
+  %85 = add nsw i64 %44, 2
+  store i64 %85, ptr %43, align 8
+  br label %86
+86:
+  %87 = phi i64 [ %53, %51 ], [ %57, %69 ]
+  %88 = icmp eq i64 %50, 0
+  %89 = select i1 %88, i64 %87, i64 %1
+  %90 = freeze i64 %89
+  br i1 %88, label %97, label %100
+91:
+  %92 = and i64 %1, 2
+  %93 = icmp eq i64 %92, 0
+  %94 = select i1 %93, i64 4, i64 254
+  %95 = and i64 %94, %1
+  %96 = icmp eq i64 %95, 6
+  br label %100
+97:
+  %98 = and i64 %1, 254
+  %99 = icmp eq i64 %98, 10
+  br i1 %99, label %100, label %91
+100:
+  %101 = phi i1 [ true, %86 ], [ %96, %91 ], [ false, %97 ]
+  %102 = icmp slt i64 %90, 2097144
+  %103 = and i1 %102, %101
+  %104 = shl i64 %90, 3
+  %105 = add i64 %104, 64
+  %106 = select i1 %103, i64 %105, i64 24
+  %107 = add i64 %106, %36
+  %108 = inttoptr i64 %107 to ptr
+  store i64 %33, ptr %108, align 8
+  %109 = add nsw i64 %90, 8
+  br i1 %88, label %118, label %121
+110:
+  %111 = and i64 %1, 2
+  %112 = icmp eq i64 %111, 0
+  %113 = select i1 %112, i64 4, i64 254
+  %114 = and i64 %113, %1
+  %115 = freeze i64 %114
+  %116 = icmp eq i64 %115, 6
+  %117 = and i1 %116, %102
+  br i1 %117, label %122, label %123
+118:
+  %119 = and i64 %1, 254
+  %120 = icmp eq i64 %119, 10
+  br i1 %120, label %123, label %110
+121:
+  br i1 %102, label %122, label %123
+122:
+  br label %123
+123:
+  %124 = phi i64 [ %109, %122 ], [ 3, %121 ], [ 3, %110 ], [ 3, %118 ]
+  %125 = add i64 %36, 32
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load i64, ptr %126, align 8
+  %128 = tail call i64 @llvm.smax.i64(i64 %127, i64 %124)
+  store i64 %128, ptr %126, align 8
+  br label %129
+129:
+  %130 = phi i64 [ 0, %46 ], [ 258, %123 ]
+  ret i64 %130
 }
 define i64 @open_savepoint(i64 %0) nounwind {
   %2 = add i64 %0, 512

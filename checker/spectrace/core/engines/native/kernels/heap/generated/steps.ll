@@ -1,4 +1,4 @@
-; made from f19024a592a460e95ba6312cad6750b06aa49574d04d1065e1d1155715e59e32
+; made from 3c9657a2325b140e2302ae587d9908aeb9ed331bd4fb1853b20fc92ce429082d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {

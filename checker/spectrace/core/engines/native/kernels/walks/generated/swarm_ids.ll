@@ -1,4 +1,4 @@
-; made from 45b10c6d8a9896d7e07442334a068a19289540c504a505bb84396ccdbbe3222a
+; made from 1877073c67b173e4d04b0d22df3633d30467767b3a19eb799f922ff5411f0b75
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192

@@ -1,4 +1,4 @@
-; made from 05ee365d29e7cbdfbb8efaf5f92e44abe66ecc42b0a4d23d7eaa71cd0904be07
+; made from c2874be6c0ac95152598bd6af16705c46334d48b679d4626ef2439091182f5be
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
