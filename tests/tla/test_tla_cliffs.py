@@ -13,8 +13,9 @@ from tla_text import STANDARD, evaluator_for, module_text
 import spectrace
 from spectrace.core.base.errors import AssumptionFails, UndefinedAssumption
 from spectrace.core.base.limits import Limits
-from spectrace.core.checking.tla import assumptions
+from spectrace.core.checking.tla import assumptions, audit
 from spectrace.core.engines.native.tla import slowness
+from spectrace.core.engines.native.tla.machine import Machine
 from spectrace.core.engines.python.tla import TlaSearchOptions, search
 from spectrace.tlc_cli import messages, session
 from spectrace.tlc_cli import search as tlc_search
@@ -245,6 +246,7 @@ REGISTER_STEPS = [
     "TLCSet(2, Append(TLCGet(2), Len(TLCGet(1))))",
     "TLCSet(1, Append(TLCGet(1), TLCSet(1, <<>>)))",
     "TLCSet(2, Append(TLCGet(1), x))",
+    "(Len(TLCGet(1)) > 3 => TLCSet(2, TLCGet(1)) /\\ TLCSet(1, <<Len(TLCGet(1 + (x % 2)))>>))",
     "(x % 5 = 4 => TLCSet(1, Tail(Append(TLCGet(1), 0))))",
     # The reference evaluator takes over, after the register has been set.
     "TLCSet(1, Append(TLCGet(1), 7)) /\\ x \\in {n \\in Nat : n >= 0} \\cup Int",
@@ -268,26 +270,27 @@ Shown == PrintT(<<TLCGet(1), TLCGet(2)>>)"""
 @pytest.mark.slow
 def test_appending_takes_little_memory_and_is_saved(write) -> None:
     body = """ASSUME TLCSet(1, <<>>)
-Next == x < 9000 /\\ x' = x + 1 /\\ TLCSet(1, Append(TLCGet(1), x))
+Next == x < 9000 /\\ x' = x + 1 /\\ TLCSet(1, Append(TLCGet(1), x)) /\\ Len(TLCGet(1)) > 0
 Shown == PrintT(TLCGet(1) = [i \\in 1..9000 |-> i - 1])"""
     path = write(body, "POSTCONDITION Shown")
     assert spectrace.check(path, engine="compiled", max_memory=1 << 25).printed == ["TRUE"]
+    body = body.replace("Len(TLCGet(1)) > 0", "TRUE")  # a register in a guard rules out saving
     path = write(body.replace("TLCGet(1) =", "TLCGet(1) #"))
     spectrace.check(path, save="saved", max_depth=50)
     assert spectrace.check(path, resume="saved").distinct_states == 9001
 
 
-def draw_log(random: Random) -> str:
+def draw_log(random: Random, size: int, kept: float) -> str:
     """Shuffled entries of three nodes, whose clocks may have a gap."""
     clocks = {node: {} for node in "pqr"}
     entries = []
-    for _ in range(random.randrange(9)):
+    for _ in range(size):
         node, other = random.choices("pqr", k=2)
         clock = clocks[node]
         clock |= {k: max(n, clock.get(k, 0)) for k, n in clocks[other].items()}
         clock[node] = clock.get(node, 0) + 1
         fields = ", ".join(f"{k} |-> {n}" for k, n in clock.items())
-        entries += [f'[node |-> "{node}", clock |-> [{fields}]]'] * (random.random() < 0.97)
+        entries += [f'[node |-> "{node}", clock |-> [{fields}]]'] * (random.random() < kept)
     random.shuffle(entries)
     return f"<<{', '.join(entries)}>>"
 
@@ -297,8 +300,9 @@ def draw_log(random: Random) -> str:
 def test_causal_orders(seed: int, write, always_advises, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(slowness, "MIN_SHARE", 1e-9)
     random = Random(seed)
+    logs = [draw_log(random, random.randrange(9), 0.97) for _ in range(12)]
     body = f"""INSTANCE VectorClocks
-Logs == <<{", ".join(draw_log(random) for _ in range(12))}>>
+Logs == <<{", ".join([draw_log(random, 300, 1), *logs])}>>
 Order(log) == CausalOrder(log, LAMBDA e : e.clock, LAMBDA e : e.node, LAMBDA c : DOMAIN c)
 Next == x[1] < Len(Logs) /\\ x' = <<x[1] + 1, Order(Logs[x[1] + 1])>>
 Ends == x[1] < Len(Logs)"""
@@ -307,3 +311,21 @@ Ends == x[1] < Len(Logs)"""
     expected, actual = (spectrace.check(path, engine=name) for name in ("python", "compiled"))
     assert (actual.verdict, actual.trace.states) == (expected.verdict, expected.trace.states)
     assert actual.verdict == "spec_fault" or "CausalOrder" not in actual.advice
+
+
+def test_a_slow_audit_gets_memos_and_covers_the_same(write, monkeypatch) -> None:
+    contexts = []
+    make_context = Machine.make_context
+
+    def note_context(machine, has_memos=True, is_thrifty=False):
+        contexts.append(has_memos)
+        return make_context(machine, has_memos, is_thrifty)
+
+    monkeypatch.setattr(Machine, "make_context", note_context)
+    body = "Next == x' = (x + 1) % 3000\nInv == \\E n \\in 0..9 : x % 10 = n"
+    audits = []
+    for patience, has_memos in ((1e9, False), (-1, True)):
+        monkeypatch.setattr(audit, "PATIENCE", patience)
+        audits.append(spectrace.check(write(body, "INVARIANT Inv"), engine="compiled").audit)
+        assert contexts[-1] == has_memos
+    assert audits[0] == audits[1] and audits[0].rechecked

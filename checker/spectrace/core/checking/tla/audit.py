@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import math
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
@@ -11,7 +13,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from spectrace.core.base.meter import Meter
-from spectrace.core.checking.auditing.budget import Budget
+from spectrace.core.checking.auditing.budget import UNITS_PER_SECOND, Budget
 from spectrace.core.checking.auditing.division import make_audit
 from spectrace.core.checking.auditing.interface import AuditedModel, Refuted
 from spectrace.core.checking.tla.liveness import confirm_liveness
@@ -34,6 +36,9 @@ if TYPE_CHECKING:
 # quarter of the usual one, since a unit of work takes this evaluator four times as long as planned.
 SECONDS_PER_TRANSITION = 1e-7
 UNITS_PER_FALLBACK = 30  # for each time that the machine code calls the reference evaluator
+# Machine code needs its memos to evaluate a LET only once, so without them it can be far slower
+# than the reference. It gets empty ones when it has taken this many times the budget.
+PATIENCE = 2
 
 
 def audit_model(
@@ -77,6 +82,7 @@ class TlaEngine:
         # Recursion may take exponential time without memos, so it gets empty ones.
         is_recursive = any(term.kind is Kind.CALL for term in inspector.walk_terms())
         self._context = machine.make_context(has_memos=is_recursive)
+        self._seconds_left = math.inf if is_recursive else PATIENCE * meter.limit / UNITS_PER_SECOND
 
         self.flag_names = ["an invariant"]
         self.error_flags = 0
@@ -103,7 +109,7 @@ class TlaEngine:
         return Path(state, depth=depth, from_start=False)
 
     def expand(self, row: Rows) -> Rows | None:
-        with self._charging_fallbacks():
+        with self._running_natively():
             rows = self._exploration.expand_row(row, self._context)
         words = self._context.words
         is_deadlock = self._model.check_deadlock and not words[h.GENERATED]
@@ -114,7 +120,7 @@ class TlaEngine:
         no_steps = np.zeros(0, np.int64)
         holds = np.zeros(len(rows), np.bool_)  # it stays false from an evaluation error on
         unit = self._machine.heap.words[h.INVARIANT]
-        with self._charging_fallbacks():
+        with self._running_natively():
             context = self._context.address
             STEPS.evaluate_formula(context, unit, rows, states, no_steps, holds)
             self._machine.raise_error()
@@ -156,9 +162,15 @@ class TlaEngine:
         return {name: mix(value, second[name]) for name, value in first.items()}
 
     @contextmanager
-    def _charging_fallbacks(self) -> Iterator[None]:
+    def _running_natively(self) -> Iterator[None]:
+        """Charges the calls of the reference evaluator, and limits the time without memos."""
+        if self._seconds_left < 0:
+            self._context = self._machine.make_context(has_memos=True)
+            self._seconds_left = math.inf
         fallback = self._machine.fallback
         before = fallback.evaluations + fallback.expansions
+        started = time.thread_time()
         yield
+        self._seconds_left -= time.thread_time() - started
         calls = fallback.evaluations + fallback.expansions - before
         self._meter.spend(UNITS_PER_FALLBACK * calls)
