@@ -426,7 +426,7 @@ def _is_member(value: Value, collection: Value) -> bool:
         return any(_is_member(value, part) for part in collection.sets)
     if type(collection) is sets.Difference:
         return _is_member(value, collection.base) and not _is_member(value, collection.removed)
-    if type(collection) is sets.Filter:
+    if type(collection) in (sets.Filter, sets.CachingFilter):
         return _is_member(value, collection.base) and collection.test(value)
     if type(collection) in (sets.Interval, sets.InfiniteSet):
         kind = getattr(collection, "kind", int)

@@ -196,7 +196,14 @@ class TlaExplainer:
             is_closed = all(x in scope.bound for x in operand.free if x.kind is Kind.BOUND)
             if is_closed and (operand.free or operand.has_effects or scope.state is None):
                 with suppress(EvaluationError):
-                    yield self._name(operand), self._show(self._evaluate(operand, scope))
+                    yield self._name_in(term, operand), self._show(self._evaluate(operand, scope))
+
+    def _name_in(self, term: Term, operand: Term) -> str:
+        """In `UNCHANGED e`, the primed expression has the text of the other."""
+        name = self._name(operand)
+        twins = [other for other in term.operands if other.location == operand.location]
+        is_primed = operand.location and any(other.level < operand.level for other in twins)
+        return f"({name})'" if is_primed else name
 
     def _find_difference(self, equation: Term, scope: Scope) -> list[Pair]:
         """Of two values that are too long to show, the first parts that differ."""

@@ -324,6 +324,7 @@ class Expressions:
 
     def _translate_filter(self, term: Term) -> Code:
         elements = self.context.elements
+        lazy_filter = sets.Filter if term.has_effects else sets.CachingFilter
 
         def build(base: Value, test: Callable[[Value], bool]) -> Value:
             if type(base) is frozenset or not is_set(base):
@@ -333,7 +334,7 @@ class Expressions:
                 self.context.spend(1)
                 return test(element)
 
-            return sets.Filter(base, metered_test)
+            return lazy_filter(base, metered_test)
 
         return self._over_set(term, self.test(term.operands[1]), build)
 

@@ -500,6 +500,29 @@ class Filter(OrderedSet):
         return f"{{x \\in {show(self.base)} : ...}}"
 
 
+class CachingFilter(Filter):
+    """A filter whose test has no effects. It tests a value only once, if the base is finite.
+
+    A recursion such as Warshall's closure builds each filter from tests of the one before, so the
+    time would otherwise be exponential.
+    """
+
+    def __init__(self, base: Value, test: Callable[[Value], bool]) -> None:
+        super().__init__(base, test)
+        self._passes: dict[Value, bool] = {}
+
+    def contains(self, value: Value) -> bool:
+        if not member(value, self.base):
+            return False
+        if not self.is_finite():  # the value may be an infinite set, which cannot be looked up
+            return self.test(value)
+        if value not in self._passes:
+            if len(self._passes) > _LARGEST_LISTED_AT_ONCE:
+                self._passes.clear()
+            self._passes[value] = self.test(value)
+        return self._passes[value]
+
+
 class Difference(Filter):
     """`base \\ removed`, for a lazy `base`."""
 
