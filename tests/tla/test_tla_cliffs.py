@@ -13,9 +13,10 @@ from tla_text import STANDARD, evaluator_for, module_text
 import spectrace
 from spectrace.core.base.errors import AssumptionFails, UndefinedAssumption
 from spectrace.core.base.limits import Limits
+from spectrace.core.base.meter import Meter
 from spectrace.core.checking.tla import assumptions, audit
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.tla import slowness
-from spectrace.core.engines.native.tla.machine import Machine
 from spectrace.core.engines.python.tla import TlaSearchOptions, search
 from spectrace.tlc_cli import messages, session
 from spectrace.tlc_cli import search as tlc_search
@@ -313,19 +314,42 @@ Ends == x[1] < Len(Logs)"""
     assert actual.verdict == "spec_fault" or "CausalOrder" not in actual.advice
 
 
-def test_a_slow_audit_gets_memos_and_covers_the_same(write, monkeypatch) -> None:
-    contexts = []
-    make_context = Machine.make_context
+@pytest.mark.parametrize("test", ["TRUE", "TLCModelValue(ToString(x % 3)) # 1"])
+def test_a_slow_audit_covers_the_same_states(test: str, write, monkeypatch) -> None:
+    """It gets memos, unless these would save calls of the reference evaluator."""
+    contexts = set()
+    evaluate = audit.TlaEngine.evaluate
 
-    def note_context(machine, has_memos=True, is_thrifty=False):
-        contexts.append(has_memos)
-        return make_context(machine, has_memos, is_thrifty)
+    def note_context(engine, *arguments):
+        contexts.add(engine._context)
+        return evaluate(engine, *arguments)
 
-    monkeypatch.setattr(Machine, "make_context", note_context)
-    body = "Next == x' = (x + 1) % 3000\nInv == \\E n \\in 0..9 : x % 10 = n"
+    monkeypatch.setattr(audit.TlaEngine, "evaluate", note_context)
+    body = f"Next == x' = (x + 1) % 3000\nInv == {test} /\\ \\E n \\in 0..9 : x % 10 = n"
     audits = []
-    for patience, has_memos in ((1e9, False), (-1, True)):
+    for patience, has_memos in ((1e9, False), (0, test == "TRUE")):
+        contexts.clear()
         monkeypatch.setattr(audit, "PATIENCE", patience)
         audits.append(spectrace.check(write(body, "INVARIANT Inv"), engine="compiled").audit)
-        assert contexts[-1] == has_memos
+        assert {context.words[h.MEMO_END] > h.MEMOS for context in contexts} == {has_memos}
     assert audits[0] == audits[1] and audits[0].rechecked
+
+
+def test_a_recursion_over_filters_takes_polynomial_work() -> None:
+    module = module_text(r"""
+VARIABLE x
+Closure[k \in 0..20] ==
+    IF k = 0 THEN {<<n, n + 1>> : n \in 1..19}
+    ELSE LET known == Closure[k - 1]
+         IN known \cup {p \in (1..20) \X (1..20) : <<p[1], k>> \in known /\ <<k, p[2]>> \in known}
+Init == x = Cardinality(Closure[20])
+Next == UNCHANGED x
+""")
+    with Meter(20 * 20**3).running():
+        assert list(evaluator_for(module, "INIT Init NEXT Next").initial_states()) == [(190,)]
+
+
+def test_the_next_value_of_an_unchanged_expression_is_shown_with_a_prime(write, cli) -> None:
+    path = write("Next == x' = x + 1\nSame == [][UNCHANGED (x \\div 2)]_x", "PROPERTY Same")
+    path = path.resolve()
+    assert "(x \\div 2)' = 1, x \\div 2 = 0" in " ".join(cli("check", path).out.split())

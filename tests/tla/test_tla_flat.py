@@ -312,9 +312,10 @@ Inv == ENABLED (({step}) /\ Cardinality(x') = 1)
 def draw_lookups(rng: random.Random) -> str:
     """A chain that looks for pairs in sets of pairs. Few of them cannot be compared."""
     most = rng.choice([3, 3, 40])  # the larger number gives more pairs than a family holds
+    form = rng.choice(["<<{}, {}>>", "[a |-> {}, b |-> {}]", "<<{}, {{{}}}>>"])
 
     def draw_pair(last: str) -> str:
-        return f"<<{rng.choice([*range(most), 'm'])}, {last}>>"
+        return form.format(rng.choice([*range(most), "m"]), last)
 
     def draw_last(odd_share: float) -> str:
         if rng.random() < odd_share:

@@ -27,7 +27,7 @@ FLAGS = [
     Flag(
         "--engine ENGINE",
         "native, python (the slow reference), compiled (small models too), or auto (python for "
-        "more of the small ones). Default: auto, but native with --json, --verbose and --html.",
+        "more of the small ones; the command's default without --json, --verbose and --html).",
         default=None,
     ),
     SHARED["witness"]._replace(keyword="witnesses", parse=lambda name: [name]),

@@ -20,6 +20,7 @@ from spectrace.core.checking.tla.liveness import confirm_liveness
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.searching.worker import Rows
 from spectrace.core.engines.native.tla.heap import STEPS
+from spectrace.core.engines.native.tla.units import Mode
 from spectrace.core.engines.results import Limits, Result
 from spectrace.core.models.machine import ModelError, State
 from spectrace.core.models.search import Path
@@ -82,7 +83,11 @@ class TlaEngine:
         # Recursion may take exponential time without memos, so it gets empty ones.
         is_recursive = any(term.kind is Kind.CALL for term in inspector.walk_terms())
         self._context = machine.make_context(has_memos=is_recursive)
-        self._seconds_left = math.inf if is_recursive else PATIENCE * meter.limit / UNITS_PER_SECOND
+        self._seconds_left = PATIENCE * meter.limit / UNITS_PER_SECOND
+        # Memos save calls of the reference, so the clock would decide how far the budget goes.
+        units = machine.units.by_number.values()
+        if is_recursive or any(unit.mode is Mode.REFERENCE and unit.term.free for unit in units):
+            self._seconds_left = math.inf
 
         self.flag_names = ["an invariant"]
         self.error_flags = 0
@@ -173,4 +178,6 @@ class TlaEngine:
         yield
         self._seconds_left -= time.thread_time() - started
         calls = fallback.evaluations + fallback.expansions - before
+        if calls:
+            self._seconds_left = math.inf
         self._meter.spend(UNITS_PER_FALLBACK * calls)
