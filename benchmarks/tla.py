@@ -216,7 +216,7 @@ def starts_programs(module: Path, seen: set[Path]) -> bool:
 def run_spectrace(model: Model, folder: Path, options: argparse.Namespace) -> Answer:
     command = [*spectrace_command(), "check", model.module, "--config", model.config, "--json"]
     command += ["--allow-writes", "--time-limit", f"{options.time_limit}s", "--disk", "none"]
-    command += ["--threads", str(options.threads)]
+    command += ["--threads", str(options.threads), "--no-swarm"]  # --allow-writes implies that
     if not model.deadlock:
         command.append("--no-deadlock")
     for library in options.library:
