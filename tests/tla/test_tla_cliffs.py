@@ -327,9 +327,9 @@ def test_a_slow_audit_covers_the_same_states(test: str, write, monkeypatch) -> N
     monkeypatch.setattr(audit.TlaEngine, "evaluate", note_context)
     body = f"Next == x' = (x + 1) % 3000\nInv == {test} /\\ \\E n \\in 0..9 : x % 10 = n"
     audits = []
-    for patience, has_memos in ((1e9, False), (0, test == "TRUE")):
+    for factor, has_memos in ((1e9, False), (0, test == "TRUE")):
         contexts.clear()
-        monkeypatch.setattr(audit, "PATIENCE", patience)
+        monkeypatch.setattr(audit, "NO_MEMO_FACTOR", factor)
         audits.append(spectrace.check(write(body, "INVARIANT Inv"), engine="compiled").audit)
         assert {context.words[h.MEMO_END] > h.MEMOS for context in contexts} == {has_memos}
     assert audits[0] == audits[1] and audits[0].rechecked
@@ -349,7 +349,6 @@ Next == UNCHANGED x
         assert list(evaluator_for(module, "INIT Init NEXT Next").initial_states()) == [(190,)]
 
 
-def test_the_next_value_of_an_unchanged_expression_is_shown_with_a_prime(write, cli) -> None:
+def test_the_next_value_of_an_unchanged_expression_is_shown_with_a_prime(cli, write) -> None:
     path = write("Next == x' = x + 1\nSame == [][UNCHANGED (x \\div 2)]_x", "PROPERTY Same")
-    path = path.resolve()
     assert "(x \\div 2)' = 1, x \\div 2 = 0" in " ".join(cli("check", path).out.split())

@@ -39,7 +39,7 @@ SECONDS_PER_TRANSITION = 1e-7
 UNITS_PER_FALLBACK = 30  # for each time that the machine code calls the reference evaluator
 # Machine code needs its memos to evaluate a LET only once, so without them it can be far slower
 # than the reference. It gets empty ones when it has taken this many times the budget.
-PATIENCE = 2
+NO_MEMO_FACTOR = 2
 
 
 def audit_model(
@@ -83,7 +83,7 @@ class TlaEngine:
         # Recursion may take exponential time without memos, so it gets empty ones.
         is_recursive = any(term.kind is Kind.CALL for term in inspector.walk_terms())
         self._context = machine.make_context(has_memos=is_recursive)
-        self._seconds_left = PATIENCE * meter.limit / UNITS_PER_SECOND
+        self._seconds_left = NO_MEMO_FACTOR * meter.limit / UNITS_PER_SECOND
         # Memos save calls of the reference, so the clock would decide how far the budget goes.
         units = machine.units.by_number.values()
         if is_recursive or any(unit.mode is Mode.REFERENCE and unit.term.free for unit in units):

@@ -22,6 +22,6 @@ values A, A. An operator builds such a list of ids on its thread's stack, and th
 - store.py, atoms.py: interning sets and functions; interning strings and big numbers.
 - access.py, operators.py, builders.py, scalars.py, alphabetical.py: the operators.
 - steps.py, memos.py, symmetry.py: the steps of a model. serial.py: values as bytes, for the disk.
-- comparability.py: whether looking for a value in a set is an error.
+- comparability.py: whether an absent value can be compared with the elements of a set.
 - parts.py: sets and functions that a state holds in parts.
 """
