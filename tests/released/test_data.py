@@ -2,7 +2,8 @@
 
 Those of 0.1.0 (format 0) name their spec without including its text, so these tests also fail if a
 shipped spec changes and its old text is not kept. Names that begin with `v1_` are from 0.2.0
-(format 1), and those with `v2_` from 0.5.0 (format 2, where an entry of a log has many commands).
+(format 1), those with `v2_` from 0.5.0 (format 2, where an entry of a log has many commands), and
+those with `v3_` from 0.6.0 (format 3, with a secret, checksums and names for long values).
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from pathlib import Path
 import pytest
 from archives import DATA, unpack
 
-from spectrace import load
+from spectrace import load, validate
 from spectrace.logs.files.lines import Log
 from spectrace_impl.records.record import validate_record
 from spectrace_impl.records.versions import load_stored_model, texts_of_format_0
@@ -41,6 +42,11 @@ def test_records_are_accepted(path: Path) -> None:
     name = NAME_PREFIX.sub("", path.name.removesuffix(".ndjson.gz"))
     result = validate_record(load(name), [Log(str(path))])
     assert result.verdict == "accept", (result.place, result.rejected)
+
+
+def test_a_record_with_a_specs_own_requests_is_accepted() -> None:
+    result = validate(DATA.parent / "specs" / "stock.spec", DATA / "services" / "stock.ndjson.gz")
+    assert result.verdict == "accept"
 
 
 def assert_restarts(name: str, parent: Path) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import runpy
 import shutil
 from pathlib import Path
 
@@ -47,3 +48,10 @@ def test_a_saved_schedule_is_replayed(tmp_path: Path) -> None:
     driver = f"{Path(__file__).parent}/specs/tickets_driver.py:Racy"
     result = spectrace.drive(driver, threads=2, saved=tmp_path)
     assert (result.found_by, result.inputs) == ("saved", ["Buy", "Buy"])
+
+
+def test_a_saved_race_is_replayed(tmp_path: Path) -> None:
+    shutil.copytree(DATA / "v1", tmp_path, dirs_exist_ok=True)
+    till = runpy.run_path(str(DATA / "tills.py"), run_name="tills")["Till"]
+    result = spectrace.race(till, till.sell, till.sell, observe=till.count, saved=tmp_path)
+    assert (result.verdict, result.found_by) == ("reject", "saved")

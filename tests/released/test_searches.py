@@ -68,6 +68,12 @@ SEARCHES |= {
     "v5_tla_symmetric": SEARCHES["v4_tla_symmetric"],
     "v5_tla_disk": (5, *SEARCHES["v4_tla_disk"][1:]),
 }
+# saved by 0.6.0, which may store a TLA+ variable in parts
+SEARCHES |= {
+    "v6_shipped": SEARCHES["v3_shipped"],
+    "v6_tla": SEARCHES["v5_tla"],
+    "v6_tla_parts": SEARCHES["v5_tla"],
+}
 
 
 def manifest(folder):
