@@ -178,7 +178,7 @@ class Inspector:
                 is_deadlock = False
                 if is_allowed := self.allows_step(state, step.state, level):
                     allowed.append(step)
-                if failure := self._check_step(state, step.state, level, is_allowed):
+                if failure := self.check_step(state, step.state, level, is_allowed):
                     return replace(failure, behaviour=behaviour.then(step))
         except EvaluationError as error:
             return Failure("error", behaviour, error=error)
@@ -197,9 +197,10 @@ class Inspector:
             raise
         yield from steps
 
-    def _check_step(
+    def check_step(
         self, before: State, after: State, level: int, is_allowed: bool
     ) -> Failure | None:
+        """Checks the action properties, and the invariants too if a constraint cuts the step."""
         if not is_allowed:
             self.evaluator.level = level + 1
             if failure := self.check("invariant", self.model.invariants, after):

@@ -16,6 +16,7 @@ from spectrace.core.base.meter import Meter
 from spectrace.core.checking.auditing.budget import UNITS_PER_SECOND, Budget
 from spectrace.core.checking.auditing.division import make_audit
 from spectrace.core.checking.auditing.interface import AuditedModel, Refuted
+from spectrace.core.checking.tla.audit_symmetry import SymmetryAudit
 from spectrace.core.checking.tla.liveness import confirm_liveness
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.searching.worker import Rows
@@ -40,6 +41,8 @@ UNITS_PER_FALLBACK = 30  # for each time that the machine code calls the referen
 # Machine code needs its memos to evaluate a LET only once, so without them it can be far slower
 # than the reference. It gets empty ones when it has taken this many times the budget.
 NO_MEMO_FACTOR = 2
+SYMMETRY_SHARE = 0.25  # of a long audit's budget, in addition, for testing a SYMMETRY
+UNITS_PER_PAIR = 60  # for comparing a state with a permutation in machine code
 
 
 def audit_model(
@@ -50,7 +53,8 @@ def audit_model(
     limits: Limits,
 ) -> Result:
     """Audits `holds`. Raises AuditError."""
-    meter = Meter(budget.units(result.transitions * SECONDS_PER_TRANSITION))
+    units = budget.units(result.transitions * SECONDS_PER_TRANSITION)
+    meter = Meter(units)
     reference = TlaMachine(inspector.evaluator)
     check_temporal = partial(confirm_liveness, inspector.evaluator, None)
     model = AuditedModel(
@@ -62,7 +66,15 @@ def audit_model(
     )
     engine = TlaEngine(exploration, inspector, reference, meter)
     with rehearse(reference.evaluator):
-        return make_audit(model, engine, result, meter).run(exploration.end, limits.max_memory)
+        result = make_audit(model, engine, result, meter).run(exploration.end, limits.max_memory)
+    if inspector.model.symmetry and result.audit:
+        meter.spent = 0
+        meter.limit = max(budget.units(), SYMMETRY_SHARE * units)
+        rows = engine.search.sample(int(min(result.distinct_states, meter.limit / UNITS_PER_PAIR)))
+        states = ((reference.key(path.state), path.level) for path in map(engine.decode, rows))
+        audit = SymmetryAudit(inspector, meter, engine.may_differ)
+        result.omit(*audit.run(states, exploration.end))
+    return result
 
 
 class TlaEngine:
@@ -145,6 +157,21 @@ class TlaEngine:
             self._evaluator.level = each.depth + 1
             keys.append(self._machine.canonicalizer.key(self._reference.key(each.state)))
         return keys[0] == keys[1]
+
+    def may_differ(self, stored: tuple[Value, ...], image: tuple[Value, ...], level: int) -> bool:
+        """By the machine code, does a permutation fail a check, or lead to other orbits?"""
+        self._meter.spend(UNITS_PER_PAIR)
+        orbits = []
+        for state in (stored, image):
+            row = self._machine.encode_row(state, level)
+            if row is None or self.evaluate(row[None], 1):
+                return True
+            successors = self.expand(row)
+            if successors is None:
+                return True
+            self._meter.spend(len(successors))
+            orbits.append({x[: self._machine.key_words].tobytes() for x in (row, *successors)})
+        return orbits[0] != orbits[1]
 
     def rename(self, state: State, random: Random) -> State:
         if not self._permutations:

@@ -10,6 +10,7 @@ import math
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
+from random import Random
 from typing import TYPE_CHECKING, cast
 
 from spectrace.core.base.deadline import enforce_limits, memory_limit
@@ -248,9 +249,22 @@ class ModelSearch:
             # A trace spec that stops itself may still reject its log by a temporal property.
             expanded = found.keep_expanded()
             check_liveness(self.evaluator, expanded, conclusion, self.options, self.end)
+        if conclusion.holds and self.model.symmetry:
+            with conclusion.catch_limits():
+                conclusion.result.omit(*self._audit_symmetry(found))
         conclusion.result.seconds = {"explore": perf_counter() - started}
         conclusion.result.cpu_seconds = time.process_time() - cpu_started
         return conclusion
+
+    def _audit_symmetry(self, found: reference.TlaSearchResult) -> list[NotChecked]:
+        from spectrace.core.checking.tla.audit_symmetry import SymmetryAudit
+
+        if not (self.options.audit and self.inspector.is_repeatable()):
+            return []
+        states = list(zip(found.states, found.list_levels()))
+        Random(0).shuffle(states)  # the budget may not reach all, and the first are the poorest
+        audit = SymmetryAudit(self.inspector, Meter(self.options.audit.units()))
+        return audit.run(states, self.end)
 
     def _record(self, conclusion: TlaConclusion, found: reference.TlaSearchResult) -> None:
         conclusion.result = conclusion.result.with_(
@@ -296,6 +310,8 @@ def complete_search(
     result.viewed = model.view is not None
     draws = _list_draws(model)
     result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed or draws)
+    if any(entry.subject == "SYMMETRY" for entry in result.omissions):
+        result.exhaustive = False
     if conclusion.failure is None:
         result.omit(*draws)
     if is_whole and not result.distinct_states:
