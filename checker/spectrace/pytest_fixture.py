@@ -281,9 +281,9 @@ def pytest_runtest_makereport(item: pytest.Item, call: Any) -> Generator[None, A
     if results and call.when == "setup":
         results.unread.clear()  # a fixture may be for other tests, too
     if results and results.all and call.when == "teardown":
-        from spectrace.core.base.not_checked import format_not_checked
+        from spectrace.core.base.not_checked import format_groups
 
-        lines = [x for result, _ in results.all for x in format_not_checked(result.not_checked)]
+        lines = [x for result, _ in results.all for x in format_groups(result.not_checked)]
         outcome.get_result().spectrace_not_checked = list(dict.fromkeys(lines))
 
 

@@ -82,7 +82,7 @@ def test_a_cut_search_is_not_exhaustive_and_warns_of_no_unused_action(
     assert (
         "exhaustive" not in text.out
         and "never" not in text.out
-        and "not checked, as intended: states: the bound cut" in text.out
+        and "not checked, as intended: some states" in text.out
     )
     assert data["bound"] == "forall a: Node. n[a] >= 0 and n[a] <= 3" and data["bound"] in text.out
 
@@ -111,7 +111,8 @@ def test_a_bound_that_excludes_some_initial_states(cli, tmp_path: Path):
         1,
         2,
     )
-    assert "the bound cut 1 initial state" in text.out
+    assert "some states" in text.out
+    assert "the bound cut 1 initial state" in data["not_checked"][0]["reason"]
 
 
 @pytest.mark.parametrize("command", ["check", "test", "simulate"])

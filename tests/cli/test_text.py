@@ -58,7 +58,7 @@ def test_a_verdict_always_has_its_scope(cli):
     exhaustive = cli("check", "lock.spec").out
     assert "all 11 reachable states up to symmetry of Client, exhaustive" in exhaustive
     assert "11 distinct" not in exhaustive
-    bounded = cli("check", "bounded.spec").out
+    bounded = cli("check", "bounded.spec", "-v").out
     assert "within the bound x < 5\n" in bounded and "the bound cut 1 transition" in bounded
     assert "not exhaustive" in cli("check", "lock.spec", "--max-states", "5").out
     assert "other behaviours may fail" in cli("simulate", "lock.spec", "--traces", "1").out

@@ -1,6 +1,7 @@
 """Every command that gives a verdict accounts for what it has not checked, in the same way."""
 
 import json
+import shlex
 from pathlib import Path
 
 import pytest
@@ -44,7 +45,7 @@ def format_lines(*lines: dict) -> str:
 # Each `whole` input is checked completely, and each `partial` one has something more.
 FILES = {
     "whole.spec": f"{LAMP}instance one: expect holds\n",
-    "partial.spec": f"{LAMP}liveness Never: eventually false\ninstance one: view lit, used\n",
+    "partial.spec": f"{LAMP}liveness Never: eventually false\ninstance one:\n    view lit, used\n",
     "Lamp.tla": MODULE,
     "whole.cfg": "INIT Init NEXT Toggle",
     "partial.cfg": "INIT Init NEXT Toggle CONSTANT Watts = 40",
@@ -68,6 +69,7 @@ COMMANDS = [
     "tlc -config {}.cfg Lamp.tla",
     "prove {}.spec",
     "validate whole.spec {}.ndjson",
+    "validate Lamp.tla {}.ndjson --config whole.cfg",
     "linearizable {}_history.ndjson",
     "drive {}.py",
     "run {}.spec --simulate --duration 1s",
@@ -98,3 +100,25 @@ def test_the_account(
     text = cli(name, "--strict", *partial)
     assert text.code == 20 and "not checked" in text.out and "--strict" in text.out, text.out
     assert all(entry["subject"] in text.out for entry in entries if not entry["intended"])
+
+    flags = paste_declarations(text.out, is_last=name != "tlc")
+    declared = cli(name, "--strict", *partial, *flags)
+    assert declared.code == 0 and declared.out.count("not checked") <= 1, declared.out
+    if name != "tlc":
+        verbose = " ".join(cli(name, "-v", *partial, *flags).out.split())
+        assert all(entry["subject"] in verbose and entry["reason"] in verbose for entry in entries)
+
+
+def paste_declarations(report: str, is_last: bool) -> list[str]:
+    """Does what the end of a report says, and returns the flags to add."""
+    where, *lines = report.partition("unless you declare in the ")[2].splitlines()
+    text = "".join(f"\n    {line.strip()}" for line in (lines if is_last else lines[:1])) + "\n"
+    if where.startswith("command line"):
+        return shlex.split(text)
+    if where.startswith("binding"):
+        Path("binding.toml").write_text(text + FILES["binding.toml"])
+        return []
+    files = {"instance": "partial.spec", "configuration": "partial.cfg", "driver": "partial.py"}
+    file = files[where.split()[0].rstrip(":")]
+    Path(file).write_text(FILES[file] + text)
+    return []

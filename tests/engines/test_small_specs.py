@@ -31,8 +31,10 @@ def no_clock(monkeypatch):
 
 
 def read_report(result):
-    """Without the time, and the number of audited states."""
-    return re.sub(r"(, \S+ states? audited)?, [\d.]+ s\b", "", " ".join(str(result).split()))
+    """Without the time, and the extent of the audit."""
+    return re.sub(
+        r"(, (all states|a sample) audited)?, [\d.]+ s\b", "", " ".join(str(result).split())
+    )
 
 
 def compare_engines(file, **options):

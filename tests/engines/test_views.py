@@ -44,7 +44,9 @@ def test_unbounded_clocks_have_few_views() -> None:
         ("holds", n, False) for n in (152, 152, 36)
     ]
     assert results[2].data()["view"].startswith("view, {n: clock[n] - ") and not results[2].warnings
-    assert "up to the view" in str(results[0]) and "(it omits tries)" in str(results[0])
+    assert "up to the view" in str(results[0]) and "(it omits tries)" in "".join(
+        results[0].verbose()
+    )
 
 
 def test_the_same_with_optimised_code_and_levels_that_are_carried_over(
@@ -98,7 +100,8 @@ def test_properties_that_a_view_leaves_open_are_unknown(engine: str) -> None:
     )
     result = check(text, engine=engine)
     assert (result.verdict, result.exhaustive, result.distinct_states) == ("holds", False, 3)
-    assert "behaviours may be missing" in str(result) and "property L" in str(result)
+    shown = "\n".join(result.verbose())
+    assert "behaviours may be missing" in shown and "property L" in shown
     result = check(text + "reachable Far: laps == 5\n", engine=engine)
     assert (result.verdict, result.stopped_by) == (
         "unknown",

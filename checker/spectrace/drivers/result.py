@@ -15,6 +15,7 @@ from spectrace.core.interface.machine import Coverage, ShownTrace
 from spectrace.core.interface.reports import (
     STOPS,
     CommandResult,
+    DeclaredIn,
     NotChecked,
     Text,
     format_count,
@@ -213,9 +214,11 @@ class DriveResult(CommandResult):
             if entry.warning and entry.warning not in self.warnings:
                 self.warnings.append(entry.warning)
 
-    def declare_intended(self, declarations: Sequence[str]) -> None:
+    def declare_intended(
+        self, declarations: Sequence[str], where: DeclaredIn = DeclaredIn.DRIVER
+    ) -> None:
         """Applies the driver's `not_checked`. What is intended is no warning."""
-        self._entries = mark_intended(self._entries, declarations)
+        self._entries = mark_intended(self._entries, declarations, where)
         unintended = {entry.warning for entry in self._entries if not entry.intended}
         others = self.list_other_warnings()
         self.warnings = [text for text in self.warnings if text in unintended or text in others]
@@ -333,7 +336,7 @@ class DriveResult(CommandResult):
         verdict = Text.assemble((word, COLOURS.get(self.verdict, text.BAD)), " ", claim)
         heading: text.Lines = [Text(self.title), verdict]
         heading += [Text(f"  {line}") for line in self._list_details(verbose)]
-        heading += [Text(f"  {line}") for line in self.format_not_checked()]
+        heading += [Text(f"  {line}") for line in self.format_not_checked(verbose)]
         lines = to_lines(heading)
         for warning in text.format_warnings(self.list_other_warnings()):
             lines += to_lines(warning.splitlines())  # one may end with the stacks of threads

@@ -6,7 +6,13 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Any
 
-from spectrace.core.interface.reports import Account, NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.reports import (
+    Account,
+    DeclaredIn,
+    NotChecked,
+    Unchecked,
+    mark_intended,
+)
 from spectrace.histories.objects.account import list_assumed, list_unused
 from spectrace.histories.objects.caveats import reading_warnings
 from spectrace.histories.objects.initial_values import InitialValues
@@ -26,7 +32,9 @@ class AccountedResult(ReportedResult):
     @property
     def not_checked(self) -> list[NotChecked]:
         """What the history and the object have, and the check has not used."""
-        return mark_intended(self._entries, [*self.intended, *self.history.intended])
+        return mark_intended(
+            self._entries, [*self.intended, *self.history.intended], DeclaredIn.FLAG
+        )
 
     def _settle(
         self, keys: list[Any], initial: InitialValues, doubts: Iterable[NotChecked] = ()
@@ -49,9 +57,9 @@ class AccountedResult(ReportedResult):
             for x in dict.fromkeys([*entries, *account.list_unused()])
         ]
 
-    def _make_report(self, spec: str, claim: str, details: list[str]) -> Report:
+    def _make_report(self, spec: str, claim: str, details: list[str], verbose: bool) -> Report:
         repeated = {entry.warning for entry in self._entries}
         warnings = [warning for warning in self.warnings if warning not in repeated]
         report = Report(spec, self.history.name, self.verdict, claim, details, warnings)
-        report.not_checked = self.format_not_checked()
+        report.not_checked = self.format_not_checked(verbose)
         return report

@@ -130,7 +130,7 @@ class IsolationResult(AccountedResult):
         return lines
 
     def report(self, verbose: bool = False) -> Report:
-        report = self._make_report(self.isolation, self._claim(), self._list_details())
+        report = self._make_report(self.isolation, self._claim(), self._list_details(), verbose)
         if anomaly := self.anomaly:
             rows = []
             for transaction, name in self._names().items():

@@ -309,7 +309,7 @@ class HistoryResult(AccountedResult):
             configurations = sum(found.configurations for found in self.found.values())
             size += f", {format_count(configurations, 'configuration')}"
         details.append(f"{size}, {format_seconds(self.seconds)}")
-        report = self._make_report(self.names, self._claim(), details)
+        report = self._make_report(self.names, self._claim(), details, verbose)
         if witness := self.witness:
             report.place = (
                 f"{witness.operation.get('file', history.name)}:{witness.operation['return']}"

@@ -14,7 +14,7 @@ from spectrace.core.interface.reports import (
     NotChecked,
     Text,
     format_count,
-    format_not_checked,
+    format_groups,
     format_seconds,
     join_properties,
     paragraph,
@@ -129,8 +129,7 @@ def _format_sizes(prefix: str, proof: Proof, instance: Instance) -> str:
 def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
     """What the verdict is about, and what it depends on."""
     if proof.verdict is Verdict.HOLDS:
-        line = _format_proved(proof, by_name=True)
-        yield line if verbose or _fits(line) else _format_proved(proof, by_name=False)
+        yield _format_proved(proof, verbose)
     if proof.interrupted:
         yield "stopped by Ctrl-C"
     if proof.assumed:
@@ -157,9 +156,9 @@ def _fits(detail: str) -> bool:
     return len(detail) + 2 <= text.COLUMNS
 
 
-def _format_proved(proof: Proof, by_name: bool) -> str:
+def _format_proved(proof: Proof, verbose: bool) -> str:
     properties = [*proof.plan.invariants, *proof.plan.steps]
-    parts = [join_properties(properties, by_name)] if properties else []
+    parts = [join_properties(properties, verbose)] if properties else []
     ignores_overflow = proof.scope is not None and proof.instance.model.limited
     parts.append("no spec fault except network overflow" if ignores_overflow else "no spec fault")
     if proof.plan.deadlock:
@@ -330,7 +329,7 @@ def to_json(
         "within_bound": proof.instance.bound is not None and proof.scope is None,
         "unbounded": proof.scope is not None,
         "assumed": proof.assumed,
-        "scope": [*_list_scope(proof, verbose=True), *format_not_checked(omitted)],
+        "scope": [*_list_scope(proof, verbose=True), *format_groups(omitted)],
         "interrupted": proof.interrupted,
         "lemmas": list(proof.plan.lemmas),
         "lemma_file": _lemma_file(proof),

@@ -64,7 +64,7 @@ class ProofResult(CommandResult):
     @property
     def not_checked(self) -> list[NotChecked]:
         entries = [*self._list_omissions(), *account.list_audit_gaps(self.audit)]
-        return mark_intended(entries, self._instance.intended)
+        return mark_intended(entries, self._instance.intended, self._instance.declared_in)
 
     @property
     def _instance(self) -> Instance:
@@ -89,7 +89,7 @@ class ProofResult(CommandResult):
         """`55 queries, 151 states audited, 0.9 s`, and then what was not checked."""
         audit = self.audit
         total = format_seconds(self.total)
-        notes = [*format_bugs(self.internal_errors), *self.format_not_checked()]
+        notes = [*format_bugs(self.internal_errors), *self.format_not_checked(verbose)]
         if verbose:
             phases = f"encoded in {format_seconds(encoding)}, solved in {format_seconds(solving)}"
             return [f"{work}, {total}: {phases}", *(audit.lines() if audit else []), *notes]

@@ -13,7 +13,14 @@ from spectrace.core.base.arguments import choose_seed
 from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Limits
-from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked, mark_intended
+from spectrace.core.base.not_checked import (
+    DeclaredIn,
+    NotChecked,
+    Unchecked,
+    format_not_checked,
+    format_strict_failure,
+    mark_intended,
+)
 from spectrace.core.checking.options import find_end
 from spectrace.core.checking.tla.loader import TlaLoader
 from spectrace.core.checking.tla.search import check_postconditions
@@ -250,15 +257,19 @@ class Session(TlaLoader):
         if model and self._has_checked_postconditions:
             names = {each.name for each in model.postconditions}
             entries = [x for x in entries if x.subject not in names or x.reason != NOT_IN_WALKS]
-        return mark_intended([*entries, *self._omissions], model.intended if model else ())
+        return mark_intended(
+            [*entries, *self._omissions], model.intended if model else (), DeclaredIn.CONFIGURATION
+        )
 
     def write_omissions(self, entries: list[NotChecked], fails: bool) -> None:
         """Warns of those that are not intended, unless that has been done after loading."""
         written = self.opened.model.warnings if self.opened and not fails else ()
         new = [entry for entry in entries if not (entry.intended or entry.warning in written)]
         is_urgent = fails or any(entry.kind is Unchecked.PROPERTY for entry in new)
-        for line in format_not_checked(new, fails):
+        for line in format_not_checked(new, verbose=True):
             self.writer.write_warning(line, is_urgent)
+        if fails:
+            self.writer.write_warning("\n".join(format_strict_failure(new)), is_urgent)
 
     def check_postconditions(self, found: Failure | None) -> int:
         """Evaluates them where `check` does not: after a violation, a limit or a simulation."""

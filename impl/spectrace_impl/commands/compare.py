@@ -10,6 +10,7 @@ from spectrace.core.interface.commands import (
     Size,
     derive_flags,
     is_stdout,
+    reword,
     split_commas,
 )
 from spectrace.experiments.commands.sweep import TABLES
@@ -39,6 +40,7 @@ FLAGS = [
     Flag("--detector FILE", "Allow the settings to run this Python file.", kind=list[Path]),
     TABLES,
     Flag("--store FILE", "Keep the runs in this file, and run only new ones.", kind=Path),
+    reword("verbose", "Also print all that was not checked."),
 ]
 
 
@@ -70,6 +72,11 @@ def command(
     )
     aside = any(is_stdout(path, printer.json) for path in output or ())
     result, lines = run_and_save(
-        plan, lambda bar: run_comparison(plan, jobs, store, bar), output or (), strict, resume_hint
+        plan,
+        lambda bar: run_comparison(plan, jobs, store, bar),
+        output or (),
+        strict,
+        resume_hint,
+        verbose=printer.verbose,
     )
     return printer.print(result, aside, lines)

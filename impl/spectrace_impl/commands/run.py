@@ -19,7 +19,7 @@ from spectrace.core.interface.commands import (
 )
 from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.loading import model_of
-from spectrace.core.interface.reports import format_not_checked, mark_intended
+from spectrace.core.interface.reports import DeclaredIn, format_not_checked, mark_intended
 from spectrace_impl.runtime.detector import check_used, takes_detector
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
 
@@ -32,6 +32,7 @@ ONLY_SIMULATED = ("clients", "bug", "faults", "timers")
 FLAGS = [
     reword("spec", "A path, `-`, or the name of a shipped protocol."),
     SHARED["sizes"]._replace(parse=None),  # the folder of a cluster keeps them as they were written
+    reword("verbose", "Also print all that was not checked."),
     Flag("--nodes N", "Nodes per kind of process (default: the instance's).", least=1),
     Flag("--simulate", "Simulate time, network and disks in one thread."),
     Flag(
@@ -123,7 +124,7 @@ def command(
         keywords["timers"] = parse_timers(keywords["timers"])
         result = run(**keywords, sizes=definitions)
         idle = list_idle([("--record-size", record_size != RECORD_SIZE, "real nodes")])
-        result.omissions += mark_intended(idle, keywords.get("not_checked", ()))
+        result.omissions += mark_intended(idle, keywords.get("not_checked", ()), DeclaredIn.FLAG)
         return printer.print(result, aside)
     for name in ONLY_SIMULATED:
         if keywords.get(name):
@@ -161,13 +162,16 @@ def command(
     defaults = {"seed": 0, "workload": "store"}
     idle = list_idle((f"--{n}", keywords.get(n, x) != x, "--simulate") for n, x in defaults.items())
     entries = [] if summary.exit else summary.check.not_checked + idle
-    entries = mark_intended(entries, keywords.get("not_checked", ()) if options.check else ["*"])
+    declared = keywords.get("not_checked", ()) if options.check else [x.title for x in entries]
+    entries = mark_intended(entries, declared, DeclaredIn.FLAG)
     fails_strictly = keywords["strict"] and not all(entry.intended for entry in entries)
     code = int(Exit.UNKNOWN if fails_strictly else summary.exit)
     if printer.json:
         print_json({**summary.to_json(), "exit": code, "not_checked": [x.data() for x in entries]})
     else:
-        print_lines([*summary.lines(), *format_not_checked(entries, fails_strictly)], aside)
+        print_lines(
+            [*summary.lines(), *format_not_checked(entries, fails_strictly, printer.verbose)], aside
+        )
     return code
 
 

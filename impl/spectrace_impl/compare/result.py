@@ -139,7 +139,7 @@ class Comparison(Sweep):
 
     # ── output ──
 
-    def lines(self) -> list[str]:
+    def lines(self, verbose: bool = False) -> list[str]:
         lines = [self.plan.title]
         for title, cells in self.tables():
             lines += ["", title, *_format_table(cells)]
@@ -152,7 +152,7 @@ class Comparison(Sweep):
             verdict = row["verdict"].replace("_", " ")
             text = row["message"] or row["verdict"]
             lines += ["", f"{row['spec']}: {verdict}: {text}", f"  {row['repeated_by']}"]
-        return [*lines, "", self._format_totals()]
+        return lines + self._format_ending(verbose)
 
     def data(self) -> dict[str, Any]:
         compared = [self._row_data(*row) for row in self._rows()]

@@ -122,7 +122,7 @@ class RecordAnswer(Validated):
         files = ", ".join(self.traces)
         body += self._explain()
         report = Report(spec, files, self.verdict, claim, details, (), body, self.place)
-        report.not_checked = self.format_not_checked()
+        report.not_checked = self.format_not_checked(verbose)
         return report
 
     def _explain(self) -> list[str]:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, ClassVar
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.escaping import printable
 from spectrace.core.base.exits import VERDICTS, Exit
-from spectrace.core.base.not_checked import NotChecked, format_not_checked
+from spectrace.core.base.not_checked import NotChecked, format_not_checked, format_strict_failure
 from spectrace.core.base.thread_stack import deepen_methods
 
 if TYPE_CHECKING:
@@ -78,9 +78,13 @@ class CommandResult:
             return False
         return not all(entry.intended for entry in self.not_checked)
 
-    def format_not_checked(self) -> list[str]:
+    def format_not_checked(self, verbose: bool = False) -> list[str]:
         """`not_checked` as lines of the text."""
-        return format_not_checked(self.not_checked, self.fails_strictly)
+        return format_not_checked(self.not_checked, self.fails_strictly, verbose)
+
+    def format_strict_failure(self) -> list[str]:
+        """The last lines of `format_not_checked`, for a report that has other text in between."""
+        return format_strict_failure(self.not_checked) if self.fails_strictly else []
 
     def not_checked_data(self) -> list[dict[str, Any]]:
         """`not_checked` as JSON."""

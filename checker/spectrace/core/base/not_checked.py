@@ -2,20 +2,28 @@
 
 A command enters everything that it was given in an `Account`, and marks what it has demonstrably
 used. The rest is the result's `not_checked`. So code that forgets an item reports it.
+
+A user accepts an entry by a *declaration* such as `not_checked "action Reset"`, which makes it
+*intended*. A report explains each other entry, and sums the intended ones up in one line. A bare
+kind or a wildcard also covers entries that its author has never seen, so that line counts them.
 """
 
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from enum import StrEnum
 from typing import Any
 
 from spectrace.core.base.escaping import one_line
-from spectrace.core.base.fast_dataclass import asdict, dataclass, field, replace
+from spectrace.core.base.fast_dataclass import dataclass, field, replace
 
-MAX_SUBJECTS = 8  # that one line of text names; JSON has all
-MAX_DECLARATIONS = 3  # that the line of `--strict` shows
+MAX_SUBJECTS = 8  # that one line of text names without --verbose
+MAX_NAMES_WIDTH = 300  # likewise, their characters; a log can have keys of any length
+LINE_WIDTH = 78  # of an indented line of a report
+INTENDED = "not checked, as intended"
+PLURALS = {"property": "properties", "states": "states", "switch": "switches"}
 # Up to a comma that is outside quotes and brackets.
 DECLARATION = r"""(?:"[^"]*"|'[^']*'|\([^)]*\)|\[[^]]*]|\{[^}]*}|[^,])+"""
 
@@ -44,6 +52,18 @@ class Unchecked(StrEnum):
     VARIABLE = "variable"
 
 
+class DeclaredIn(StrEnum):
+    """The places for declarations, each of which has its own syntax."""
+
+    INSTANCE = "the instance"
+    NEW_INSTANCE = "the spec"
+    CONFIGURATION = "the configuration"
+    BINDING = "the binding"
+    DRIVER = "the driver"
+    CALL = "the call"
+    FLAG = "the command line"
+
+
 @dataclass(frozen=True)
 class NotChecked:
     """One thing that the user has supplied, and that the verdict does not cover."""
@@ -62,6 +82,12 @@ class NotChecked:
     """Has the user declared that it need not be checked?"""
     warning: str = field(default="", repr=False, compare=False)
     """Its text in the result's `warnings`, if programs look for it there."""
+    covered_by: str | None = field(default=None, repr=False, compare=False)
+    """The bare kind or wildcard that has made it intended, if no declaration names it."""
+    _declare_in: DeclaredIn | None = field(default=None, repr=False, compare=False)
+    """Where the user can declare it; None if no declaration applies to it."""
+    _declared: tuple[str, ...] = field(default=(), repr=False, compare=False)
+    """The declarations that are already in that place."""
 
     @property
     def title(self) -> str:
@@ -79,9 +105,10 @@ class NotChecked:
 
     def data(self) -> dict[str, Any]:
         """The entry as JSON."""
-        data = {**asdict(self), "kind": self.kind.value}
-        del data["warning"]
-        return data
+        keys = ["subject", "reason", "remedy", "place", "intended"]
+        if self.covered_by:
+            keys.append("covered_by")
+        return {"kind": self.kind.value, **{key: getattr(self, key) for key in keys}}
 
 
 class Account:
@@ -107,8 +134,12 @@ def split_declarations(text: str) -> list[str]:
     return [part.strip() for part in re.findall(DECLARATION, text) if part.strip()]
 
 
-def mark_intended(entries: Iterable[NotChecked], declarations: Sequence[str]) -> list[NotChecked]:
-    """Applies the user's declarations, from a binding, a driver or an instance.
+def mark_intended(
+    entries: Iterable[NotChecked],
+    declarations: Sequence[str],
+    where: DeclaredIn = DeclaredIn.INSTANCE,
+) -> list[NotChecked]:
+    """Applies the user's declarations, and notes `where` the other entries can be declared.
 
     A word that names an item, such as a field `event`, does not also stand for the kind `event`.
     """
@@ -119,39 +150,145 @@ def mark_intended(entries: Iterable[NotChecked], declarations: Sequence[str]) ->
         is_one = any(entry.matches(text) for entry in entries)  # a subject may have commas
         names += [text] if is_one else split_declarations(text)
 
-    def is_declared(entry: NotChecked) -> bool:
-        return any(entry.subject == x if x in items else entry.matches(x) for x in names)
+    def mark(entry: NotChecked) -> NotChecked:
+        matching = [x for x in names if (entry.subject == x if x in items else entry.matches(x))]
+        if not matching:
+            return replace(entry, _declare_in=where, _declared=tuple(declarations))
+        is_broad = all(
+            x != entry.subject and (x == entry.kind or x.endswith("*")) for x in matching
+        )
+        return replace(entry, intended=True, covered_by=matching[0] if is_broad else None)
 
-    return [replace(entry, intended=True) if is_declared(entry) else entry for entry in entries]
+    return [entry if entry.intended else mark(entry) for entry in entries]
 
 
-def format_not_checked(entries: Iterable[NotChecked], strict: bool = False) -> list[str]:
-    """A line for each group of entries with the same kind and reason; none without entries.
+def format_not_checked(
+    entries: Iterable[NotChecked], strict: bool = False, verbose: bool = False
+) -> list[str]:
+    """The lines of a report about these entries; none without entries.
 
     strict: whether these entries have changed the exit code.
+    verbose: give every name, and the reasons for the intended entries too.
     """
+    entries = list(entries)
+    intended = [entry for entry in entries if entry.intended]
+    if verbose:
+        lines = format_groups(entries, limit=None) + _count_covered(intended)
+    else:
+        lines = format_groups(entry for entry in entries if not entry.intended)
+        lines += [_summarise_intended(intended)] if intended else []
+    return lines + format_strict_failure(entries) if strict else lines
+
+
+def format_groups(entries: Iterable[NotChecked], limit: int | None = MAX_SUBJECTS) -> list[str]:
+    """A line for each group of entries with the same kind and reason, with up to `limit` names."""
     groups: dict[tuple[object, ...], list[NotChecked]] = {}
     for entry in sorted(entries, key=lambda entry: entry.intended):
         key = (entry.kind, entry.reason, entry.remedy, entry.intended)
         groups.setdefault(key, []).append(entry)
-    lines = [one_line(_format_group(group)) for group in groups.values()]
-    if strict:
-        titles = {x.title: None for group in groups.values() for x in group if not x.intended}
-        shown = ", ".join(f"`{title}`" for title in list(titles)[:MAX_DECLARATIONS])
-        more = " and the others" if len(titles) > MAX_DECLARATIONS else ""
-        lines.append(one_line(f"--strict: exit code 20, unless you declare {shown}{more}"))
-    return lines
+    return [one_line(_format_group(group, limit)) for group in groups.values()]
 
 
-def _format_group(group: list[NotChecked]) -> str:
+def _format_group(group: list[NotChecked], limit: int | None) -> str:
     """not checked: field ts, state.count (log.ndjson:1): read by no rule; compare them in …"""
     first = group[0]
-    subjects = list(dict.fromkeys(entry.subject for entry in group))
-    names = ", ".join(subjects[:MAX_SUBJECTS])
-    if len(subjects) > MAX_SUBJECTS:
-        names += f" and {len(subjects) - MAX_SUBJECTS:,} more"
-    what = names if names == first.kind else f"{first.kind} {names}"
+    what = _format_names(group, limit)
     if first.intended:
-        return f"not checked, as intended: {what}: {first.reason}"
+        return f"{INTENDED}: {what}: {first.reason}"
     place = f" ({first.place})" if first.place else ""
     return f"not checked: {what}{place}: {first.reason}; {first.remedy}"
+
+
+def _format_names(group: list[NotChecked], limit: int | None = None) -> str:
+    """`action Read, Write`, for entries of one kind."""
+    subjects = list(dict.fromkeys(entry.subject for entry in group))
+    names = ", ".join(subjects[:limit])
+    if limit and len(names) > MAX_NAMES_WIDTH:
+        names = f"{names[:MAX_NAMES_WIDTH]} …"
+    if limit and len(subjects) > limit:
+        names += f" and {len(subjects) - limit:,} more"
+    return names if names == group[0].kind else f"{group[0].kind} {names}"
+
+
+def _format_number(group: list[NotChecked]) -> str:
+    """`2 actions`, for entries of one kind."""
+    kind = group[0].kind
+    count = len({entry.subject for entry in group})
+    if kind in (Unchecked.DEADLOCK, Unchecked.IO):
+        return kind
+    plural = PLURALS.get(kind, f"{kind}s")
+    if kind in (Unchecked.EVENT, Unchecked.STATES, Unchecked.SWITCH):  # an entry stands for many
+        return f"some {plural}"
+    return f"{count:,} {kind if count == 1 else plural}"
+
+
+def _summarise_intended(entries: list[NotChecked]) -> str:
+    """One line with as much as fits: the reason, or else the names, or else their numbers."""
+    kinds = dict.fromkeys(entry.kind for entry in entries)
+    groups = [[entry for entry in entries if entry.kind == kind] for kind in kinds]
+    covered = "".join(f"; {count}" for count in _count_covered(entries))
+    with_reasons = "; ".join(format_groups(entries))
+    with_names = f"{INTENDED}: {'; '.join(map(_format_names, groups))}"
+    # States have no names, and the bare word would read as if none had been checked.
+    for line in [with_reasons] if Unchecked.STATES in kinds else [with_reasons, with_names]:
+        if len(line + covered) <= LINE_WIDTH:
+            return one_line(line + covered)
+    return f"{INTENDED}: {', '.join(map(_format_number, groups))}{covered} (see -v)"
+
+
+def _count_covered(entries: list[NotChecked]) -> list[str]:
+    """`"action" covers 12`, for each bare kind and wildcard."""
+    counts = Counter(entry.covered_by for entry in entries if entry.covered_by)
+    return [one_line(f'"{pattern}" covers {count:,}') for pattern, count in counts.items()]
+
+
+def format_strict_failure(entries: Iterable[NotChecked], owner: str = "") -> list[str]:
+    """The end of a report that fails `--strict`: the declarations that would make it pass.
+
+    owner: the name of the instance or configuration, if the report is about several.
+    """
+    places: dict[DeclaredIn | None, list[NotChecked]] = {}
+    for entry in entries:
+        if not entry.intended:
+            places.setdefault(entry._declare_in, []).append(entry)
+    lines = []
+    for where, group in places.items():
+        titles = list(dict.fromkeys(entry.title for entry in group))
+        if where is None:
+            lines.append(f"--strict: exit code 20; no declaration covers {', '.join(titles)}")
+            continue
+        place = f"{where} {owner}".rstrip()
+        lines.append(f"--strict: exit code 20, unless you declare in {place}:")
+        lines += [f"  {line}" for line in _write_declarations(titles, where, group[0]._declared)]
+    return [one_line(line) for line in lines]
+
+
+def _write_declarations(titles: list[str], where: DeclaredIn, present: Sequence[str]) -> list[str]:
+    """The lines to paste. A list replaces the `present` one, so it repeats those declarations."""
+    import json
+    import shlex
+
+    patterns = [_make_pattern(title, where) for title in titles]
+    if where is DeclaredIn.CONFIGURATION:
+        return [f"\\* not_checked: {pattern}" for pattern in patterns]
+    if where is DeclaredIn.FLAG:
+        return [" ".join(f"--not-checked {shlex.quote(pattern)}" for pattern in patterns)]
+    if where is DeclaredIn.INSTANCE:
+        return [f'not_checked "{pattern}"' for pattern in patterns]
+    if where is DeclaredIn.NEW_INSTANCE:
+        return ["instance default: " + ", ".join(f'not_checked "{x}"' for x in patterns)]
+    # A list of strings is the same in JSON, TOML and Python.
+    return [f"not_checked = {json.dumps([*present, *patterns], ensure_ascii=False)}"]
+
+
+def _make_pattern(title: str, where: DeclaredIn) -> str:
+    """The title, with a wildcard from the first character on that cannot be written there."""
+    unwritable = ""
+    if where in (DeclaredIn.INSTANCE, DeclaredIn.NEW_INSTANCE):
+        unwritable = '"'  # the strings of a spec have no escapes
+    elif where is DeclaredIn.CONFIGURATION and split_declarations(title) != [title]:
+        unwritable = ","
+    for position, character in enumerate(title):
+        if character == unwritable or not character.isprintable():
+            return f"{title[:position]}*"
+    return title

@@ -16,7 +16,7 @@ from urllib.parse import quote
 
 from spectrace.core.base.errors import CODES
 from spectrace.core.base.escaping import printable
-from spectrace.core.base.not_checked import Unchecked, format_not_checked
+from spectrace.core.base.not_checked import Unchecked, format_groups
 from spectrace.core.base.source import Span
 
 if TYPE_CHECKING:
@@ -77,7 +77,7 @@ def collect_findings(cases: Iterable[Case], strict: bool = False) -> Iterator[Ci
             span = Span(int(line), 1, int(line), 1) if line.isdecimal() else None
             rule = "caveat" if entry.kind is Unchecked.ALGORITHM else "not-checked"
             level = "error" if strict else "warning"
-            (text,) = format_not_checked([entry])
+            (text,) = format_groups([entry])
             yield CiFinding(rule, level, case.title, text, file if span else case.file, span)
 
 
@@ -130,7 +130,7 @@ def junit(cases: Sequence[Case], strict: bool = False) -> str:
                 xml.SubElement(case, kind, message=message).text = printable(c.text)
             if c.status == "skipped":
                 xml.SubElement(case, "skipped", message="slow" if c.instance else "not tested")
-            if lines := format_not_checked(c.not_checked):
+            if lines := format_groups(c.not_checked):
                 xml.SubElement(case, "system-out").text = printable("\n".join(lines))
     xml.indent(root)
     return (
@@ -142,7 +142,7 @@ def _apply_strictness(case: Case) -> Case:
     """A pass with an entry that is not intended counts as an error."""
     if case.status in OUTCOMES or not case.unintended:
         return case
-    return replace(case, status="unknown", problems=format_not_checked(case.unintended))
+    return replace(case, status="unknown", problems=format_groups(case.unintended))
 
 
 # SARIF

@@ -11,7 +11,7 @@ from spectrace.core.base import arguments
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked
 from spectrace.core.base.styled_text import Text
 from spectrace.core.checking.loading import LoadOptions, TlaKeywords, choose_loader
 from spectrace.core.checking.options import find_end, loading_within, shorten_limits
@@ -95,14 +95,17 @@ class Scenarios(CommandResult):
             lines.append(report.make_title(*presenter.names, presenter.format_sizes(verbose)))
             lines += _format_verdict(outcome, presenter.file, verbose)
             if outcome is self.found[-1]:
-                lines += [Text(f"  {line}") for line in self.format_not_checked()]
+                lines += [
+                    Text(f"  {line}")
+                    for line in format_not_checked(self.not_checked, verbose=verbose)
+                ]
             if is_single or not outcome.expected:
                 lines += _format_trace(presenter, outcome)
         if not is_single:
             expected = sum(outcome.expected for outcome in self.found)
             summary = f"{expected} of {len(self.found)} scenarios as declared"
             lines += [Text(""), Text(summary, report.BAD if self.exit else report.GOOD)]
-        return to_lines(lines)
+        return to_lines(lines) + self.format_strict_failure()
 
     def data(self) -> dict[str, Any]:
         pairs = zip(self.presenters, self.found, strict=True)

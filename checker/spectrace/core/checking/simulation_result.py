@@ -166,7 +166,7 @@ class Simulation(CommandResult):
         details += format_bugs(result.internal_errors)
         lines = self.report.format_heading(headline, verbose)
         lines += [Text(f"  {line}") for line in details]
-        lines += [Text(f"  {line}") for line in self.format_not_checked()]
+        lines += [Text(f"  {line}") for line in self.format_not_checked(verbose)]
         lines += self.report.format_warnings()
         if files:
             last = f" … {files[-1]}" if len(files) > 1 else ""

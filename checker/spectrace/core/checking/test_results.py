@@ -10,7 +10,12 @@ from spectrace.core.base import arguments, spec_files
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.escaping import one_line
 from spectrace.core.base.exits import Exit
-from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked
+from spectrace.core.base.not_checked import (
+    NotChecked,
+    Unchecked,
+    format_not_checked,
+    format_strict_failure,
+)
 from spectrace.core.base.styled_text import Text
 from spectrace.core.checking import ci_reports
 from spectrace.core.checking.loading import LoadOptions, PlusCalChoice
@@ -103,8 +108,12 @@ class Tests(CommandResult):
             lines.append(
                 Text(f"left out: {files} that {verb} not begin with `protocol`, such as {example}")
             )
-        lines += map(Text, format_not_checked(self._list_unmatched(), self.fails_strictly))
-        return [*lines, Text(", ").join([*counts, Text(f"{self.total:.1f} s")])]
+        lines += map(Text, format_not_checked(self._list_unmatched(), verbose=True))
+        lines.append(Text(", ").join([*counts, Text(f"{self.total:.1f} s")]))
+        if self.fails_strictly:
+            for case in self._list_reported():
+                lines += map(Text, format_strict_failure(case.not_checked, case.title))
+        return lines
 
     def data(self) -> dict[str, Any]:
         return {
@@ -206,7 +215,7 @@ def format_case(case: Case, verbose: bool = False) -> list[Text]:
     details = [one_line(problem) for problem in case.problems]
     if case.found == "holds" and (scope := _format_scope(case)):
         details.insert(0, scope)
-    details += format_not_checked(case.not_checked)
+    details += format_not_checked(case.not_checked, verbose=verbose)
     if case.status == "FAIL" and case.file and case.line and not case.diagnostics:
         details.append(f"--> {one_line(case.file)}:{case.line}")
     if case.counterexample:

@@ -191,7 +191,7 @@ def run_case(
                 break
         if case.status == "ok":
             entries = [_describe_count(name, case) for name in sorted(counts)]
-            case.not_checked += mark_intended(entries, checked.intended)
+            case.not_checked += mark_intended(entries, checked.intended, checked.declared_in)
     except (Exception, KeyboardInterrupt) as error:  # the other instances are still tested
         if not (case.problems and isinstance(error, LIMIT_ERRORS)):
             _record_error(case, error)

@@ -75,7 +75,7 @@ GROUPS = {  # the headings of `--help`; a command's own flag goes where one of i
         Flag("--time-limit TIME", "Stop after this time: 30s, 2m, 1h.", parse=parse_duration),
         Flag("--not-checked NAME", "Declare that this need not be checked.", kind=list[str]),
         Flag("--strict", "Exit with 20 if something was not checked, unless intended."),
-        Flag("--verbose -v", "Also print defaults, timings and the audit's details."),
+        Flag("--verbose -v", "Also print defaults, timings, the audit and every omission."),
         Flag("--json", "Print one JSON object instead of text."),
     ],
     OTHER_FLAGS: [

@@ -13,8 +13,10 @@ if TYPE_CHECKING:
     from spectrace.core.base.escaping import escape_controls, one_line, printable, write_stderr
     from spectrace.core.base.not_checked import (
         Account,
+        DeclaredIn,
         NotChecked,
         Unchecked,
+        format_groups,
         format_not_checked,
         mark_intended,
     )

@@ -14,7 +14,13 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.fast_dataclass import asdict
-from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
+from spectrace.core.base.not_checked import (
+    DeclaredIn,
+    NotChecked,
+    Unchecked,
+    format_not_checked,
+    mark_intended,
+)
 from spectrace.core.base.source import LINES_PER_MODULE
 from spectrace.core.base.stops import format_bugs, recording_bugs
 from spectrace.core.base.styled_text import Text
@@ -67,6 +73,11 @@ class SearchReport(CommandResult, ABC):
 
     @property
     @abstractmethod
+    def declared_in(self) -> DeclaredIn:
+        """Where the user can add to `intended`."""
+
+    @property
+    @abstractmethod
     def intended(self) -> Sequence[str]:
         """What the instance or configuration declares as `not_checked`."""
 
@@ -79,8 +90,8 @@ class SearchReport(CommandResult, ABC):
         """The verdict's line without its first word."""
 
     @abstractmethod
-    def format_checked(self, by_name: bool) -> str:
-        """The properties, by name or by number."""
+    def format_checked(self, verbose: bool) -> str:
+        """The names of the properties. Only a very long list needs `verbose` to be complete."""
 
     @abstractmethod
     def format_states(self) -> str:
@@ -148,7 +159,7 @@ class SearchReport(CommandResult, ABC):
             entries += [x for x in self.list_omissions() if (x.kind, x.subject) not in known]
         if not self.checks_deadlock and self.result.verdict is not Verdict.DEADLOCK:
             entries.append(NO_DEADLOCK)
-        return mark_intended(dict.fromkeys(entries), self.intended)
+        return mark_intended(dict.fromkeys(entries), self.intended, self.declared_in)
 
     def format_warnings(self) -> text.Lines:
         """Those that do not repeat an entry of `not_checked`."""
@@ -189,10 +200,12 @@ class SearchReport(CommandResult, ABC):
         details = [*self._list_details(verbose), *format_bugs(self.result.internal_errors)]
         lines = self.format_heading(self.headline(), verbose)
         lines += [Text(f"  {line}") for line in details]
-        lines += [Text(f"  {line}") for line in self.format_not_checked()]
+        lines += [
+            Text(f"  {line}") for line in format_not_checked(self.not_checked, verbose=verbose)
+        ]
         lines += self.format_warnings()
         lines += [Text("  also ") + report.headline() for report in reports]
-        return lines + body
+        return lines + body + [Text(f"  {line}") for line in self.format_strict_failure()]
 
     def title(self, defaults: bool = True) -> Text:
         """`two_phase_commit · small (RM = 3)`"""
@@ -245,19 +258,13 @@ class SearchReport(CommandResult, ABC):
         if not verbose and not self.has_failed:
             counts = self.list_counts()
             if audit and audit.states:
-                audited = (
-                    "all states" if audit.complete else text.format_count(audit.states, "state")
-                )
-                counts.append(f"{audited} audited")
+                counts.append("all states audited" if audit.complete else "a sample audited")
             yield ", ".join([*counts, text.format_seconds(self.total)])
 
     def _list_scope(self, verbose: bool) -> Iterator[str]:
         result = self.result
         if result.verdict is Verdict.HOLDS:
-            checked = f"checked: {self.format_checked(by_name=True)}"
-            if not verbose and len(checked) + 2 > text.COLUMNS:
-                checked = f"checked: {self.format_checked(by_name=False)}"
-            yield checked
+            yield f"checked: {self.format_checked(verbose)}"
         if result.verdict is Verdict.UNKNOWN and result.stopped_by:
             depth = "" if result.depth_first else f" to depth {result.depth}"
             yield f"no violation in {self.format_states()}{depth}"
@@ -283,7 +290,7 @@ class SearchReport(CommandResult, ABC):
     def make_captions(self) -> dict[str, Any]:
         """The texts above a diagram."""
         facts = [self.format_sizes(), *self._list_scope(True), ", ".join(self.list_counts())]
-        facts += self.format_not_checked()
+        facts += self.format_not_checked(verbose=True)
         return {
             "title": " · ".join(self.names),
             "claim": self.headline().plain,

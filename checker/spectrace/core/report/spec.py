@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import VERDICTS, Exit
 from spectrace.core.base.fast_dataclass import dataclass, field
-from spectrace.core.base.not_checked import NotChecked
+from spectrace.core.base.not_checked import DeclaredIn, NotChecked
 from spectrace.core.base.source import LINES_PER_MODULE
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.base.styled_text import Text
@@ -157,6 +157,10 @@ class SpecReport(SearchReport):
         return text.format_view(self.instance) if self.result.viewed else None
 
     @property
+    def declared_in(self) -> DeclaredIn:
+        return self.instance.declared_in
+
+    @property
     def intended(self) -> Sequence[str]:
         return self.instance.intended
 
@@ -183,8 +187,8 @@ class SpecReport(SearchReport):
     def format_claim(self) -> str:
         return text.format_claim(self.instance, self.result)
 
-    def format_checked(self, by_name: bool) -> str:
-        return text.format_properties(self.instance, self.deadlock, by_name)
+    def format_checked(self, verbose: bool) -> str:
+        return text.format_properties(self.instance, self.deadlock, verbose)
 
     def format_states(self) -> str:
         return verdicts.format_states(self.instance, self.result)

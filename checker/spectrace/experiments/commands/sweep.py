@@ -23,6 +23,7 @@ FLAGS = [
         kind=Path,
     ),
     Flag("--retry", "Repeat the runs that failed."),
+    reword("verbose", "Also print all that was not checked."),
 ]
 
 
@@ -55,5 +56,6 @@ def command(
         strict,
         resume_hint="run the same command to resume",
         title=Path(file).stem,
+        verbose=printer.verbose,
     )
     return printer.print(result, aside, lines)

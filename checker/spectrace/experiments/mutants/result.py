@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.exits import Exit
-from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
+from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked, mark_intended
 from spectrace.core.interface.reports import Text
 from spectrace.core.report import text as report
 from spectrace.core.report.account import NO_DEADLOCK, list_omitted_properties
@@ -67,7 +67,7 @@ class Weakening(CommandResult):
             entries.append(NotChecked(Unchecked.STATES, "states", reason, "raise --max-states"))
         if not self.checks_deadlock:
             entries.append(NO_DEADLOCK)
-        return mark_intended(entries, self.instance.intended)
+        return mark_intended(entries, self.instance.intended, self.instance.declared_in)
 
     @property
     def verdict_exit(self) -> int:
@@ -144,9 +144,12 @@ class Weakening(CommandResult):
             for verdict, heading in SURVIVOR_HEADINGS.items():
                 sections[heading] = [trial for trial in self.trials if trial.verdict == verdict]
         lines = [self._format_title(verbose), *self._format_summary()]
+        lines += [f"  {line}" for line in format_not_checked(self.not_checked, verbose=verbose)]
         for heading, trials in sections.items():
             lines += self._format_section(heading, trials, None if verbose else MAX_LISTED)
-        return to_lines([*lines, "", title, *self._format_properties()])
+        return to_lines(
+            [*lines, "", title, *self._format_properties(), *self.format_strict_failure()]
+        )
 
     def _format_title(self, defaults: bool) -> Text:
         name = self.instance.model.name
@@ -172,7 +175,6 @@ class Weakening(CommandResult):
             yield f"  {conditions}"
         if self.stopped_by:
             yield f"  stopped by {report.STOPS[self.stopped_by]}"
-        yield from (f"  {line}" for line in self.format_not_checked())
 
     def _format_section(
         self, title: str, trials: list[MutantOutcome], most: int | None

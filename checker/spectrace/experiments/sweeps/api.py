@@ -10,7 +10,7 @@ from pathlib import Path
 
 from spectrace.core.interface.errors import Exit, arguments
 from spectrace.core.interface.loading import RELEASES
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import DeclaredIn, NotChecked, Unchecked, mark_intended
 from spectrace.core.interface.runtime import count_cores, perf_counter
 from spectrace.experiments.sweeps.kind import OMISSIONS, Row, SweepRun, format_value
 from spectrace.experiments.sweeps.plan import SweepPlan, hash_spec, key_of, read_plan
@@ -104,7 +104,9 @@ def _read_omissions(row: Row) -> list[NotChecked]:
     if row[OMISSIONS] is None and row["exit"] == Exit.OK:
         reason = "an earlier release has stored it without what it left out"
         return [NotChecked(Unchecked.RESULT, row["spec"], reason, "name a new --store")]
-    return [NotChecked(**{**x, "kind": Unchecked(x["kind"])}) for x in row[OMISSIONS] or ()]
+    entries = [NotChecked(**{**x, "kind": Unchecked(x["kind"])}) for x in row[OMISSIONS] or ()]
+    is_tla = ".tla" in row["repeated_by"]
+    return mark_intended(entries, (), DeclaredIn.CONFIGURATION if is_tla else DeclaredIn.INSTANCE)
 
 
 def _find_released_keys(plan: SweepPlan, release: str) -> dict[str, str]:

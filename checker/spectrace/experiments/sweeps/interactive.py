@@ -25,6 +25,7 @@ def run_and_save(
     strict: bool,
     resume_hint: str,
     title: str = "",
+    verbose: bool = False,
 ) -> tuple[Sweep, list[str]]:
     """Runs a plan and writes its output files; returns the result and the lines to print.
 
@@ -44,4 +45,4 @@ def run_and_save(
     result.strict = strict
     files = [name for path in outputs for name in result.save(path)]
     notes = [f"wrote {name}" for name in files if name != "-"]
-    return result, result.lines() + notes
+    return result, result.lines(verbose) + notes

@@ -13,7 +13,12 @@ import msgspec
 
 from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.files import is_dir, spec_files
-from spectrace.core.interface.reports import CommandResult, NotChecked, format_count
+from spectrace.core.interface.reports import (
+    CommandResult,
+    NotChecked,
+    format_count,
+    format_not_checked,
+)
 from spectrace.experiments.sweeps import table
 from spectrace.experiments.sweeps.kind import FAILED, Row
 from spectrace.experiments.sweeps.plan import SweepPlan
@@ -61,7 +66,10 @@ class Sweep(CommandResult):
         """Titles and cells, with repetitions aggregated."""
         return table.build_tables(self.rows, table.figures_of(self.plan))
 
-    def lines(self) -> list[str]:
+    def verbose(self) -> list[str]:
+        return self.lines(verbose=True)
+
+    def lines(self, verbose: bool = False) -> list[str]:
         lines = [self.plan.title] if self.plan.title else []
         for title, cells in self.tables():
             shown = cells[: MAX_LINES + 1]
@@ -80,7 +88,11 @@ class Sweep(CommandResult):
             if row["verdict"] not in FAILED and row.get("exit") == Exit.BUG:
                 problem = "a bug in spectrace has left this result without its audit or a hint"
                 lines += ["", f"{row['verdict']}: {problem}", f"  {row['repeated_by']}"]
-        return [*lines, "", *self.format_not_checked(), self._format_totals()]
+        return lines + self._format_ending(verbose)
+
+    def _format_ending(self, verbose: bool) -> list[str]:
+        lines = ["", *format_not_checked(self.not_checked, verbose=verbose), self._format_totals()]
+        return lines + self.format_strict_failure()
 
     def _format_totals(self) -> str:
         totals = format_count(len(self.rows), "run")

@@ -112,7 +112,7 @@ class Scores(ReportedResult):
             *section("rejected far from the change:", list(map(_example, self._farthest()))),
         ]
         files = ", ".join(self.traces)
-        account = self.format_not_checked()
+        account = self.format_not_checked(verbose)
         return Report(self.spec, files, self.verdict, claim, [cost], body=body, not_checked=account)
 
     def _list_weak_fields(self) -> list[str]:

@@ -47,7 +47,7 @@ class Report:
     def lines(self) -> list[str]:
         lines: list[Text | str] = [text.make_title(self.spec, self.files, ""), self.headline]
         lines += [truncate(line, MAX_WIDTH) for line in indent(self.details)]
-        lines += [truncate(line, 2 * MAX_WIDTH) for line in indent([*self.not_checked])]
+        lines += indent([*self.not_checked])  # in full, since it may be text to paste
         lines += text.format_warnings(truncate(warning, MAX_WIDTH) for warning in self.warnings)
         lines += [truncate(line, MAX_WIDTH) for line in self.body]
         if self.place:

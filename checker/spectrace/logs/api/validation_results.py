@@ -11,7 +11,7 @@ from spectrace.core.interface.reports import (
     NotChecked,
     Unchecked,
     format_count,
-    format_not_checked,
+    format_groups,
     format_seconds,
     truncate,
 )
@@ -207,9 +207,9 @@ class LogReport(Validated):
         warnings = self._list_other_warnings()
         if self.diagnosis and not verbose:  # it needs the room; ignored lines may be the cause
             entries = [x for x in self.not_checked if not x.intended or x.kind is Unchecked.EVENT]
-            account = [truncate(line, COLUMNS - 2) for line in format_not_checked(entries)]
+            account = [truncate(line, COLUMNS - 2) for line in format_groups(entries)]
         else:
-            account = self.format_not_checked()
+            account = self.format_not_checked(verbose)
         report = Report(
             spec, files, self.verdict, self._claim(), details, warnings, body, self.place, account
         )

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from spectrace.core.interface.reports import (
     Account,
+    DeclaredIn,
     NotChecked,
     Unchecked,
     format_count,
@@ -29,11 +30,15 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
         if result.verdict == "accept":  # otherwise the rest of the log may have used them
             entries += [*_list_arguments(result), *_list_rules(result), *_list_clock(result)]
     declared = [*result.binding.not_checked, *result.validation.instance.intended]
-    entries = mark_intended([*entries, *_list_other_spec(result)], declared)
+    where = DeclaredIn.BINDING
+    if not result.binding.text:  # an ITF file or a TLA+ model needs no binding
+        where = getattr(result.validation.instance, "declared_in", DeclaredIn.CONFIGURATION)
+    entries = mark_intended([*entries, *_list_other_spec(result)], declared, where)
     if result.verdict == "accept" and not result.events:
         reason = "no line of the log was checked"
         entry = NotChecked(Unchecked.EVENT, NO_EVENT, reason, "log some, or narrow `ignore`")
-        entries += mark_intended([entry], [x for x in declared if NO_EVENT in x])  # not by its kind
+        # Its kind does not declare it.
+        entries += mark_intended([entry], [x for x in declared if NO_EVENT in x], where)
     return entries
 
 

@@ -8,6 +8,7 @@ from typing import Any
 from spectrace.core.interface.machine import NEEDS_CHECK, Coverage
 from spectrace.core.interface.reports import (
     CommandResult,
+    DeclaredIn,
     NotChecked,
     Unchecked,
     format_count,
@@ -91,7 +92,9 @@ class Seen(CommandResult):
             if name not in skipped:
                 remedy = f"leave it to `spectrace check`, and {DECLARE}"
                 entries.append(NotChecked(Unchecked.PROPERTY, name, NEEDS_CHECK, remedy, place))
-        return mark_intended(entries, [*self._options.intended, *self._model.machine.intended])
+        return mark_intended(
+            entries, [*self._options.intended, *self._model.machine.intended], DeclaredIn.CALL
+        )
 
     @property
     def verdict(self) -> str:  # type: ignore[override]
@@ -113,10 +116,13 @@ class Seen(CommandResult):
         """A page with the source of the spec, in which these are marked."""
         return self.coverage.draw()
 
-    def lines(self) -> list[str]:
+    def verbose(self) -> list[str]:
+        return self.lines(verbose=True)
+
+    def lines(self, verbose: bool = False) -> list[str]:
         steps = f"{format_count(self.steps, 'step')} of {self.spec}"
         lines = [f"{self.verdict.upper()}: {steps}, {self.rejected:,} rejected"]
-        lines += [f"  {line}" for line in self.format_not_checked()]
+        lines += [f"  {line}" for line in self.format_not_checked(verbose)]
         for rejection in self.rejections[:1]:
             lines += rejection.text.split("\n")
         return lines + self.coverage.lines()

@@ -11,10 +11,11 @@ from typing import Any
 from spectrace.core.interface.errors import VERDICTS, Exit, format_bugs
 from spectrace.core.interface.reports import (
     CommandResult,
+    DeclaredIn,
     NotChecked,
     Text,
     format_count,
-    format_not_checked,
+    format_groups,
     format_seconds,
     mark_intended,
     name_failure,
@@ -91,7 +92,7 @@ class TlaProof(CommandResult):
 
     @property
     def not_checked(self) -> list[NotChecked]:
-        return mark_intended(self.omissions, self.configured.intended)
+        return mark_intended(self.omissions, self.configured.intended, DeclaredIn.CONFIGURATION)
 
     @property
     def verdict(self) -> Verdict:  # type: ignore[override]
@@ -199,7 +200,7 @@ class TlaProof(CommandResult):
         if verbose and self.translated.audit:
             yield from map(self.restore_names, self.translated.audit.lines())
         yield from format_bugs(self.translated.internal_errors)
-        yield from self.format_not_checked()
+        yield from self.format_not_checked(verbose)
 
     def lines(self) -> list[str]:
         return to_lines(self._format(verbose=False))
@@ -275,7 +276,7 @@ class TlaProof(CommandResult):
 
         diagram = (self.counterexample or self.cti or self.configured).picture()
         diagram.claim = self.lines()[1]
-        diagram.facts = [*self._list_scope(), *self.format_not_checked()]
+        diagram.facts = [*self._list_scope(), *self.format_not_checked(verbose=True)]
         diagram.begin = CTI_HEADING if self.cti else diagram.begin
         return render_diagram(diagram, form)
 
@@ -299,7 +300,7 @@ class TlaProof(CommandResult):
             "within_bound": bool(self.theorem.constraints),
             "deadlock_checked": options.deadlock,
             "theorem": asdict(self.theorem),
-            "scope": [*self._list_scope(), *format_not_checked(self.not_checked)],
+            "scope": [*self._list_scope(), *format_groups(self.not_checked)],
             "not_checked": self.not_checked_data(),
             "missing_assumptions": self.missing_assumptions,
             "found_lemmas": [] if is_partial else self._list_definitions(),

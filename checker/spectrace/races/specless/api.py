@@ -8,7 +8,7 @@ from types import ModuleType
 from typing import Any
 
 from spectrace.core.interface.errors import arguments, require_posix
-from spectrace.core.interface.reports import Unchecked
+from spectrace.core.interface.reports import DeclaredIn, Unchecked
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.api import keeping_random_state
@@ -118,7 +118,7 @@ def race(
         runner = RaceRunner(searcher.player, options, started, len(calls), schedules, searcher)
         runner.result.has_invariant = invariant is not None
         runner.search(store)
-    runner.result.declare_intended(not_checked)
+    runner.result.declare_intended(not_checked, DeclaredIn.CALL)
     return runner.result
 
 

@@ -10,6 +10,7 @@ from typing import Any
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.reports import (
     CommandResult,
+    DeclaredIn,
     NotChecked,
     Text,
     TraceNamer,
@@ -76,7 +77,10 @@ class Run(CommandResult):
         """The properties that were not checked in every state, and actions that were not tried."""
         return self.omissions
 
-    def lines(self) -> list[str]:
+    def verbose(self) -> list[str]:
+        return self.lines(verbose=True)
+
+    def lines(self, verbose: bool = False) -> list[str]:
         outcome = self.outcome
         instance = self.plan.nodes.instance
         counts = [format_count(outcome.steps, "step")]
@@ -91,7 +95,7 @@ class Run(CommandResult):
             f"  {', '.join(counts)}; seed {outcome.seed}{bug}",
         ]
         lines += [f"  {name} was reached by step {n:,}" for name, n in outcome.witnesses.items()]
-        lines += [f"  {line}" for line in self.format_not_checked()]
+        lines += [f"  {line}" for line in self.format_not_checked(verbose)]
         if self.recorded:
             lines.append(f"  recorded in {self.recorded}")
         taken = outcome.steps - len(self.plan.addresses)  # without the starts of the nodes
@@ -204,12 +208,16 @@ def result_of(
         trace = TraceNamer(plan.nodes.instance).trace(shadow.make_trace())
     reason = "it was not evaluated" if shadow else "switched off by --no-check"
     omissions = list_unchecked_properties(plan.nodes.instance, shadow, reason)
-    omissions = mark_intended(omissions, intended if shadow else ["*"])
-    omissions += mark_intended(outcome.omissions, [*intended, *plan.nodes.instance.intended])
+    omissions = mark_intended(
+        omissions, intended if shadow else [x.title for x in omissions], DeclaredIn.FLAG
+    )
+    omissions += mark_intended(
+        outcome.omissions, [*intended, *plan.nodes.instance.intended], DeclaredIn.FLAG
+    )
     untried = list_untried_actions(
         plan, outcome.counts, outcome.answered, outcome.seconds, omissions
     )
-    omissions += mark_intended(untried, intended)
+    omissions += mark_intended(untried, intended, DeclaredIn.FLAG)
     return Run(
         verdict,
         property=finding.name if finding and verdict == "violated" else None,

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
+from spectrace.core.base.not_checked import DeclaredIn, NotChecked, Unchecked, mark_intended
 from spectrace.core.engines import results
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.models.labelled_scenarios import follow_labels
@@ -78,7 +78,7 @@ class TlaPresenter(Presenter):
         self.display = self.report.display
         self.names = self.report.names
         self.caveat = self.report.caveat
-        self.omissions = mark_intended(model.omissions, model.intended)
+        self.omissions = mark_intended(model.omissions, model.intended, DeclaredIn.CONFIGURATION)
         self.file = model.sources[0].name
 
     def list_unapplied(self) -> list[NotChecked]:
@@ -89,7 +89,7 @@ class TlaPresenter(Presenter):
             NotChecked(Unchecked.CONFIGURATION, formula.name, reason, "list it in `not_checked`")
             for formula in filter(None, (*model.bounds, model.view, model.symmetry))
         ]
-        return mark_intended([*entries, *model.omissions], model.intended)
+        return mark_intended([*entries, *model.omissions], model.intended, DeclaredIn.CONFIGURATION)
 
     # ── traces ──
 

@@ -31,7 +31,10 @@ TERMINAL_OVERRIDES = {"FORCE_COLOR", "TTY_COMPATIBLE"}
 WRAP_INDENT = 4  # the extra indentation of continuation lines
 MIN_COLUMNS = 24  # lines are not wrapped to fewer columns
 # Quoted source and locations, and the steps of a trace, which `spectrace scenario` reads back.
-UNBROKEN = compile_on_use(r" *\d* \|| *--> |\S+:\d+: | *\d+  \w")
+UNBROKEN = compile_on_use(
+    r" *\d* \|| *--> |\S+:\d+: | *\d+  \w"
+    r"| *(--|\\\* |instance default: )?not[-_]checked"  # a declaration to paste
+)
 WORD = compile_on_use(r"\S+(?: = \S+)?")
 CLEAR_LINE = "\r\x1b[2K"
 

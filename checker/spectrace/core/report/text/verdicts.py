@@ -30,6 +30,7 @@ if TYPE_CHECKING:
     from spectrace.core.spec.typed.model import Expect
 
 SAMPLED_FROM = 1 << 22  # with more states, the engine measures sizes on a sample of them
+MAX_PROPERTIES = 20  # that a pass names without --verbose
 DEADLOCK = "no action is enabled"
 STOPS = {  # by `Result.stopped_by`
     "states": "the state limit",
@@ -89,31 +90,30 @@ def format_unknown(result: Result, states: str) -> str:
     return f"{describe_stop(result)}{remark}; no violation in {states} to depth {result.depth}"
 
 
-def format_properties(instance: Instance, deadlock: bool, by_name: bool = True) -> str:
+def format_properties(instance: Instance, deadlock: bool, verbose: bool = True) -> str:
     """Everything that was checked: `Safe, 2 lemmas; Done reachable; no deadlock`."""
     names = [p.name for p in instance.properties if p.kind not in ("reachable", "lemma")]
     names += [refinement.name for refinement in instance.refinements]
     names += temporal_property_names(instance)
-    asserted = [join_properties(names, by_name)] if names else []
+    asserted = [join_properties(names, verbose)] if names else []
     if lemmas := sum(p.kind == "lemma" for p in instance.properties):
         asserted.append(format_count(lemmas, "lemma"))
     parts = [", ".join(asserted)] if asserted else []
     if reachable := [p.name for p in instance.properties if p.kind == "reachable"]:
-        goals = ", ".join(reachable) if by_name else format_count(len(reachable), "goal")
-        parts.append(f"{goals} reachable")
-    if by_name:
-        for scenario in instance.scenarios:
-            parts.append(f"{scenario.name} {'possible' if scenario.possible else 'impossible'}")
-    elif instance.scenarios:
-        parts.append(format_count(len(instance.scenarios), "scenario"))
+        parts.append(f"{join_properties(reachable, verbose)} reachable")
+    for word, possible in (("possible", True), ("impossible", False)):
+        if scenarios := [each.name for each in instance.scenarios if each.possible == possible]:
+            parts.append(f"{join_properties(scenarios, verbose)} {word}")
     if deadlock:
         parts.append("no deadlock")
     return "; ".join(parts) or "no property"
 
 
-def join_properties(names: list[str], by_name: bool) -> str:
-    """`Safe, Live`, or `2 properties`."""
-    return ", ".join(names) if by_name or len(names) < 2 else f"{len(names):,} properties"
+def join_properties(names: list[str], verbose: bool) -> str:
+    """`Safe, Live`. Unless `verbose`, a very long list ends in `and 9 more`."""
+    if verbose or len(names) <= MAX_PROPERTIES:
+        return ", ".join(names)
+    return f"{', '.join(names[:MAX_PROPERTIES])} and {len(names) - MAX_PROPERTIES:,} more"
 
 
 def claim_failure(result: Result) -> str:

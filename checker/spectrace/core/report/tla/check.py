@@ -11,7 +11,7 @@ from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import VERDICTS, Exit
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.base.not_checked import NotChecked
+from spectrace.core.base.not_checked import DeclaredIn, NotChecked
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
@@ -167,6 +167,10 @@ class TlaReport(SearchReport):
         return self.model.view.name if self.model.view else None
 
     @property
+    def declared_in(self) -> DeclaredIn:
+        return DeclaredIn.CONFIGURATION
+
+    @property
     def intended(self) -> Sequence[str]:
         return self.model.intended
 
@@ -213,12 +217,12 @@ class TlaReport(SearchReport):
             return f"in {self.format_states()}, not exhaustive"
         return f"all {self.format_states('reachable state')}, exhaustive"
 
-    def format_checked(self, by_name: bool) -> str:
+    def format_checked(self, verbose: bool) -> str:
         model = self.model
         if model.init is None:
             return text.format_count(len(model.assumptions), "assumption")
         names = list(dict.fromkeys(formula.name for formula in model.properties))
-        parts = [join_properties(names, by_name), "no deadlock" if model.check_deadlock else ""]
+        parts = [join_properties(names, verbose), "no deadlock" if model.check_deadlock else ""]
         return "; ".join(filter(None, parts)) or "no property"
 
     def format_states(self, noun: str = "state") -> str:

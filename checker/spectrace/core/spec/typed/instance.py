@@ -7,6 +7,7 @@ from functools import cached_property
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
+from spectrace.core.base.not_checked import DeclaredIn
 from spectrace.core.spec.typed import ir, ranks, types
 from spectrace.core.spec.typed.build import elem, fit
 from spectrace.core.spec.typed.model import (
@@ -215,6 +216,11 @@ class Instance:
         """What its declaration lists as `not_checked`."""
         declaration = self.model.instances.get(self.name)
         return declaration.intended if declaration else ()
+
+    @property
+    def declared_in(self) -> DeclaredIn:
+        """Where the user can add to `intended`."""
+        return DeclaredIn.INSTANCE if self.name in self.model.instances else DeclaredIn.NEW_INSTANCE
 
     @property
     def sorts(self) -> dict[str, int]:

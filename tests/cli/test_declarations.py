@@ -1,0 +1,67 @@
+"""How reports sum up what is intended, and the declarations that `--strict` offers."""
+
+import random
+import shlex
+import tomllib
+from pathlib import Path
+
+import pytest
+
+import spectrace
+from spectrace.core.base.not_checked import (
+    DeclaredIn,
+    NotChecked,
+    Unchecked,
+    format_not_checked,
+    format_strict_failure,
+    mark_intended,
+    split_declarations,
+)
+
+ACTIONS = [NotChecked(Unchecked.ACTION, f"Retry{n}", "never happens", "fix it") for n in range(12)]
+READERS = {
+    DeclaredIn.INSTANCE: lambda line: line.split('"')[1:2],
+    DeclaredIn.CONFIGURATION: lambda line: split_declarations(line.partition(":")[2]),
+    DeclaredIn.BINDING: lambda line: tomllib.loads(line)["not_checked"],
+    DeclaredIn.FLAG: lambda line: shlex.split(line)[1::2],
+}
+
+
+def test_bare_kinds_and_wildcards_are_counted() -> None:
+    entries = mark_intended(ACTIONS, ["Retry1*", "action", "Retry0"])
+    (line,) = format_not_checked(entries)
+    assert '12 actions; "Retry1*" covers 3; "action" covers 8' in line
+    assert [entry.data().get("covered_by") for entry in entries[:3]] == [None, "Retry1*", "action"]
+    assert '"action" covers 8' in format_not_checked(entries, verbose=True)
+
+
+@pytest.mark.parametrize("declarations", [[], ["action"]])
+def test_verbose_shows_every_name(declarations: list[str]) -> None:
+    entries = mark_intended(ACTIONS, declarations)
+    assert "Retry11" not in format_not_checked(entries)[0]
+    assert "Retry11: never happens" in format_not_checked(entries, verbose=True)[0]
+
+
+@pytest.mark.parametrize("where", READERS)
+def test_any_subject_can_be_declared_as_offered(where: DeclaredIn) -> None:
+    draw = random.Random(1)
+    for _ in range(300):
+        subjects = ["".join(draw.choices("ab ,'\"\\()[*é\n", k=5)) + "z" for _ in range(3)]
+        entries = [NotChecked(Unchecked.RULE, subject, "", "") for subject in subjects]
+        _, *lines = format_strict_failure(mark_intended(entries, [], where))
+        declarations = [name for line in lines for name in READERS[where](line)]
+        assert all(entry.intended for entry in mark_intended(entries, declarations)), lines
+
+
+def test_an_offered_list_keeps_the_present_declarations() -> None:
+    entries = mark_intended(ACTIONS[:2], ["Retry0"], DeclaredIn.DRIVER)
+    assert format_strict_failure(entries)[-1] == '  not_checked = ["Retry0", "action Retry1"]'
+
+
+def test_a_spec_without_an_instance_is_offered_one(tmp_path: Path) -> None:
+    file = tmp_path / "idle.spec"
+    text = "protocol idle\nvar x: bool = false\nterminal: true\naction Never\n    require x\n"
+    file.write_text(text)
+    offered = spectrace.check(file, engine="python", strict=True).lines()[-1]
+    file.write_text(f"{text}{offered.strip()}\n")
+    assert spectrace.check(file, engine="python", strict=True).exit == 0
