@@ -196,7 +196,8 @@ except AttributeError:
 
 
 def test_starting_python_imports_little(python: Path, tmp_path: Path) -> None:
-    """The .pth file runs whenever Python starts, so it may import nothing."""
+    """Python reads the .pth file whenever it starts, and would run a line with `import`."""
+    assert "import" not in (installed.packages(python.parents[1]) / "spectrace.pth").read_text()
     loaded = run_in([python, "-c", "import sys; print(*sys.modules)"], tmp_path).stdout.split()
     ours = {name for name in loaded if name.startswith("spectrace")}
     without = run_in(

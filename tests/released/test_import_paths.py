@@ -11,13 +11,12 @@ import spectrace
 from spectrace import compat
 from spectrace.spec.typed import cache_keys
 
-INSIDE_SPECTRACE = [old for old in compat.MOVED if old.startswith("spectrace.")]
 
-
-@pytest.mark.parametrize("old", INSIDE_SPECTRACE)
-def test_an_old_name_gives_the_present_module(old):
-    present = importlib.import_module(compat.MOVED[old])
-    assert dir(importlib.import_module(old)) == dir(present)
+def test_an_old_name_gives_the_present_module():
+    for old, present in compat.MOVED.items():
+        if f"spectrace{old}" not in compat.PUBLIC:
+            module = importlib.import_module(old, "spectrace")
+            assert dir(module) == dir(importlib.import_module(present, "spectrace")), old
 
 
 @pytest.mark.parametrize(
