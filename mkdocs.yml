@@ -113,5 +113,6 @@ nav:
   - Internals:
       - Contributing: CONTRIBUTING.md
       - architecture.md
+      - internals/search.md
       - internals/proofs.md
       - Design decisions: decisions/README.md

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 import re
 import runpy
 from pathlib import Path
@@ -143,3 +144,15 @@ def test_the_diagram_in_the_readme_is_up_to_date() -> None:
     generate = runpy.run_path(str(ROOT / "tests" / "generate_docs.py"))
     committed = generate["DIAGRAM"].read_text(encoding="utf-8")
     assert committed == generate["draw_readme_example"](), "run: python tests/generate_docs.py"
+
+
+def test_the_route_of_a_search_names_functions_that_exist(pytestconfig) -> None:
+    text = (pytestconfig.rootpath / "docs/internals/search.md").read_text(encoding="utf-8")
+    stops = re.findall(r"`([\w.]+)`\s+in\s+`([\w/]+\.py)`", text)
+    assert len(stops) == text.count(".py`")
+    for name, file in stops:
+        node = ast.parse((pytestconfig.rootpath / "checker/spectrace/core" / file).read_bytes())
+        for part in name.split("."):
+            defined = {getattr(child, "name", None): child for child in node.body}
+            assert part in defined, f"{file} has no {name}"
+            node = defined[part]

@@ -96,7 +96,9 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     Unable = UnsupportedError
     Unanswered = NoReplyError
 
-_EXPORTS = {  # the public names of each module, which is imported when one is first used
+# The public names of each module, which is imported when one of them is first used. They are not
+# read from the imports above, since that needs `re`, and sys.path may not be in order yet.
+_EXPORTS = {
     "spectrace.core.base.command_result": ["CommandResult"],
     "spectrace.core.base.errors": [
         "AssumptionFails",
@@ -167,8 +169,7 @@ if not TYPE_CHECKING:  # a type checker that sees `__getattr__` accepts every na
     def __getattr__(name: str) -> object:
         if name not in _HOME:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        import importlib
-
+        from spectrace.core.base.lazy import import_name
         from spectrace.core.system import IS_WINDOWS, POSIX_COMMANDS
 
         # only the call fails, so `import *` works
@@ -176,7 +177,7 @@ if not TYPE_CHECKING:  # a type checker that sees `__getattr__` accepts every na
             from spectrace.core.base.exits import require_posix
 
             return lambda *_, **__: require_posix(f"spectrace.{name}")
-        value = getattr(importlib.import_module(_HOME[name]), _RENAMED.get(name, name))
+        value = import_name(_HOME[name], _RENAMED.get(name, name))
         globals()[name] = value
         return value
 

@@ -114,6 +114,7 @@ def test_every_code_has_a_case() -> None:
     [
         ("A = 1", "needs `==`"),
         ("A == 1 != 2", "inequality"),
+        ("A == !TRUE /\\ 1 != 2", "write `~`"),
         ("A == IF TRUE THEN 1", "ELSE"),
         ("A == {1, 2,}", "comma"),
         ("A == [<<1>> EXCEPT [1] = 2]", "EXCEPT !"),
@@ -125,6 +126,13 @@ def test_syntax_errors_have_a_hint(line: str, hint: str) -> None:
     (error,) = raised.value.diagnostics
     assert error.span.line == 4
     assert hint in error.hint
+
+
+@pytest.mark.parametrize("entry", ["CONSTRAINT n <= 2", "INVARIANT n \\in S", "INVARIANT Ok(1)"])
+def test_a_formula_in_a_configuration_has_a_hint(entry: str) -> None:
+    with pytest.raises(SpecErrors) as raised:
+        load("Test.tla", text=module_text("VARIABLE n"), config_text=entry)
+    assert "define it in the module" in raised.value.diagnostics[0].hint
 
 
 def test_usage_errors(tmp_path: Path) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from importlib import import_module
 from typing import Any, AnyStr, cast
 
 
@@ -22,30 +21,45 @@ def compile_on_use(pattern: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
     return cast("re.Pattern[AnyStr]", _LazyPattern(pattern, flags))
 
 
+# Parsing the files with `ast` would add to the start of every command.
+COMMENT = compile_on_use(r"#.*")
 # an import below `if TYPE_CHECKING:`, with its module and its names
 IMPORT = compile_on_use(r"^    from (\S+) import (?:\(([^)]*)\)|(.*))", re.MULTILINE)
 
 
 def import_on_use(module: str, file: str) -> Callable[[str], Any]:
-    """The `__getattr__` of a module, for the names that it imports for the type checker."""
+    """The `__getattr__` of a module, for the names that `file` imports for the type checker.
+
+        if TYPE_CHECKING:
+            from spectrace.core.base.errors import UsageError
+        else:
+            __getattr__ = import_on_use(__name__, __file__)
+
+    Editors and mypy follow the ordinary import. At run time, it is read from the text of the file,
+    and is made when somebody asks for `UsageError`.
+    """
     origins = _read_imports(file)
 
     def get(name: str) -> Any:
         if name not in origins:
             raise AttributeError(f"module {module!r} has no attribute {name!r}")
-        home, original = origins[name]
-        try:
-            return getattr(import_module(home), original)
-        except AttributeError:
-            return import_module(f"{home}.{original}")
+        return import_name(*origins[name])
 
     return get
+
+
+def import_name(module: str, name: str) -> Any:
+    """Does `from module import name`, for use in a `__getattr__`."""
+    try:
+        return getattr(__import__(module, fromlist=[name]), name)
+    except AttributeError as error:  # Python would take it for a missing name, and drop it
+        raise ImportError(f"cannot import {name!r} from {module!r}: {error}") from error
 
 
 def _read_imports(file: str) -> dict[str, tuple[str, str]]:
     """For each name, its module and its name there."""
     with open(file, encoding="utf-8") as source:
-        imports = IMPORT.findall(source.read())
+        imports = IMPORT.findall(COMMENT.sub("", source.read()))
     origins = {}
     for home, in_parentheses, on_one_line in imports:
         for item in (in_parentheses or on_one_line).split(","):

@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING
 from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
+    from spectrace.core.base import graphs
+
     # Steps
     from spectrace.core.engines.labels import StepLabel
     from spectrace.core.models.machine import (

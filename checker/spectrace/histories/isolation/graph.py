@@ -8,10 +8,11 @@ without two anti-dependencies in a row remain (Cerone and Gotsman, *Analysing sn
 
 from __future__ import annotations
 
-from collections import defaultdict, deque
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterator
 from heapq import heapify, heappop, heappush
 
+from spectrace.core.interface.machine import graphs
 from spectrace.histories.isolation.anomalies import (
     READ_COMMITTED,
     SNAPSHOT_ISOLATION,
@@ -71,18 +72,7 @@ class DependencyGraph:
 
     def find_path(self, first: int, last: int, nodes: Collection[int]) -> list[int]:
         """A shortest path within a strongly connected component."""
-        previous = {first: first}
-        queue = deque([first])
-        while last not in previous:
-            node = queue.popleft()
-            for target in self.edges[node]:
-                if target in nodes and target not in previous:
-                    previous[target] = node
-                    queue.append(target)
-        path = [last]
-        while path[-1] != first:
-            path.append(previous[path[-1]])
-        return path[::-1]
+        return graphs.find_path(first, last, lambda n: filter(nodes.__contains__, self.edges[n]))
 
     def sort(self, priority: Callable[[int], int] = int) -> list[int] | None:
         """The nodes in topological order, by priority where it is free; None for a cycle."""
@@ -106,7 +96,7 @@ class DependencyGraph:
         """The anomaly with the shortest cycle, if there is a cycle."""
         best: list[Dependency] = []
         visits = 0
-        for component in find_components(self.edges, self.edges.__getitem__):
+        for component in graphs.find_components(self.edges, self.edges.__getitem__, min_size=2):
             for start in sorted(node for node in component if node % 2 == 0):
                 if best and (len(best) == 2 or visits > MAX_VISITS):
                     return name_cycle(best, len(best) == 2)
@@ -147,34 +137,3 @@ class DependencyGraph:
                 yield from self._dependencies(target)
             else:
                 yield target, edge
-
-
-def find_components(
-    nodes: Iterable[int], successors: Callable[[int], Iterable[int]]
-) -> Iterator[set[int]]:
-    """The strongly connected components with more than one node (Gabow's path-based algorithm)."""
-    position: dict[int, int] = {}  # in `stack`; -1 once the node's component is known
-    stack: list[int] = []
-    roots: list[int] = []
-    for first in list(nodes):
-        path = [] if first in position else [(first, iter(successors(first)))]
-        while path:
-            node, targets = path[-1]
-            if node not in position:
-                position[node] = len(stack)
-                roots.append(len(stack))
-                stack.append(node)
-            for target in targets:
-                if target not in position:
-                    path.append((target, iter(successors(target))))
-                    break
-                while 0 <= position[target] < roots[-1]:
-                    roots.pop()
-            else:
-                path.pop()
-                if roots[-1] == position[node]:
-                    component = set(stack[roots[-1] :])
-                    del stack[roots.pop() :]
-                    position.update(dict.fromkeys(component, -1))
-                    if len(component) > 1:
-                        yield component

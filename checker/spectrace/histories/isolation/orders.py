@@ -13,9 +13,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from itertools import chain, combinations, pairwise
 
+from spectrace.core.interface.machine import graphs
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.histories.isolation.anomalies import Anomaly
-from spectrace.histories.isolation.graph import DependencyGraph, find_components
+from spectrace.histories.isolation.graph import DependencyGraph
 from spectrace.histories.isolation.runs import Edge, OpenOrders, Run, TooManyOrders
 from spectrace.histories.isolation.transactions import Transaction
 
@@ -41,7 +42,11 @@ def order_runs(
         for a, b in pairwise([*group, group[0]]):
             for source, target in map(graph.ends, a.precede(b)):
                 possible[source].append(target)
-    parts = list(find_components(possible, lambda n: chain(graph.edges[n], possible.get(n, ()))))
+    parts = list(
+        graphs.find_components(
+            possible, lambda n: chain(graph.edges[n], possible.get(n, ())), min_size=2
+        )
+    )
     part_of = {node: index for index, part in enumerate(parts) for node in part}
     groups_by_part: dict[int, list[list[Run]]] = defaultdict(list)
     for group in groups:

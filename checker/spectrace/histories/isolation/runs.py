@@ -16,8 +16,9 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 from typing import Any, Self
 
+from spectrace.core.interface.machine import graphs
 from spectrace.histories.isolation.anomalies import Dependency
-from spectrace.histories.isolation.graph import DependencyGraph, find_components
+from spectrace.histories.isolation.graph import DependencyGraph
 from spectrace.histories.isolation.transactions import Transaction
 
 MAX_ROUNDS = 150
@@ -156,7 +157,8 @@ class OpenOrders:
 
 def _list_cycles(graph: DependencyGraph, edges: Collection[Edge]) -> Iterator[list[int]]:
     """For each of these edges that lies on a cycle, the nodes of a shortest one."""
-    components = find_components([source for source, _ in edges], graph.edges.__getitem__)
+    sources = [source for source, _ in edges]
+    components = graphs.find_components(sources, graph.edges.__getitem__, min_size=2)
     component_of = {node: component for component in components for node in component}
     for source, target in edges:
         if target in component_of.get(source, ()):

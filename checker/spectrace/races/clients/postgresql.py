@@ -23,6 +23,7 @@ from functools import partial
 from typing import Any
 from weakref import WeakKeyDictionary, WeakSet
 
+from spectrace.core.interface.machine import graphs
 from spectrace.drivers.aio.watchdog import deferring_interrupt
 from spectrace.races.findings import Limit
 from spectrace.races.statements import describe
@@ -287,12 +288,8 @@ def _has_mixed_deadlock(readings: dict[Server, Waits]) -> bool:
 
 def _find_cycles(waits: Waits) -> set[int]:
     """The backends that wait for themselves."""
-    found = set()
-    for pid, holders in waits.items():
-        reached: set[int] = set()
-        while holders:
-            reached |= holders
-            holders = {other for each in holders for other in waits.get(each, ())} - reached
-        if pid in reached:
-            found.add(pid)
-    return found
+    return {
+        pid
+        for pid, holders in waits.items()
+        if pid in graphs.reachable_from(holders, lambda other: waits.get(other, ()))
+    }

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import hashlib
+import re
 from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path
@@ -17,7 +18,8 @@ from spectrace.core.report.diagrams.text import Line, escape_markup, render_line
 # Printable width and height in pixels, and the name in CSS.
 PAPERS = ((700, 1000, "portrait"), (1020, 660, "landscape"), (1500, 990, "A3 landscape"))
 MIN_PRINT_SCALE = 0.6  # below this scale, larger paper is used
-SVG_STYLE = ".told { font-size: 13px } .title { font-size: 16px; font-weight: 600 }"
+SVG_STYLE = """.told { font-size: 13px } .title { font-size: 16px; font-weight: 600 }
+.canvas { fill: var(--back) } .cycle-bar { stroke: var(--byz); stroke-width: 3 }"""
 
 
 @cache
@@ -114,16 +116,28 @@ def print_css(width: float, height: float = 0) -> str:
     return f":root{{--zoom:{scale:.3f}}}@page{{size:{paper};margin:10mm}}"
 
 
+def _resolve_colours(sheet: str) -> str:
+    """Writes the light colours into a style sheet, for renderers that lack CSS variables.
+
+    Those draw black for a `var()`, even after a plain value, but they skip `@media` rules.
+    """
+    light = dict(reversed(re.findall(r"(--\w+): (#\w+)", sheet)))  # these are defined first
+    rules = sheet[sheet.index("\n\n") :]
+    plain = re.sub(r"var\((--\w+)\)", lambda use: light.get(use[1], use[0]), rules)
+    return f"{plain}\n@media (prefers-color-scheme: dark) {{\n{sheet}\n}}"
+
+
 def svg_document(
     width: float, height: float, title: str, elements: Iterable[str], style: str = ""
 ) -> str:
     """Builds an SVG file. `style` follows the common style sheet."""
     size = f'width="{width:g}" height="{height:g}" viewBox="0 0 {width:g} {height:g}"'
+    sheet = read_asset("colours.css") + SVG_STYLE + style
     lines = [
         f'<svg xmlns="http://www.w3.org/2000/svg" xml:space="preserve" {size} role="img">',
         f"<title>{escape_markup(title)}</title>",
-        f"<style>{read_asset('colours.css')}{SVG_STYLE}{style}</style>",
-        '<rect width="100%" height="100%" style="fill: var(--back)"/>',
+        f"<style>{_resolve_colours(sheet)}</style>",
+        '<rect width="100%" height="100%" class="canvas"/>',
         *elements,
         "</svg>",
     ]

@@ -48,7 +48,7 @@ def render_svg(diagram: Diagram) -> str:
     bottom = lanes_top + layout.height
     if diagram.loop is not None and diagram.ending:  # a bar beside the steps of the cycle
         bar = f"M6 {lanes_top + layout.rows[diagram.loop].bottom + 6:g}V{bottom + 14:g}"
-        elements.append(f'<path d="{bar}" style="stroke: var(--byz); stroke-width: 3"/>')
+        elements.append(f'<path d="{bar}" class="cycle-bar"/>')
         elements += svg_text(MARGIN, bottom + LINE_HEIGHT, [[("y", diagram.ending)]])
         bottom += 28
     if diagram.why:

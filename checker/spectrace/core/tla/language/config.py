@@ -39,6 +39,7 @@ _KEYWORDS = frozenset([*_SINGLE, *_PLURALS, *_PLURALS.values(), "_POSSIBLE", *_U
 _TOKEN = re.compile(rf"\\\*.*|\(\*|{STRING}|<-|-?\w+|\\[a-zA-Z]+|[-+*/^%&|@<>:.#$?~]+|\S")
 _EMBEDDED = compile_on_use(r"^-{4,}\s*CONFIG\s+(\w+)\s*-{4,}\s*$(.*?)(?:^====|\Z)", re.M | re.S)
 _INTENDED = re.compile(r"\\\*\s*not_checked:(.*)")  # a comment, so that TLC can read the file
+_FORMULA_HINT = "a formula cannot stand here: define it in the module, and give its name"
 _VALUE_HINT = (
     "a value is a number, a string, TRUE, FALSE, a model value or a set of values; for anything "
     "else, define an operator in the module and write `Name <- Operator`"
@@ -193,6 +194,8 @@ class _Parser:
             while self.in_section():
                 if keyword == "CONSTANT":
                     self.config.assignments.append(self.parse_assignment())
+                elif self.peek() != "," and not re.match(r"\w", self.peek()):
+                    raise self.expected("a name", _FORMULA_HINT)
                 else:
                     self.config.sections.setdefault(keyword, []).append(self.parse_name())
 

@@ -33,6 +33,7 @@ _UNUSUAL = compile_on_use(rf"{STRING}|[^ -~\t\n]")
 _MATHEMATICAL = compile_on_use("[¬×÷‥…‖‼⁇⁺ℕℤℝ〈〉\u2190-\u22ff\u25a0-\u25ff\u27c0-\u2aff]")
 ARROW_HINT = "functions and records are written with `|->`; `[S -> T]` is a set of functions"
 _HINTS = {
+    r"(?:^|==|=>|/\\|\\/|[(:]|\b(?:IF|THEN|ELSE|IN))\s*![\w(]": "write `~` for negation",
     r"!=": "write `#` or `/=` for inequality",
     r"^\s*\w+(\([\w\s,]*\))?\s*=[^=<>|]": "a definition needs `==`",
     r",\s*[)\]}]|,\s*>>": "remove the comma before the closing bracket",

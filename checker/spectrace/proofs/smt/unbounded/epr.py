@@ -14,6 +14,7 @@ from typing import Any
 
 import z3
 
+from spectrace.core.interface.machine import graphs
 from spectrace.core.interface.runtime import dataclass
 from spectrace.core.interface.spec import ir
 from spectrace.proofs.smt import plan as p
@@ -223,21 +224,7 @@ def find_cycles(graph: list[Edge]) -> list[list[str]]:
         successors.setdefault(edge.source, []).append(edge.target)
     seen: dict[frozenset[str], list[str]] = {}
     for edge in graph:
-        back = _shortest_path(successors, edge.target, edge.source)
-        if back is not None:
+        back = graphs.find_path(edge.target, edge.source, lambda sort: successors.get(sort, ()))
+        if back:
             seen.setdefault(frozenset(back), [edge.source, *back])
     return list(seen.values())
-
-
-def _shortest_path(successors: dict[str, list[str]], start: str, end: str) -> list[str] | None:
-    """A shortest path, both ends included."""
-    paths = [[start]]
-    visited = {start}
-    for path in paths:
-        if path[-1] == end:
-            return path
-        for sort in dict.fromkeys(successors.get(path[-1], [])):
-            if sort not in visited:
-                visited.add(sort)
-                paths.append([*path, sort])
-    return None
