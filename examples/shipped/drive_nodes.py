@@ -55,7 +55,8 @@ def manual_simulator(bug):
 
 
 class Nodes(Driver):
-    not_checked = ("property",)  # `spectrace check` decides them
+    # A whole kind, since this class serves any spec; `spectrace check` decides its properties.
+    not_checked = ("property",)
     bug = None  # a name that `spectrace run --bug` takes
 
     def setup(self):

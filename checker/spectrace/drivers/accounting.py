@@ -9,7 +9,14 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from spectrace.core.interface.machine import NEEDS_CHECK, Key, ModelError, Property, StepTable
+from spectrace.core.interface.machine import (
+    NEEDS_CHECK,
+    Key,
+    ModelError,
+    Property,
+    StepTable,
+    list_other_requests,
+)
 from spectrace.core.interface.reports import Account, NotChecked, Unchecked
 from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
 from spectrace.drivers.assertions import list_used_names
@@ -34,6 +41,7 @@ def list_unused(result: DriveResult, player: Player, has_threads: bool) -> list[
         for entry in graph.spec.list_omissions():
             account.supply(entry)
     _enter_members(account, graph.methods)
+    _enter_requests(account, player, result.reproduced is not None)
     _enter_comparisons(account, result, player)
     for entry in result.not_checked:  # it says more
         account.use(entry.kind, entry.subject)
@@ -67,8 +75,31 @@ def _enter_refusals(
         account.supply(replace(entry, intended=True))
     if player.refusals and "refused" not in result.phases:
         how = "drive it without `threads`, too" if has_threads else "allow more time"
-        reason = "no message was delivered that no handler accepts"
+        reason = "the code got no input that the spec refuses"
         account.supply(NotChecked(Unchecked.ACTION, REFUSED, reason, f"{how}, or {DECLARE}"))
+    methods = player.graph.methods
+    unfired = methods.late_timers - methods.skipped - player.evidence.late_timers
+    for name in sorted(signature.name for signature in unfired):
+        remedy = f"choose an instance in which another step disables it, or {DECLARE}"
+        account.supply(NotChecked(Unchecked.ACTION, f"late {name}", "never fired late", remedy))
+
+
+def _enter_requests(account: Account, player: Player, is_replay: bool) -> None:
+    methods = player.graph.methods
+    service = methods.requests.service if methods.requests else None
+    followed = service.requests if service else {}
+    how = "add a `@request` method (for a program, `requests` in its answer to `hello`)"
+    entries = list(list_other_requests(methods.spec.source, followed, how))
+    if service and not is_replay:  # a trace need not have a reply to each request
+        entries += service.list_omissions()
+    for name in sorted(s.name for s in methods.requested if methods.has_method(s)):
+        reason = "its method is never called, since a request takes this action"
+        entries.append(NotChecked(Unchecked.ACTION, name, reason, "remove the method"))
+    for name in sorted(player.runtime.steps_with_values & followed.keys()):
+        reason = "what its method returns is not compared"
+        entries.append(NotChecked(Unchecked.RESULT, name, reason, "pass it to `reply` instead"))
+    for entry in entries:
+        account.supply(entry)
 
 
 def _enter_members(account: Account, methods: DriverMethods) -> None:
@@ -109,7 +140,7 @@ def _enter_comparisons(account: Account, result: DriveResult, player: Player) ->
         supply(Unchecked.EVENT, name, "give `self.network` to the code", is_ignored)
     if result.compared_messages:
         account.use(Unchecked.EVENT, *graph.spec.messages.keys() - methods.ignored_messages)
-    given = graph.taken_steps - methods.outputs - methods.returning
+    given = graph.taken_steps - methods.outputs - methods.returning - methods.requested
     for name in sorted(s.name for s in given if s.kind == "action" and RESULT in s.parameters):
         supply(Unchecked.RESULT, name, "let its method return `result` instead of taking it")
     for name in sorted(player.runtime.steps_with_values - {s.name for s in methods.returning}):

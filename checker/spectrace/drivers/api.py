@@ -11,7 +11,7 @@ from typing import Any
 
 from spectrace.core.interface.commands import load_hook
 from spectrace.core.interface.errors import UsageError, arguments, require_posix
-from spectrace.core.interface.reports import CommandResult, NotChecked, Unchecked
+from spectrace.core.interface.reports import CommandResult, DeclaredIn, NotChecked, Unchecked
 from spectrace.core.interface.runtime import limit_loading, perf_counter
 from spectrace.core.interface.search import Trace
 from spectrace.drivers.accounting import list_unused
@@ -24,11 +24,13 @@ from spectrace.drivers.models.machine import DrivenModel
 from spectrace.drivers.models.opening import open_driven, open_origin
 from spectrace.drivers.models.shapes import SCALARS
 from spectrace.drivers.player import Player
+from spectrace.drivers.process.loading import names_python_file
 from spectrace.drivers.process.opening import open_driver
 from spectrace.drivers.replay import read_script
 from spectrace.drivers.result import DriveResult
 from spectrace.drivers.runner import DriveOptions, Runner
 from spectrace.drivers.saved import DEFAULT_FOLDER, FailureStore
+from spectrace.drivers.tour_files import write_files
 
 
 @arguments.validate_arguments
@@ -54,6 +56,8 @@ def drive(
     threads: int | None = None,
     schedules: int | None = None,
     strict: bool = False,
+    config: str | Path | None = None,
+    write_tour: str | Path | None = None,
 ) -> DriveResult:
     """Takes the steps of a spec in real code, and compares the two after each step.
 
@@ -75,8 +79,8 @@ def drive(
     It plays the saved failures, then random walks, then every transition. A failure is shrunk.
 
     Args:
-        driver: A subclass of `spectrace.testing.Driver`, or "FILE.py[:Class]"; or, with `command`,
-            a spec.
+        driver: A subclass of `spectrace.testing.Driver`, or "FILE.py[:Class]"; or, with `command`
+            or `write_tour`, a spec.
         instance: The name of an instance, instead of the driver's.
         sizes: Overrides for sort sizes and parameters, besides the driver's.
         command: A program that speaks the JSON-lines protocol, and its arguments.
@@ -98,11 +102,23 @@ def drive(
     arguments.check_numbers(2, arguments.MAX_THREADS, threads=threads)
     _check_threads(threads, schedules, command, replay)
     options = DriveOptions(seed, steps, depth, tour, max_transitions, time_limit, shrink)
+    if write_tour is not None:
+        has_driver = isinstance(driver, type) or names_python_file(str(driver))
+        if has_driver or command or threads or replay is not None or not tour:
+            hint = "leave out the driver, the command, --replay, --threads and --no-tour"
+            raise UsageError("--write-tour takes only a spec, and runs no code", hint)
+        with limit_loading(time_limit):
+            spec = open_driven(driver, instance, sizes, _list_faults(faults), config=config)
+        written = write_files(spec, Path(write_tour), options, started)
+        written.add_not_checked(*_list_idle_options({"steps": steps, "seed": seed}, "write_tour"))
+        where = DeclaredIn.INSTANCE if spec.source else DeclaredIn.CONFIGURATION
+        written.declare_intended(spec.machine.intended, where)
+        return written
     warnings: list[str] = []
     with open_driver(driver, warnings, command, step_timeout, echo) as driver:
         _check_driver(driver)
         with limit_loading(time_limit):
-            spec = _load_spec(driver, instance, sizes, faults, replay)
+            spec = _load_spec(driver, instance, sizes, faults, replay, config)
         graph = InputGraph(DriverMethods(driver, spec, is_concurrent=bool(threads)))
         script = None if replay is None else read_script(spec, replay)
         fixtures = _select_fixtures(driver, fixtures or {})
@@ -182,13 +198,20 @@ def _load_spec(
     sizes: Mapping[str, int | bool | str] | None,
     faults: str | Sequence[str],
     replay: object,
+    config: str | Path | None,
 ) -> DrivenModel:
     target = driver._target
-    if not (instance or sizes or faults) and (origin := open_origin(replay)):
+    if not (instance or sizes or faults or config) and (origin := open_origin(replay)):
         return origin
-    every_fault = [x if isinstance(x, str) else ",".join(x) for x in (target.faults, faults) if x]
+    every_fault = _list_faults(target.faults, faults)
     every_size = {**(target.sizes or {}), **(sizes or {})}
-    return open_driven(target.spec, instance or target.instance, every_size, every_fault)
+    if not config:  # which replaces the driver's own configuration
+        instance = instance or target.instance
+    return open_driven(target.spec, instance, every_size, every_fault, config=config)
+
+
+def _list_faults(*given: str | Sequence[str]) -> list[str]:
+    return [x if isinstance(x, str) else ",".join(x) for x in given if x]
 
 
 def _list_parameters(method: Callable[..., Any]) -> list[inspect.Parameter]:

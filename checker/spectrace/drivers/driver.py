@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 F = TypeVar("F", bound=Callable[..., Any])
 
-MARKS = "_spectrace_steps"  # the attribute in which `action` and `on` note what a method is for
+MARKS = "_spectrace_steps"  # the attribute in which the decorators note what a method is for
 
 
 @overload
@@ -38,6 +38,21 @@ def action(*names: Any) -> Any:
     if len(names) == 1 and callable(names[0]):
         return _mark("action", ())(names[0])
     return _mark("action", names)
+
+
+@overload
+def request(method: F, /) -> F: ...
+@overload
+def request(*names: str) -> Callable[[F], F]: ...
+def request(*names: Any) -> Any:
+    """Marks the method that hands a request of the spec's `.run.toml` to the code.
+
+    The method has the request's name, unless one is given. It gets the node, if there are several
+    of its kind, then the request's arguments, and a `Reply` as `reply`.
+    """
+    if len(names) == 1 and callable(names[0]):
+        return _mark("request", ())(names[0])
+    return _mark("request", names)
 
 
 def on(*messages: str) -> Callable[[F], F]:
@@ -59,12 +74,33 @@ def _mark(kind: str, names: Sequence[str]) -> Callable[[F], F]:
     return mark
 
 
+class Reply:
+    """Reports how the code ends one request, in whichever step it does so."""
+
+    def __init__(self, number: int, replies: list[tuple[int, str, Any]]) -> None:
+        self.number = number
+        """The position of the request among those of its behaviour, from 0."""
+        self._replies = replies
+
+    def __call__(self, value: Any = None) -> None:
+        """The code answers the request with this value."""
+        self._replies.append((self.number, "ok", snapshot(value)))
+
+    def refused(self) -> None:
+        """The code says that the request has had no effect, and will have none."""
+        self._replies.append((self.number, "refused", None))
+
+    def unknown(self) -> None:
+        """The code gives the request up, although it may have an effect."""
+        self._replies.append((self.number, "unknown", None))
+
+
 @dataclass(slots=True)
 class Input:
     """A step that the test takes in the code."""
 
     kind: str
-    """"action", "handler", "crash", "stop", "loss" or "duplication"."""
+    """"action", "handler", "request", "crash", "stop", "loss" or "duplication"."""
     action: str
     """The name of the action or of the message; for a fault of a process, its kind."""
     process: str | None
@@ -80,7 +116,9 @@ class Input:
     label: str
     """The step as a trace shows it."""
     is_refused: bool = False
-    """Does it deliver a message that no handler of the spec accepts now?"""
+    """Does the spec refuse it now, as a stale message, an early request or a late timer?"""
+    reply: Reply | None = None
+    """For a request, where to report its reply."""
 
 
 @dataclass(frozen=True)
@@ -107,6 +145,8 @@ class Session:
     """The variables whose initial values the driver has read."""
     reports: list[tuple[str, tuple[Any, ...], dict[str, Any]]] = field(default_factory=list)
     """The calls of `did` that are not checked yet."""
+    replies: list[tuple[int, str, Any]] = field(default_factory=list)
+    """The replies that are not checked yet: the number of a request, a status and a value."""
 
 
 class InitialValues(Mapping[str, Any]):
@@ -149,8 +189,10 @@ class Driver(AsyncControls):
     skip: Sequence[str] = ()
     """The actions, messages and kinds of faults that the test never takes.
 
-    With "refused" or "refused Vote", it delivers a message only if a handler accepts it.
+    With "refused" or "refused Vote", it gives a message or request only if the spec accepts it.
     """
+    late_timers: Sequence[str] = ()
+    """The actions whose timers can still fire after the spec has disabled them."""
     ignored_messages: Sequence[str] = ()
     """The messages whose sending is not compared."""
     choices: Sequence[str] = ()
@@ -183,6 +225,7 @@ class Driver(AsyncControls):
         "`self.did`; set `checks_itself = True` if assertions in the code are the test"
     )
     _target: ClassVar[Target] = Target()
+    _performed_requests: ClassVar[Sequence[str]] = ()  # these go to `perform`, without a method
     _session: Session
 
     def __init_subclass__(

@@ -26,6 +26,10 @@ class Malfunction(Mismatch):
     """The code hangs or breaks down. Unlike a difference, that is wrong whatever the spec says."""
 
 
+class WrongHistory(Mismatch):
+    """Each reply is what the spec says, but together they contradict the settings' `object`."""
+
+
 class DriveWarning(UserWarning):
     """In pytest: the code agrees with the spec, but the test may have missed something."""
 

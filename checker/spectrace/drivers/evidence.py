@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from spectrace.drivers.models.machine import Signature
+
 
 @dataclass
 class Evidence:
@@ -14,13 +16,15 @@ class Evidence:
     observed_steps: int = 0
     """Those after which `observe` has returned a value."""
     results: int = 0
-    """The values that calls have returned."""
+    """The values that calls have returned, and the replies to requests."""
     ignored_results: dict[str, tuple[str, str]] = field(default_factory=dict)
     """For a method that gets its `result`: a different value that it returned, and the spec's."""
     compares_messages: bool = False
     messages: int = 0
     refused: int = 0
-    """The deliveries of messages that no handler accepts."""
+    """The inputs that the code got although the spec disables them."""
+    late_timers: set[Signature] = field(default_factory=set)
+    """The timers that have fired late."""
     outputs: int = 0
     initial_outputs: int = 0
     """Those before the first step of the test."""

@@ -14,7 +14,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import UnsupportedError, UsageError
 from spectrace.core.interface.machine import Key, search_breadth_first
-from spectrace.drivers.methods import DriverMethods
+from spectrace.drivers.methods import RESULT, DriverMethods
 from spectrace.drivers.models.machine import Label, Message, Signature
 
 MAX_INITIAL_STATES = 100_000
@@ -40,7 +40,9 @@ class AbstractInput:
     call: tuple[str, tuple[Any, ...]] | None = None
     """The driver's method and its arguments, if they are the same each time."""
     is_refused: bool = False
-    """Does it deliver a message that no handler accepts? Then it is no step of the spec."""
+    """Does the spec disable it? Then it is no step of the spec: see refusals.py."""
+    timer: Hashable = None
+    """For one of the `late_timers`: equal for the inputs that fire the same timer."""
     receipt: Receipt | None = field(init=False, default=None)
 
     def __post_init__(self) -> None:
@@ -51,6 +53,15 @@ class AbstractInput:
     @property
     def name(self) -> str:
         return self.signature.name if self.signature else self.text
+
+    @property
+    def owner(self) -> Hashable:
+        """The process that gets the input."""
+        return (self.label.signature.process, self.label.actor) if self.label else None
+
+    def is_like(self, other: AbstractInput) -> bool:
+        """Does the other input deliver the same message, or fire the same timer?"""
+        return (self.receipt, self.timer) == (other.receipt, other.timer)
 
 
 TURN = AbstractInput(None, (), "a turn of the event loop")
@@ -133,6 +144,13 @@ class InputGraph:
         self.taken_steps: set[Signature] = set()
         self._roles: dict[int, tuple[Label, AbstractInput | None]] = {}
         self._inputs: dict[Hashable, AbstractInput] = {}
+        self.calls: dict[Label, AbstractInput] = {}
+        """The input for each request that the test can make."""
+        if requests := methods.requests:
+            for label, call in requests.calls.items():
+                if requests.actions[label.signature] not in methods.skipped:
+                    text = requests.service.describe(call)
+                    self.calls[label] = AbstractInput(label, (), text, label.signature)
 
     def node(self, key: Key) -> Node:
         node = self.nodes.get(key)
@@ -141,7 +159,7 @@ class InputGraph:
         return node
 
     def classify(self, number: int) -> tuple[Label, AbstractInput | None]:
-        """The label with a number, and its input unless it is an output or skipped."""
+        """The label with a number, and its input unless it is an output, requested or skipped."""
         if number not in self._roles:
             label = self.spec.make_label(number)
             self.has_bound |= label.is_beyond
@@ -152,7 +170,7 @@ class InputGraph:
         signature = label.signature
         is_skipped = signature in self.methods.skipped
         is_skipped |= label.is_forged and "byzantine" in self.methods.driver.skip
-        if is_skipped or signature in self.methods.outputs:
+        if is_skipped or signature in self.methods.outputs or signature in self.methods.requested:
             return None
         choices = self.methods.list_dictated(signature)
         names = (*self.methods.list_given(signature), *choices)
@@ -165,7 +183,19 @@ class InputGraph:
             else:
                 text = self.spec.describe(label, choices)
             self._inputs[key] = AbstractInput(label, choices, text, signature)
+            if signature in self.methods.late_timers:
+                self._inputs[key].timer = signature, *self.list_timer_arguments(label).items()
         return self._inputs[key]
+
+    def list_timer_arguments(self, label: Label) -> dict[str, Any]:
+        """What tells the timers of one action apart: the process and the parameters."""
+        names = {"self", *label.signature.parameters} - {RESULT}
+        return {name: x.value for name, x in label.values.items() if name in names}
+
+    def find_input(self, key: Key, label: Label) -> AbstractInput | None:
+        """The input that causes a step from a state; None if the test cannot cause it."""
+        inputs = self.expand(self.node(key))
+        return next((x for x in inputs if any(own is label for own, _ in inputs[x])), None)
 
     def expand(self, node: Node) -> dict[AbstractInput, tuple[Edge, ...]]:
         """Lists the steps of a node, if that is not done yet, and returns its inputs."""
@@ -184,6 +214,11 @@ class InputGraph:
                 inputs[input] += ((label, target),)
             else:
                 inputs[input] = ((label, target),)
+        if requests := self.methods.requests:
+            labelled = [(roles[number][0], target) for number, target in edges]
+            for label, caused in requests.assign_steps(node.key, labelled):
+                if label in self.calls:
+                    inputs[self.calls[label]] = caused
         self.stored_edges += len(edges)
         node.inputs = inputs
         node.offered = tuple(inputs)

@@ -11,9 +11,11 @@ from inspect import Parameter
 from keyword import iskeyword
 from typing import Any
 
+from spectrace.core.interface.machine import read_run_table
 from spectrace.drivers.driver import MARKS, Driver, Input
 from spectrace.drivers.errors import DriverError, suggest
 from spectrace.drivers.models.machine import DrivenModel, Signature
+from spectrace.drivers.models.requests import DrivenRequests
 from spectrace.drivers.models.shapes import SCALARS
 
 WRITTEN = ("action", "handler")
@@ -24,7 +26,8 @@ FAULT_HOOKS = {"crash": "restart", "stop": "stop", "loss": "lose", "duplication"
 ACTOR = "#actor"  # sources of arguments that are no names in the spec
 MESSAGE = "#message"
 SENDER = "#sender"
-REFUSED = "refused"  # in `skip`, alone or before the name of a message
+REPLY = "#reply"
+REFUSED = "refused"  # in `skip`, alone or before the name of a message or a request
 RESULT = "result"  # the parameter of an action that stands for what its call returns
 
 
@@ -49,11 +52,18 @@ class DriverMethods:
         self.driver = driver
         self.spec = spec
         self.outputs = self.select("outputs", [s for s in spec.actions if s.kind in WRITTEN])
-        handlers = [s for s in spec.actions if s.kind == "handler"]
-        refused = {f"{REFUSED} {s.name}" for s in handlers}
+        self.requests = self._open_requests(is_concurrent)
+        self._requests = list(self.requests.actions) if self.requests else []
+        self.requested = {*filter(None, self.requests.actions.values() if self.requests else ())}
+        """The actions that the test takes by making requests."""
+        guarded = [s for s in spec.actions if s.kind == "handler"] + self._requests
+        refused = {f"{REFUSED} {s.name}" for s in guarded}
         self.skipped = self.select("skip", spec.actions, also={*FAULTS, REFUSED, *refused})
-        self.unrefused = {s for s in handlers if {REFUSED, f"{REFUSED} {s.name}"} & {*driver.skip}}
-        """The handlers that get only the messages that they accept."""
+        self.unrefused = {s for s in guarded if {REFUSED, f"{REFUSED} {s.name}"} & {*driver.skip}}
+        """The handlers and requests that get only what the spec accepts."""
+        actions = [s for s in spec.actions if s.kind == "action"]
+        self.late_timers = self.select("late_timers", actions)
+        self._check_roles()
         self.ignored_messages = frozenset(self._list_names("ignored_messages"))
         self.intended = self._list_names("not_checked")
         self.returning = {s for s in spec.actions if is_concurrent and _has_result(s)}
@@ -70,6 +80,37 @@ class DriverMethods:
 
     def _error(self, text: str, hint: str | None = None) -> DriverError:
         return DriverError(f"{self.driver.__name__}: {text}", hint)
+
+    def _open_requests(self, is_concurrent: bool) -> DrivenRequests | None:
+        members = (member for _, member in list_members(self.driver) if callable(member))
+        marks = [mark for member in members for mark in getattr(member, MARKS, ())]
+        names = [name for kind, name in marks if kind == "request"]
+        names += self.driver._performed_requests
+        if not names:
+            return None
+        if is_concurrent:
+            raise self._error("`@request` does not work with `threads`", "use `@action` methods")
+        declared = read_run_table(self.spec.source, "requests")
+        for name in names:
+            if name not in declared:
+                hint = "declare it in the `.run.toml` of a `.spec`: `spectrace docs run-settings`"
+                text = f"{self.spec.name} has no request `{name}`"
+                raise self._error(text, suggest(name, declared) if declared else hint)
+        return DrivenRequests(self.spec, dict.fromkeys(names))
+
+    def _check_roles(self) -> None:
+        """An action is started by a client, by a timer or by the code, but by only one of them."""
+        for signature in self.spec.actions:
+            name = signature.name
+            if signature in self.requested & (self.outputs | self.late_timers):
+                text = f"`{name}` is the action of a request"
+                raise self._error(text, "remove it from `outputs` and `late_timers`")
+            if signature in self.late_timers & self.outputs:
+                text = f"`{name}` is in both `late_timers` and `outputs`"
+                raise self._error(text, "the test fires a late timer, so give it a method")
+
+    def has_method(self, signature: Signature) -> bool:
+        return _key(signature) in self._bindings
 
     def _list_names(self, attribute: str) -> list[str]:
         names = getattr(self.driver, attribute)
@@ -132,7 +173,7 @@ class DriverMethods:
         return ((method, signature) for signature, (method, _) in methods.items())
 
     def _find_steps(self, method: str, kind: str, name: str) -> list[Signature]:
-        candidates = [s for s in self.spec.actions if s.kind == kind]
+        candidates = [s for s in (*self.spec.actions, *self._requests) if s.kind == kind]
         if found := find_signatures(name, candidates):
             return found
         what = "action" if kind == "action" else "handler for"
@@ -142,7 +183,7 @@ class DriverMethods:
         raise self._error(f"`{method}`: {self.spec.name} has no {what} `{name}`", hint)
 
     def _check_complete(self) -> None:
-        others = self.outputs | self.skipped
+        others = self.outputs | self.skipped | self.requested
         wanted = [s for s in self.spec.actions if s not in others and not s.is_switched_off]
         missing = [s for s in wanted if s.kind in WRITTEN and _key(s) not in self._bindings]
         if missing:
@@ -220,6 +261,7 @@ class DriverMethods:
         if binding is None:
             return self._dispatch_fault(driver, step)
         values = {ACTOR: step.actor, MESSAGE: step.message, SENDER: step.sender, **step.arguments}
+        values[REPLY] = step.reply
         args = map(values.get, binding.positional)
         if not binding.named:
             return getattr(driver, binding.method)(*args)
@@ -287,6 +329,9 @@ def _match_parameters(
         required = [ACTOR, MESSAGE]
     else:
         required = [ACTOR] * signature.has_identity + list(signature.parameters)
+    if signature.kind == "request":
+        by_name["reply"] = REPLY
+        required.append(REPLY)
     plain = [p for p in parameters if p.kind not in VARIADIC]
     sources = {p.name: by_name[p.name] for p in plain if p.name in by_name}
     remaining = [source for source in required if source not in sources.values()]
@@ -347,6 +392,8 @@ def format_definition(signature: Signature, method: str | None = None) -> str:
     if signature.kind == "handler":
         return f"def {method or 'deliver'}(self, to, message)"
     names = [python_name(name) for name in signature.parameters]
+    if signature.kind == "request":
+        names.append("reply")
     if signature.has_identity:
         actor = python_name((signature.process or "").lower())
         while actor in names or actor in signature.choices:

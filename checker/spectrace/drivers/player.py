@@ -20,7 +20,7 @@ from spectrace.core.interface.machine import Key, show_plain
 from spectrace.drivers.aio.loop import INCARNATION
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.calls import Calls, WaitingCall
-from spectrace.drivers.driver import Driver, Input, Session
+from spectrace.drivers.driver import Driver, Input, Reply, Session
 from spectrace.drivers.errors import DriverError
 from spectrace.drivers.evidence import Evidence
 from spectrace.drivers.graph import (
@@ -33,10 +33,11 @@ from spectrace.drivers.graph import (
     Situation,
 )
 from spectrace.drivers.methods import RESULT, DriverMethods
-from spectrace.drivers.models.machine import Label, Message
+from spectrace.drivers.models.machine import Label
 from spectrace.drivers.network import Mailbox
 from spectrace.drivers.observing import Observer
-from spectrace.drivers.refusals import Refusals
+from spectrace.drivers.refusals import Outstanding, Refusals
+from spectrace.drivers.serving import ServingCandidates
 from spectrace.drivers.tracking import (
     Candidates,
     CannotFollow,
@@ -131,7 +132,9 @@ class Player:
         """Does each behaviour wait for its threads and finalizers?"""
         self.refusals = Refusals.find(graph)
         self.offers_refused = False
-        """Do the situations offer the messages that no handler accepts?"""
+        """Do the situations offer the inputs that the spec refuses?"""
+        self.checks_history = True
+        """Is the history of each behaviour checked? That takes longer than its steps."""
         self.has_time_passed = False
         self.with_timers: Plan | None = None
         """The longest behaviour that has ended with timers that steps may have set."""
@@ -200,11 +203,11 @@ class _Run:
         self.inputs: list[AbstractInput] = []
         self.behaviour = Behaviour(Plan(plan.start, plan.seed, self.inputs))
         self.start = graph.starts[plan.start]
-        self.candidates = Candidates(
-            graph, player.observer, player.evidence, graph.node(self.start)
-        )
+        tracking = ServingCandidates if graph.methods.requests else Candidates
+        self.candidates = tracking(graph, player.observer, player.evidence, graph.node(self.start))
         self.waiting: list[WaitingCall] = []
-        self.past: frozenset[Message] = frozenset()  # what was sent, if refusals are offered
+        self.serving = self.candidates if isinstance(self.candidates, ServingCandidates) else None
+        self.past = Outstanding()  # only if refusals are offered
         self.given_results: dict[asyncio.Future[Any], Label] = {}
         self.observes = graph.methods.driver.observe is not Driver.observe
         self.blind_steps: set[int] = set()  # by their numbers: `observe` has returned no value
@@ -232,6 +235,8 @@ class _Run:
             self.runtime.scope.behaviour = self.behaviour
             try:
                 self._catch_failure(self._run, choose)
+                if self.serving and self.player.checks_history and self.behaviour.error is None:
+                    self._catch_failure(self.serving.check_history)
             finally:
                 self.behaviour.links = self.candidates.links
                 self._count_steps()
@@ -303,6 +308,8 @@ class _Run:
                 self.waiting = self.player.calls.follow(self.waiting, at_rest)
         self.player.has_time_passed |= runtime.now != began
         self._finish()
+        if self.serving:
+            self._await_replies(self.serving)
         for task, label in self.given_results.items():
             if task.done() and not task.cancelled() and not task.exception():
                 self._note_ignored(label, task.result())
@@ -334,9 +341,18 @@ class _Run:
             return
         self.runtime.act_as(label.actor if label.signature.process else None)
         self.runtime.scope.step = label.signature.name
+        self.player.evidence.refused += input.is_refused
+        if input.is_refused and input.timer:
+            self.player.evidence.late_timers.add(label.signature)
+        if label.signature.kind == "request":
+            self._make_request(input, label)
+            return
         if input.call:
             method, args = input.call
             task = self.runtime.step(getattr(self.driver, method), *args)
+        elif input.is_refused:  # it has no step, and hence no `result`
+            step = make_input(self.graph.methods, self.session, input, label)
+            task = self.runtime.step(self.driver.perform, step)
         elif label.signature in self.graph.methods.returning:
             step = make_input(self.graph.methods, self.session, input, label)
             task = self.runtime.step(self._perform_with_result, step)
@@ -349,7 +365,6 @@ class _Run:
             step = make_input(self.graph.methods, self.session, input, label)
             input.call = self.graph.methods.find_constant_call(step)
             task = self.runtime.step(self.driver.perform, step)
-        self.player.evidence.refused += input.is_refused
         if task is None or input.is_refused:  # its handler may wait for ever for the right moment
             return
         if self.runtime.is_being_cancelled(task):
@@ -358,6 +373,27 @@ class _Run:
             self.player.calls.ended[input] += 1
         else:
             self.waiting.append(WaitingCall(task, input, before, INCARNATION.get()))
+
+    def _make_request(self, input: AbstractInput, label: Label) -> None:
+        """An async method may go on waiting: its reply says whether it ends in time."""
+        assert self.serving
+        methods = self.graph.methods
+        step = make_input(methods, self.session, input, label)
+        step.reply = Reply(len(self.serving.made) - 1, self.session.replies)
+        if methods.has_method(label.signature):
+            self.runtime.step(methods.dispatch, self.driver, step)
+        else:
+            self.runtime.step(self.driver.perform, step)
+
+    def _await_replies(self, serving: ServingCandidates) -> None:
+        """Lets time pass after the last step, for the due replies that only a timer can bring."""
+        for _ in range(MAX_TIMERS):
+            serving.follow_late_replies(self.session)
+            if self.runtime.idle or not serving.list_unanswered():
+                break
+            self.runtime.fire_next_timer()
+        if serving.list_unanswered():
+            serving.require_replies("none comes, even if time passes")
 
     def _perform_with_result(self, step: Input) -> None:
         returned = self.driver.perform(step)
@@ -396,6 +432,8 @@ class _Run:
                 self.blind_steps.add(len(self.inputs))
         else:
             self.candidates.compare(self.session, None)
+        if self.serving and runtime.idle:
+            self.serving.require_replies("the code is idle")
         situation = self.candidates.find_situation()
         if situation.nodes[0].outputs:
             self.player.evidence.was_output_enabled = True
@@ -405,8 +443,7 @@ class _Run:
                 self.behaviour.waits.append((len(self.inputs), situation))
         if self.player.offers_refused and self.player.refusals:
             links = self.candidates.links
-            if links[0].sent:
-                self.past = self.past.union(links[0].sent)
+            self.past.update(self.inputs[-1] if self.inputs else None, links[0].sent, situation)
             return self.player.refusals.extend(situation, links, self.past)
         return situation
 

@@ -1,18 +1,32 @@
-"""Delivers the messages that the network may bring, but that no handler accepts at that moment.
+"""Gives the code the inputs that the spec disables, since the world does not read its guards.
 
-Such a delivery is no step of the spec, so the code must change and send nothing. It may drop the
-message, or keep it and handle it by itself once the spec allows that: see `Link.held`.
+A *refused input* is no step of the spec, so the code must change and send nothing. There are three:
+
+- A message that no handler accepts. With `on Vote(term)` and `require term == current`, the network
+  still brings a vote of the last term. The code may drop it, or keep it and handle it by itself
+  once the spec allows that.
+- A request that the spec holds back. With `action Read` and `require fresh`, a client still asks a
+  stale replica. The code may refuse the call, or keep it in the same way.
+- A late timer. With `action Expire(m)` and `require m in suspected`, the timer that was set for m
+  may fire after m has rejoined. A timer counts as *armed* from when its action is enabled until it
+  fires or its process fails.
+
+`Refusals.extend` adds these to the ordinary inputs of a situation, which is the set of states in
+which the code may be. An input is added only if all of these states refuse it. `tracking.py` then
+follows what the code may have kept, and `strategies.py` decides when to give which.
 """
 
 from __future__ import annotations
 
 import random
 from collections import Counter
-from collections.abc import Container, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Container, Hashable, Iterable, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from spectrace.drivers.graph import REFUSED_SUFFIX, AbstractInput, InputGraph, Node, Situation
-from spectrace.drivers.models.machine import Message
+from spectrace.drivers.models.bounds import ModelBounds
+from spectrace.drivers.models.machine import Label, Message
 from spectrace.drivers.models.receivers import Receivers
 from spectrace.drivers.models.spec import DrivenSpec
 
@@ -20,59 +34,133 @@ if TYPE_CHECKING:
     from spectrace.drivers.tracking import Link
 
 MAX_SITUATIONS = 50_000  # that are remembered
+MAX_WAITING = 2  # calls that the code keeps at one time; each multiplies the candidates
+RULES = {  # by the kind of a refused input
+    "handler": "the code has to ignore such a message, or keep it until the spec accepts it",
+    "request": "the code has to refuse such a request, or keep it until the spec takes it",
+    "action": "a timer that fires late has to change nothing",
+}
+BUSY = "its reply is not ready, or its node has another request and neither is `concurrent`"
+
+
+class Outstanding:
+    """What one behaviour has set off, and may still come: its messages and its armed timers."""
+
+    def __init__(self) -> None:
+        self.sent: frozenset[Message] = frozenset()
+        self.armed: dict[Hashable, AbstractInput] = {}
+
+    def update(self, last: AbstractInput | None, sent: Sequence[Message], now: Situation) -> None:
+        """Notes an input, the messages that it has caused, and the situation after it."""
+        if sent:
+            self.sent = self.sent.union(sent)
+        if last and last.label:
+            self.armed.pop(last.timer, None)
+            if last.label.signature.kind in ("crash", "stop"):
+                self.armed = {t: x for t, x in self.armed.items() if x.owner != last.owner}
+        self.armed.update((input.timer, input) for input in now.inputs if input.timer)
 
 
 class Refusals:
-    """Adds these deliveries to the inputs of situations."""
+    """Finds the refused inputs for one driver."""
 
-    def __init__(self, graph: InputGraph, receivers: Receivers) -> None:
+    def __init__(self, graph: InputGraph, receivers: Receivers | None) -> None:
         self.graph = graph
         self.receivers = receivers
-        self._inputs: dict[Message, list[AbstractInput]] = {}
+        """None for TLA+, which has neither messages nor requests."""
+        self._bounds = ModelBounds(receivers) if receivers else None
+        self._deliveries: dict[Message, list[AbstractInput]] = {}
+        self._refused_forms: dict[AbstractInput, AbstractInput] = {}
         self._situations: dict[Hashable, Situation] = {}
         self._tried: set[Hashable] = set()
 
     @staticmethod
     def find(graph: InputGraph) -> Refusals | None:
-        """None if every handler that the test calls accepts every message."""
-        if not isinstance(graph.spec, DrivenSpec):
-            return None
+        """The refusals of a driver; None if it has no input that the spec could refuse."""
         methods = graph.methods
-        receivers = Receivers(graph.spec, methods.skipped | methods.outputs | methods.unrefused)
-        return Refusals(graph, receivers) if receivers.handlers else None
+        receivers = None
+        if isinstance(graph.spec, DrivenSpec):
+            receivers = Receivers(graph.spec, methods.skipped | methods.outputs | methods.unrefused)
+        has_requests = any(call.signature not in methods.unrefused for call in graph.calls.values())
+        has_any = has_requests or methods.late_timers or (receivers and receivers.handlers)
+        return Refusals(graph, receivers) if has_any else None
 
-    def extend(
-        self, plain: Situation, links: Sequence[Link], past: frozenset[Message]
-    ) -> Situation:
-        """The situation with these deliveries. `past`: all that this behaviour has sent."""
+    def extend(self, plain: Situation, links: Sequence[Link], past: Outstanding) -> Situation:
+        """The situation of these candidates, with the refused inputs beside those of `plain`."""
+        # Many behaviours can share a situation, so its key has only what changes the inputs.
         has_copies = self.graph.spec.network != "set"
-        past = past if self.receivers.discards else frozenset()
-        key = (plain, past, *(link.held for link in links if has_copies))
+        sent = past.sent if self.receivers and self.receivers.discards else frozenset()
+        has_room = all(len(link.calls.waiting) < MAX_WAITING for link in links if link.calls)
+        kept = [link.held for link in links if has_copies]
+        key = (plain, sent, has_room, frozenset(past.armed.values()), *kept)
         if key not in self._situations:
             if len(self._situations) > MAX_SITUATIONS:
                 self._situations.clear()
-            first, *others = (self._list_inputs(link, past) for link in links)
+            first, *others = (self._add_messages(plain.inputs, link, sent) for link in links)
             common = set(first).intersection(*others)
-            inputs = tuple(input for input in first if input in common)
-            self._situations[key] = Situation(plain.nodes, inputs, False, {})
+            inputs = [input for input in first if input in common]
+            calls = self.graph.calls.values() if has_room else ()
+            held = [x for x in calls if all(self._is_held_back(x, link) for link in links)]
+            timers = sorted(past.armed.values(), key=lambda input: input.text)
+            late = [x for x in timers if all(self._is_late(x, node) for node in plain.nodes)]
+            inputs += map(self._mark_refused, [*held, *late])
+            self._situations[key] = Situation(plain.nodes, tuple(inputs), False, {})
         return self._situations[key]
 
-    def _list_inputs(self, link: Link, past: frozenset[Message]) -> list[AbstractInput]:
+    # ── requests and timers ──
+
+    def _mark_refused(self, input: AbstractInput) -> AbstractInput:
+        """The refused form of an input. It is made once, since inputs are compared by identity."""
+        if input not in self._refused_forms:
+            text = input.text + REFUSED_SUFFIX
+            self._refused_forms[input] = replace(input, text=text, call=None, is_refused=True)
+        return self._refused_forms[input]
+
+    def _is_held_back(self, call: AbstractInput, link: Link) -> bool:
+        methods = self.graph.methods
+        requests = methods.requests
+        assert requests and self.receivers and call.label and link.calls
+        key = link.node.key
+        if call.signature in methods.unrefused or not self.receivers.is_running(call.label, key):
+            return False
+        if call in self.graph.expand(link.node):
+            return not requests.service.admits(link.calls, requests.calls[call.label])
+        return not requests.is_beyond_model(call.label, key)
+
+    def _is_late(self, timer: AbstractInput, node: Node) -> bool:
+        label = timer.label
+        assert label
+        if any(input.timer == timer.timer for input in self.graph.expand(node)):
+            return False
+        arguments = self.graph.list_timer_arguments(label)
+        return not (self._bounds and self._bounds.disable(label, timer.name, arguments, node.key))
+
+    # ── messages ──
+
+    def _add_messages(
+        self, enabled: Sequence[AbstractInput], link: Link, sent: frozenset[Message]
+    ) -> Sequence[AbstractInput]:
+        """The enabled inputs, and the deliveries that one candidate refuses."""
+        if self.receivers is None:
+            return enabled
         node = link.node
         accepted = {input.receipt for input in self.graph.expand(node)}
         copies = self.receivers.count_arriving(node.key)
-        inputs = [*node.offered, *self._list_refused(node, copies, accepted, is_gone=False)]
-        inputs += self._list_refused(node, past - copies.keys(), accepted, is_gone=True)
-        if self.graph.spec.network == "set":
+        inputs = [*enabled, *self._list_refused(node, copies, accepted, is_gone=False)]
+        # `discard` removes a message from the spec's network, but a real one can still bring it.
+        inputs += self._list_refused(node, sent - copies.keys(), accepted, is_gone=True)
+        if self.graph.spec.network == "set":  # it delivers a message any number of times
             return inputs
         # What the code may have kept is still in the spec's network, but no longer in the real one.
         held = Counter(message for _, _, message in link.held)
-        given = {message for message, count in held.items() if count >= copies[message]}
-        return [x for x in inputs if not x.label or x.label.message not in given]
+        used_up = {message for message, count in held.items() if count >= copies[message]}
+        return [x for x in inputs if not x.label or x.label.message not in used_up]
 
     def _list_refused(
         self, node: Node, messages: Iterable[Message], accepted: Container[object], is_gone: bool
     ) -> list[AbstractInput]:
+        """The deliveries of these messages that can happen, and are not among the `accepted`."""
+        assert self.receivers
         refused = [
             input
             for message in messages
@@ -84,41 +172,56 @@ class Refusals:
         return sorted(refused, key=lambda input: input.text)  # sets have no repeatable order
 
     def _list_deliveries(self, message: Message) -> list[AbstractInput]:
-        if message not in self._inputs:
-            self._inputs[message] = [
+        """A refused input for each process to which a message can go."""
+        assert self.receivers
+        if message not in self._deliveries:
+            self._deliveries[message] = [
                 AbstractInput(label, (), text + REFUSED_SUFFIX, label.signature, is_refused=True)
                 for label, text in self.receivers.list_labels(message)
             ]
-        return self._inputs[message]
+        return self._deliveries[message]
+
+    # ── choosing and explaining ──
+
+    def pick_new(self, situation: Situation, rng: random.Random) -> AbstractInput | None:
+        """A refused input that its process has never had while its variables had these values.
+
+        A process cannot see the variables of others, so one try stands for many states.
+        """
+        key = situation.nodes[0].key
+        variables: dict[Hashable, Hashable] = {}  # of each process
+        new = []
+        for input in situation.inputs:
+            if input.is_refused and input.label:
+                if input.owner not in variables:
+                    variables[input.owner] = self._read_variables(input.label, key)
+                if (input, variables[input.owner]) not in self._tried:
+                    new.append(input)
+        if not new:
+            return None
+        input = rng.choice(new)
+        self._tried.add((input, variables[input.owner]))
+        return input
+
+    def _read_variables(self, label: Label, key: Hashable) -> Hashable:
+        return self.receivers.read_variables(label, key) if self.receivers else key
 
     def explain(self, inputs: Sequence[AbstractInput], situations: Sequence[Situation]) -> str:
-        """What a failure has to do with the last refused message in it; empty without one."""
+        """What a failure has to do with the last refused input in it; empty without one."""
         refused = [pair for pair in zip(inputs, situations, strict=False) if pair[0].is_refused]
         if not refused:
             return ""
         input, before = refused[-1]
         assert input.label
-        reasons = dict.fromkeys(self.receivers.explain(input.label, before.nodes[0].key))
-        rule = "the code has to ignore such a message, or keep it until the spec accepts it"
-        return "\n".join([input.text, *(f"    {reason}" for reason in reasons), rule])
+        reasons = dict.fromkeys(self._list_reasons(input.label, before.nodes[0].key))
+        lines = [f"    {reason}" for reason in reasons if reason]
+        return "\n".join([input.text, *lines, RULES[input.label.signature.kind]])
 
-    def pick_new(self, situation: Situation, rng: random.Random) -> AbstractInput | None:
-        """A delivery that its receiver has never had while its variables had these values."""
-        key = situation.nodes[0].key
-        refused = [input for input in situation.inputs if input.is_refused]
-        cases = dict(zip(refused, self._identify(refused, key), strict=True))
-        new = [input for input, case in cases.items() if case not in self._tried]
-        if not new:
-            return None
-        input = rng.choice(new)
-        self._tried.add(cases[input])
-        return input
-
-    def _identify(self, inputs: Sequence[AbstractInput], key: Hashable) -> Iterator[Hashable]:
-        states: dict[Hashable, Hashable] = {}
-        for input in inputs:
-            assert input.label
-            receiver = input.label.signature.process, input.label.actor
-            if receiver not in states:
-                states[receiver] = self.receivers.read_variables(input.label, key)
-            yield input, states[receiver]
+    def _list_reasons(self, label: Label, key: Hashable) -> Iterable[str | None]:
+        """The guards by which the spec refuses an input."""
+        graph = self.graph
+        if self.receivers and label.message:
+            return self.receivers.explain(label, key)
+        if graph.methods.requests and label in graph.calls:
+            return [graph.methods.requests.explain(label, key) or BUSY]
+        return [graph.spec.explain_guard(key, label.signature, graph.list_timer_arguments(label))]

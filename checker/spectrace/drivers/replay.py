@@ -124,8 +124,10 @@ def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
     graph = player.graph
     first, edges = script.path
     inputs = []
-    for number, _ in edges:
+    for source, (number, _) in zip(_list_keys(script.path), edges, strict=False):
         label, input = graph.classify(number)
+        if label.signature in graph.methods.requested:
+            input = graph.find_input(source, label)
         if input:
             inputs.append(input)
         elif label.signature not in graph.methods.outputs:

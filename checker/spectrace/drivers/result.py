@@ -39,7 +39,7 @@ PHASES = {
     "walks": "a random walk",
     "tour": "the tour",
     "guided": "a guided walk",
-    "refused": "the delivery of refused messages",
+    "refused": "the inputs that the spec refuses",
     "schedules": "a random schedule",
 }
 COLOURS = {"accept": text.GOOD, "inconclusive": text.DOUBT}  # the other verdicts are BAD
@@ -60,7 +60,7 @@ class Failure:
     place: str | None = None
     """`file:line` of that exception, or else of the driver's method for the last step."""
     remark: str = ""
-    """About a message that was delivered although no handler accepts it."""
+    """About an input that the code got although the spec refuses it."""
 
     def lines(self) -> list[str]:
         lines = [*self.remark.split("\n"), ""] if self.remark else []
@@ -149,11 +149,11 @@ class DriveResult(CommandResult):
     message_count: int = 0
     """How many messages of the code were compared."""
     refused_count: int = 0
-    """How often it got a message that no handler of the spec accepts."""
+    """How often it got a message, a request or a timer that the spec refuses."""
     output_count: int = 0
     """How many of its own steps the code has reported."""
     result_count: int = 0
-    """How many results of calls were compared."""
+    """How many results of calls and replies to requests were compared."""
     unfinished_calls: dict[str, int] = field(default_factory=dict)
     """For each async step, how many calls were still waiting when their behaviour ended."""
     reason: str | None = None
@@ -307,7 +307,7 @@ class DriveResult(CommandResult):
             text += f"; after {self.compared_steps:,} of {self.steps:,} steps"
         yield text
         if self.refused_count:
-            yield f"refused messages that the code ignored or kept: {self.refused_count:,}"
+            yield f"refused inputs that the code ignored or kept: {self.refused_count:,}"
         if self.unfinished_calls:
             calls = ", ".join(f"{name} {n:,}" for name, n in self.unfinished_calls.items())
             yield f"calls left waiting: {calls}"

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.runtime import perf_counter
-from spectrace.drivers.errors import DriverError, describe_exception
+from spectrace.drivers.errors import DriverError, WrongHistory, describe_exception
 from spectrace.drivers.graph import Plan
 from spectrace.drivers.judging import Judge, add_evidence
 from spectrace.drivers.player import Behaviour, Player
@@ -182,7 +182,7 @@ class Runner:
             self.result.exhaustive = strategies.is_tour_complete and is_certain
 
     def _add_refusals(self, name: str, behaviours: Iterator[Behaviour]) -> Iterator[Phase]:
-        """A phase, and then those of its behaviours that were new again, with refused messages."""
+        """A phase, and then those of its behaviours that were new again, with refused inputs."""
         plans = []
 
         def note_new() -> Iterator[Behaviour]:
@@ -221,6 +221,7 @@ class Runner:
             return failure
         player.is_covering = False
         player.offers_refused = any(input.is_refused for input in failure.plan.inputs)
+        player.checks_history = isinstance(failure.error, WrongHistory)
         player.waits_for_background = failure.failed_in_background
         seconds = min(SHRINK_SECONDS, self.options.time_limit or math.inf)
         shrinker = Shrinker(player, failure, seconds)

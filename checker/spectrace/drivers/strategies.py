@@ -82,7 +82,7 @@ class Walker:
 
 @lru_cache(maxsize=4096)  # many states offer the same inputs
 def _group_by_signature(inputs: tuple[AbstractInput, ...]) -> list[list[AbstractInput]]:
-    """All refused messages are one group, so that they do not keep a walk from its progress."""
+    """All refused inputs are one group, so that they do not keep a walk from its progress."""
     groups: dict[Signature | None, list[AbstractInput]] = {}
     for input in inputs:
         groups.setdefault(None if input.is_refused else input.signature, []).append(input)
@@ -127,12 +127,12 @@ class Strategies:
             yield self._note_origins(behaviour)
             self._limit_memory()
 
-    # refused messages
+    # refused inputs
 
     def play_refusals(self, plans: Sequence[Plan], steps: int) -> Iterator[Behaviour]:
-        """Repeats behaviours, and delivers each refused message in each state of its receiver.
+        """Repeats behaviours, and gives each refused input in each state of its process.
 
-        The walks that follow show what such a message does to variables that are not observed.
+        The walks that follow show what such an input does to variables that are not observed.
         """
         player = self.player
         player.offers_refused = True
@@ -159,10 +159,11 @@ class Strategies:
             behaviour = player.play(plan, choose)
             yield behaviour
             self._limit_memory()
-            has_delivered = any(input.is_refused for input in behaviour.plan.inputs)
-            # Elsewhere, a copy that has come early is missing in the later states.
-            is_complete = not route and self.graph.spec.network == "set"
-            if is_complete or not has_delivered:
+            given = [input for input in behaviour.plan.inputs if input.is_refused]
+            # A timer or a copy that has come early is missing in the later states, so these need
+            # another round. Only a set network can deliver the same message again.
+            can_recur = self.graph.spec.network == "set" and all(x.receipt for x in given)
+            if not given or (can_recur and not route):
                 return
 
     # the tour

@@ -14,6 +14,7 @@ from typing import Any, TypeVar
 
 from spectrace.core.interface.machine import (
     ConversionError,
+    OpenCalls,
     Tracker,
     search_breadth_first,
     show_plain,
@@ -54,6 +55,8 @@ class Link:
     """What the spec has sent in this step of the code: for an input and the outputs so far."""
     held: tuple[Receipt, ...] = ()
     """The refused messages that the code may have kept, and may yet handle by itself."""
+    calls: OpenCalls | None = None
+    """The requests without a reply, if the driver makes any: see serving.py."""
 
     def path(self) -> KeyPath:
         edges = []
@@ -89,8 +92,8 @@ class Candidates:
         def make_tracker(key: Callable[[Link], Hashable]) -> Tracker[Link]:
             return Tracker(key, MAX_CANDIDATES, give_up, on_merge=merge)
 
-        self._by_state = make_tracker(attrgetter("node", "held"))
-        self._by_output = make_tracker(attrgetter("node", "sent", "held"))
+        self._by_state = make_tracker(attrgetter("node", "held", "calls"))
+        self._by_output = make_tracker(attrgetter("node", "sent", "held", "calls"))
         self._by_messages = make_tracker(partial(_identify_by_messages, graph.spec.network))
         self._has_held = False
 
@@ -120,13 +123,13 @@ class Candidates:
         self._handle_held()
         is_set = self.graph.spec.network == "set"
         links = []
-        for link in filter(_is_within_bound, self.links):
-            inputs = _call_spec(self.graph.expand, link.node)
-            alike = (
-                [x for x in inputs if x.receipt == input.receipt] if input.is_refused else [input]
-            )
+        for link in filter(is_within_bound, self.links):
+            inputs = call_spec(self.graph.expand, link.node)
+            alike = [x for x in inputs if x.is_like(input)] if input.is_refused else [input]
             edges = [edge for x in alike for edge in inputs.get(x, ())]
-            links += [self._follow(link, edge, link.held) for edge in edges]
+            links += [after for edge in edges for after in self._follow(link, edge, link.held)]
+            if input.timer and not edges:
+                links.append(link)
             if input.receipt and not edges:
                 is_known = is_set and input.receipt in link.held
                 links.append(link if is_known else replace(link, held=(*link.held, input.receipt)))
@@ -138,19 +141,20 @@ class Candidates:
             self.links = self._by_messages.close(self.links, self._list_late_receipts)
 
     def _list_late_receipts(self, link: Link) -> Iterator[Link]:
-        inputs = _call_spec(self.graph.expand, link.node) if _is_within_bound(link) else {}
+        inputs = call_spec(self.graph.expand, link.node) if is_within_bound(link) else {}
         for input, edges in inputs.items():
             if input.receipt in link.held:
                 held = list(link.held)
-                if (
-                    self.graph.spec.network != "set"
-                ):  # there, the code may have any number of copies
+                # From a set network, the code may have any number of copies.
+                if self.graph.spec.network != "set":
                     held.remove(input.receipt)
-                yield from (self._follow(link, edge, tuple(held)) for edge in edges)
+                for edge in edges:
+                    yield from self._follow(link, edge, tuple(held))
 
-    def _follow(self, link: Link, edge: Edge, held: tuple[Receipt, ...]) -> Link:
+    def _follow(self, link: Link, edge: Edge, held: tuple[Receipt, ...]) -> Iterator[Link]:
+        """The candidates after a step. There are several only if calls compete for it."""
         label, target = edge
-        return Link(self.graph.node(target), label, link, link.sent + label.sent, held)
+        yield Link(self.graph.node(target), label, link, link.sent + label.sent, held)
 
     def select_by_result(self, returned: Any) -> None:
         """Keeps the candidates in which the last step has this `result`."""
@@ -163,7 +167,7 @@ class Candidates:
 
     def forget_sent(self) -> None:
         """Begins a step of the code that is no step of the spec."""
-        cleared = [Link(link.node, link.label, link.previous, (), link.held) for link in self.links]
+        cleared = [Link(x.node, x.label, x.previous, (), x.held, x.calls) for x in self.links]
         self._merged.update((new, [old]) for old, new in zip(self.links, cleared))
         self.links = cleared
 
@@ -178,6 +182,8 @@ class Candidates:
             self._follow_reports(session)
         if self.graph.has_bound:
             self._stop_if_beyond(only_unknown=True)
+        if session.replies:
+            self._compare_replies(session)
         if session.uses_network:
             self._compare_messages(session.mailbox)
         if observation is None:
@@ -187,15 +193,19 @@ class Candidates:
         elif mismatch := self.observer.compare(observation, self.links[0].node.key, self.is_first):
             raise mismatch
 
+    def _compare_replies(self, session: Session) -> None:
+        """Only a driver with requests has replies."""
+        raise NotImplementedError
+
     def find_situation(self) -> Situation:
         graph = self.graph
         if graph.has_bound:
             self._stop_if_beyond()
         if len(self.links) == 1:
             node = self.links[0].node
-            return node.situation or _call_spec(graph.situation, (node,))
+            return node.situation or call_spec(graph.situation, (node,))
         self.links = self._by_state.distinct(self.links)
-        situation = _call_spec(
+        situation = call_spec(
             graph.situation, tuple(dict.fromkeys(link.node for link in self.links))
         )
         self.evidence.was_uncertain |= situation.is_restricted
@@ -203,7 +213,7 @@ class Candidates:
 
     def _stop_if_beyond(self, only_unknown: bool = False) -> None:
         for link in self.links:
-            if _is_within_bound(link) or (only_unknown and self.graph.spec.is_known(link.node.key)):
+            if is_within_bound(link) or (only_unknown and self.graph.spec.is_known(link.node.key)):
                 continue
             raise CannotFollow
 
@@ -217,10 +227,10 @@ class Candidates:
         graph = self.graph
 
         def take(link: Link) -> Iterator[Link]:
-            _call_spec(graph.expand, link.node)
+            call_spec(graph.expand, link.node)
             for edge in link.node.outputs:
                 if reported.allows(edge[0]):
-                    yield self._follow(link, edge, link.held)
+                    yield from self._follow(link, edge, link.held)
 
         followed = self._by_output.advance(self.links, take)
         if not followed:
@@ -290,7 +300,7 @@ class Candidates:
             raise CannotFollow from None
         self._stop_if_beyond()
         for link in self.links:
-            _call_spec(self.graph.expand, link.node)
+            call_spec(self.graph.expand, link.node)
 
     # coverage
 
@@ -314,16 +324,16 @@ class Candidates:
         return filter(None, (link.previous, *self._merged.get(link, ())))
 
 
-def _is_within_bound(link: Link) -> bool:
+def is_within_bound(link: Link) -> bool:
     return link.label is None or not link.label.is_beyond
 
 
 def _identify_by_messages(network: str, link: Link) -> Hashable:
     """Equal for two links that the same messages of the code fit."""
     if network == "fifo":
-        return link.node, link.held, link.sent
+        return link.node, link.held, link.calls, link.sent
     sent = link.sent if network == "set" else Counter(link.sent).items()
-    return link.node, link.held, frozenset(sent)
+    return link.node, link.held, link.calls, frozenset(sent)
 
 
 def has_result(label: Label, returned: Any) -> bool:
@@ -339,7 +349,7 @@ def show_result(label: Label) -> str:
     return shape.show(value)
 
 
-def _call_spec(function: Callable[[Any], T], argument: Any) -> T:
+def call_spec(function: Callable[[Any], T], argument: Any) -> T:
     """Calls the spec's side, whose errors are no failures of the code."""
     try:
         return function(argument)

@@ -3,8 +3,19 @@
 `print(spectrace.docs("drive"))` says more.
 """
 
-from spectrace.drivers.driver import Driver, Input, action, on
+from spectrace.drivers.driver import Driver, Input, Reply, action, on, request
 from spectrace.drivers.errors import DriverError, DriveWarning, Mismatch
 from spectrace.drivers.models.shapes import Record
 
-__all__ = ["DriveWarning", "Driver", "DriverError", "Input", "Mismatch", "Record", "action", "on"]
+__all__ = [
+    "DriveWarning",
+    "Driver",
+    "DriverError",
+    "Input",
+    "Mismatch",
+    "Record",
+    "Reply",
+    "action",
+    "on",
+    "request",
+]

@@ -27,6 +27,8 @@ HOOKS = {  # the name of a function or class, and its module
     "linearizable": "spectrace.histories.api",
     # drive --threads
     "ConcurrentRunner": "spectrace.races.runner",
+    # requests and replies in drivers and bindings
+    "FollowedService": "spectrace_impl.conformance",
     # records of `spectrace run` in show, validate, mutate and explore
     "draw_record": "spectrace_impl.records.diagrams",
     "report_record": "spectrace_impl.records.result",

@@ -56,6 +56,17 @@ if TYPE_CHECKING:
 
     # Showing, searching and tracking states
     from spectrace.core.models.presenter import Coverage, Presenter, ShownTrace
+    from spectrace.core.models.requests import (
+        STATUSES,
+        Call,
+        Ending,
+        OpenCalls,
+        RequestType,
+        Service,
+        WrongCall,
+        list_other_requests,
+        read_run_table,
+    )
     from spectrace.core.models.search import Path, search_breadth_first
     from spectrace.core.models.step_table import Key, StepTable
     from spectrace.core.models.tracker import Tracker

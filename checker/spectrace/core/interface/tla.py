@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from spectrace.core.report.tla.display import TlaDisplay
     from spectrace.core.report.tla.traces import ShownBehaviour
     from spectrace.core.report.tla.values import expand as expand_shown
-    from spectrace.core.report.tla.values import to_python
+    from spectrace.core.report.tla.values import to_itf, to_python
 
     # Modules and configurations
     from spectrace.core.tla.language import syntax

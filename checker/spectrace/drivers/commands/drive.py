@@ -27,6 +27,7 @@ FLAGS = [
     Flag("--no-tour", "Do not take every transition after the walks."),
     Flag("--max-transitions N", "With more transitions, guided walks replace the tour.", least=0),
     Flag("--replay FILE", "Take only the steps of this trace.", kind=Path),
+    Flag("--write-tour FOLDER", "Run no code, but write the tour as ITF files.", kind=Path),
     Flag("--threads N", "Let the calls of N threads overlap.", kind=int),
     Flag("--schedules N", "Schedules to try with --threads (default 2,000).", kind=int),
     Flag("--no-shrink", "Do not shorten a failure."),
@@ -48,7 +49,8 @@ def command(printer: Printer, **keywords: Any) -> int:
 
     `spectrace drive driver.py` runs a Python driver. `spectrace drive SPEC -- COMMAND` drives a
     program in any language: see `spectrace docs drive-protocol`. Exit code 14 means that the code
-    differs from the spec.
+    differs from the spec. `spectrace drive SPEC --write-tour FOLDER` writes test cases for your own
+    test runner: see `spectrace docs test-cases`.
     """
     # What the code prints must not get into the result.
     with redirect_stdout(sys.stderr), ExitStack() as cleanup:

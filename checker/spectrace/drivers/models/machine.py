@@ -66,7 +66,7 @@ class Signature:
     """An action, the handlers of one process for one message, or a kind of fault."""
 
     kind: str
-    """"action", "handler", "crash", "stop", "loss", "duplication" or "byzantine"."""
+    """"action", "handler", "crash", "stop", "loss", "duplication", "byzantine" or "request"."""
     name: str
     """That of the action or the message; for a fault, its kind."""
     process: str | None = None
@@ -114,6 +114,8 @@ class DrivenModel(ABC):
     """The plain identities of each sort and each kind of process."""
     network: str
     """One of "set", "bag" and "fifo"."""
+    source: str = ""
+    """The file beside which the settings for `run` are; empty if the language has none."""
     selection: Mapping[str, str]
     """The keyword that selects this model in the head of a driver's class, if one is needed."""
 
@@ -139,7 +141,8 @@ class DrivenModel(ABC):
         return True
 
     def has_values(self, key: Key, values: State) -> bool:
-        """Does a state agree with one from `read_states` or `read_trace`?"""
+        """Does a state agree with one from `read_states` or `read_trace`, apart from its step?"""
+        values = {name: x for name, x in values.items() if not name.startswith("mbt::")}
         return values.items() <= self.presenter.export_state(self.table.state(key)).items()
 
     def make_trace(self, path: KeyPath) -> Trace:
@@ -166,6 +169,10 @@ class DrivenModel(ABC):
     def describe(self, label: Label, choices: Sequence[str]) -> str:
         """A label in one line, with only these choices."""
 
+    @abstractmethod
+    def encode_arguments(self, label: Label) -> dict[str, Any]:
+        """All that selects a step of an action, by name, as values of ITF."""
+
     def describe_message(self, message: Message, with_sender: bool) -> str:
         return message.name
 
@@ -174,13 +181,20 @@ class DrivenModel(ABC):
     ) -> str | None:
         """Why an action is disabled, if that can be said. `given`: plain arguments by name."""
         machine = self.machine
-        state = self.table.state(key)
         action = machine.actions[self.signatures.index(signature)]
         arguments = {}
         for name in given.keys() & action.parameters:
             with suppress(UnreadableValue):
                 arguments[name] = machine.read(action.types[name], given[name])
-        if any(machine.steps(state, action, arguments, self.table.levels.get(key, 1))):
+        return self.explain_guard(key, signature, arguments)
+
+    def explain_guard(
+        self, key: Key, signature: Signature, arguments: Mapping[str, Value]
+    ) -> str | None:
+        """Like `explain_disabled`, for arguments that are values of the spec."""
+        state = self.table.state(key)
+        action = self.machine.actions[self.signatures.index(signature)]
+        if any(self.machine.steps(state, action, arguments, self.table.levels.get(key, 1))):
             return None
         return next(iter(self.presenter.explain_disabled(state, action, arguments)), None)
 

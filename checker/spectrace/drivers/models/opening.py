@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.loading import LoadOptions, bind_within, find_tla_options
@@ -18,9 +19,10 @@ def open_driven(
     sizes: Mapping[str, int | bool | str] | None = None,
     faults: Sequence[str] = (),
     native: bool = True,
+    config: str | Path | None = None,
 ) -> DrivenModel:
     """Raises what `bind` does. native: states will be expanded, so machine code pays off."""
-    if tla := find_tla_options(spec, LoadOptions(instance, sizes, faults)):
+    if tla := find_tla_options(spec, LoadOptions(instance, sizes, faults, config=config)):
         from spectrace.drivers.models.tla import DrivenTla  # slow to import
 
         return DrivenTla(tla)

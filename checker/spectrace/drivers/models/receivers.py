@@ -77,6 +77,14 @@ class Receivers:
         discard = next(guards, None) if action.receive and action.receive.discard else None
         return discard is not None and not self._holds(discard, action, label, key)
 
+    def is_running(self, label: Label, key: Key) -> bool:
+        """Is the process of a label neither stopped nor Byzantine? Each step of it asks that."""
+        own = (a for a in self.instance.actions if a.process == label.signature.process)
+        action = next((a for a in own if a.kind in ("action", "handler")), None)
+        if action is None:
+            return True
+        return all(self._holds(x, action, label, key) for x in _list_implicit_guards(action))
+
     def _holds(self, guard: ir.Require, action: Transition, label: Label, key: Key) -> bool:
         if id(guard) not in self._reads:
             self._reads[id(guard)] = sorted(reads(guard.cond))
@@ -92,6 +100,8 @@ class Receivers:
 
     def read_variables(self, label: Label, key: Key) -> Hashable:
         """The values of the receiver's variables, and of those that belong to no process."""
+        if label.signature.process is None:  # a global action can read every variable
+            return (key,)
         values = []
         for name, var in self.instance.vars.items():
             if var.process in (label.signature.process, None) and not (var.hidden or var.ghost):
@@ -120,10 +130,11 @@ def _is_guarded(action: Transition) -> bool:
 
 
 def _bind(action: Transition, label: Label) -> Env:
-    assert action.receive and label.message
-    env = dict(zip(action.receive.fields, label.message.values, strict=False))
-    if action.receive.sender:
-        env[action.receive.sender] = label.message.values[-1]
+    env = {}
+    if action.receive and label.message:
+        env = dict(zip(action.receive.fields, label.message.values, strict=False))
+        if action.receive.sender:
+            env[action.receive.sender] = label.message.values[-1]
     if "self" in label.values:
         env["self"] = label.values["self"].value
     return env

@@ -85,6 +85,7 @@ class DrivenSpec(DrivenModel):
         super().__init__(presenter, table, list_signatures(instance))
         self._display = presenter.display
         self.network = instance.network
+        self.source = instance.model.source.name
         is_declared = instance.name in instance.model.instances
         self.selection = {"instance": instance.name} if is_declared else {}
         self._shapes: dict[types.Type, TypedShape] = {}
@@ -96,7 +97,7 @@ class DrivenSpec(DrivenModel):
         self.variables = {
             name: Variable(
                 self.table.readers[name],
-                self._shape(var.type),
+                self.find_shape(var.type),
                 is_hidden=bool(var.hidden),
                 is_ghost=bool(var.ghost),
                 is_chosen=bool(var.choice),
@@ -109,7 +110,7 @@ class DrivenSpec(DrivenModel):
     def list_omissions(self) -> Sequence[NotChecked]:
         return list_dropped_properties(self.instance)
 
-    def _shape(self, t: types.Type) -> TypedShape:
+    def find_shape(self, t: types.Type) -> TypedShape:
         if t not in self._shapes:
             self._shapes[t] = TypedShape(t, self._display)
         return self._shapes[t]
@@ -132,7 +133,7 @@ class DrivenSpec(DrivenModel):
     def _message_kind(self, message: MessageType) -> MessageKind:
         return MessageKind(
             name=message.name,
-            fields={name: self._shape(t) for name, t in message.payload.fields},
+            fields={name: self.find_shape(t) for name, t in message.payload.fields},
             receiver=self._address_shape(message.to),
             sender=self._address_shape(message.sender),
             receivers=tuple(types.values(message.to)) if message.to else (),
@@ -146,7 +147,7 @@ class DrivenSpec(DrivenModel):
             processes = self.instance.model.processes
             others = [x for kind in processes for x in self.sorts.get(kind, ())]
             return SingleProcessShape(t.name, others)
-        return self._shape(t)
+        return self.find_shape(t)
 
     # ── keys and labels ──
 
@@ -186,7 +187,7 @@ class DrivenSpec(DrivenModel):
     ) -> tuple[Label, str]:
         """A label that the table does not have, with its text. `me`: None for a single process."""
         choices = () if me is None else (("self", me),)
-        values = {n: Argument(x, self._shape(dict(action.params)[n])) for n, x in choices}
+        values = {n: Argument(x, self.find_shape(dict(action.params)[n])) for n, x in choices}
         actor = self._plain(action.process if me is None else me)
         label = Label(-1, signature, values, signature, actor, message)
         self._add_message(label, message)
@@ -197,7 +198,7 @@ class DrivenSpec(DrivenModel):
         type_of = dict(action.params)
         type_of |= {s.name: s.type for s in statements(action.body) if isinstance(s, ir.Choose)}
         return {
-            ir.base_name(name): Argument(value, self._shape(type_of[name]))
+            ir.base_name(name): Argument(value, self.find_shape(type_of[name]))
             for name, value in found.choices
         }
 
@@ -266,6 +267,22 @@ class DrivenSpec(DrivenModel):
         count = len(self.instance.actions[found.action].params)
         chosen = [pair for pair in found.choices[count:] if ir.base_name(pair[0]) in choices]
         return self._display.label(replace(step, choices=(*found.choices[:count], *chosen)))
+
+    def encode_arguments(self, label: Label) -> dict[str, Any]:
+        """The parameters, choices and fields, and what the keywords of the language name."""
+        from spectrace.core.interface.diagrams import ItfCodec
+
+        encode = ItfCodec(self.instance).encode
+        arguments = {"process": label.actor} if label.signature.process else {}
+        for name, (value, shape) in label.values.items():
+            assert isinstance(shape, TypedShape)
+            arguments["process" if name == "self" else name] = encode(shape.type, value)
+        if message := label.message:
+            kind = self.instance.messages[message.name]
+            arguments["message"] = {"tag": message.name, "value": encode(kind.full, message)}
+            if kind.sender:
+                arguments["from"] = encode(kind.sender, message.values[-1])
+        return arguments
 
     def describe_message(self, message: Rec, with_sender: bool) -> str:
         return self._display.message(message) if with_sender else self._display.sent(message)

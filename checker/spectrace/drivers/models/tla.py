@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Any
 
 from spectrace.core.interface.loading import TlaOptions
 from spectrace.core.interface.machine import Key, make_table
-from spectrace.core.interface.tla import ActionCoverage, present_module, to_python
+from spectrace.core.interface.tla import ActionCoverage, present_module, to_itf, to_python
 from spectrace.drivers.models.machine import Argument, DrivenModel, Label, Signature, Variable
 from spectrace.drivers.models.tla_shapes import TlaShape
 
@@ -22,6 +23,7 @@ class DrivenTla(DrivenModel):
         signatures = [Signature("action", a.name, parameters=a.parameters) for a in machine.actions]
         super().__init__(presenter, make_table(presenter), signatures)
         self._display = presenter.display
+        self._order = machine.evaluator.order
         self._shape = shape = TlaShape(self._display, machine.evaluator)
         self._coverage = ActionCoverage(self.title, machine.model.actions)
         self.selection = {"config": str(options.config)} if options.config else {}
@@ -48,6 +50,9 @@ class DrivenTla(DrivenModel):
 
     def record(self, source: Key, number: int) -> None:
         self._coverage.steps[self.actions[self.table.labels[number].action].name] += 1
+
+    def encode_arguments(self, label: Label) -> dict[str, Any]:
+        return {name: to_itf(x.value, self._order) for name, x in label.values.items()}
 
     def describe(self, label: Label, choices: Sequence[str]) -> str:
         return self._display.label(self.table.make_step(label.number, {}).origin)

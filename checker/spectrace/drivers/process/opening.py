@@ -79,6 +79,8 @@ def _open_program(
             "skip": greeting.skip,
             "ignored_messages": greeting.ignored_messages,
             "not_checked": greeting.not_checked,
+            "late_timers": greeting.late_timers,
+            "_performed_requests": greeting.requests,
             "dictated": greeting.initial,
         }
         # The name also identifies the saved failures.

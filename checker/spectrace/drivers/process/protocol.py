@@ -5,7 +5,7 @@ from __future__ import annotations
 import codecs
 import json
 from collections.abc import Callable, Sequence
-from typing import Any, ClassVar, TypeVar
+from typing import Any, ClassVar, Literal, TypeVar
 
 import msgspec
 
@@ -41,6 +41,9 @@ class Greeting(Answer):
     skip: list[str] = []
     ignored_messages: list[str] = []
     not_checked: list[str] = []
+    late_timers: list[str] = []
+    # the requests of the spec's settings that the program takes and answers
+    requests: list[str] = []
     # the variables whose initial values the test decides; None for all
     initial: list[str] | None = None
 
@@ -62,6 +65,14 @@ class Did(msgspec.Struct, forbid_unknown_fields=True):
     args: dict[str, Any] = {}
 
 
+class Replied(msgspec.Struct, forbid_unknown_fields=True):
+    """The reply of the code to the request with the number `call`."""
+
+    call: int
+    status: Literal["ok", "refused", "unknown"] = "ok"
+    value: Any = None
+
+
 class Report(Answer):
     """The answer to `reset` and to a step."""
 
@@ -69,6 +80,7 @@ class Report(Answer):
     state: dict[str, Any] | None = None
     sent: list[Sent] | None = None
     did: list[Did] | None = None
+    replies: list[Replied] | None = None
 
 
 A = TypeVar("A", bound=Answer)
@@ -244,17 +256,21 @@ class ProgramDriver(Driver):
         for did in report.did or ():
             process = () if did.process is None else (did.process,)
             self.did(did.name, *process, **did.args)
+        if report.replies and not self._performed_requests:
+            hint = "name them as `requests` in the answer to `hello`"
+            raise DriverError("the program reports `replies`, but takes no requests", hint)
+        self._session.replies += [(x.call, x.status, x.value) for x in report.replies or ()]
 
 
 def _request_for(step: Input) -> dict[str, Any]:
     actor = to_json(step.actor)
-    if step.kind == "action":
+    if step.kind in ("action", "request"):
         return {
-            "op": "action",
+            "op": step.kind,
             "name": step.action,
             "process": actor,
             "args": to_json(step.arguments),
-        }
+        } | ({"call": step.reply.number} if step.reply else {})
     if step.kind in ("crash", "stop"):
         return {"op": step.kind, "process": actor, "args": to_json(step.arguments)}
     operation = {"handler": "deliver", "loss": "lose", "duplication": "duplicate"}[step.kind]

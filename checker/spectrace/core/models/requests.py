@@ -1,0 +1,146 @@
+"""The requests that a spec declares in its `.run.toml`, as drivers and bindings follow them.
+
+A *call* is one request of a client at one node. It passes through up to three stages:
+
+    waiting ─ the node takes its action ─▶ running ─ a step that the settings name ─▶ due
+
+A waiting call may be refused, a due one gets the reply that the settings compute, and any may be
+given up. Only the runtime can evaluate the settings, so it implements `Service`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+
+from spectrace.core.base import spec_files
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import dataclass, field
+from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.toml_file import TomlFile, read_toml
+
+if TYPE_CHECKING:
+    from spectrace.core.models.machine import State, Step, Type, Value
+
+Values = tuple[tuple[str, Any], ...]  # a dict that can be hashed
+STATUSES = ("ok", "refused", "unknown")  # of a reply
+
+
+class WrongCall(Exception):
+    """A request or a reply contradicts the settings. The argument says how."""
+
+
+class RequestType(NamedTuple):
+    """A table `[requests.NAME]`. Without an `action`, the request only reads."""
+
+    process: str
+    identity: Type
+    """The type of the process's identities; None for a single process."""
+    action: str | None
+    arguments: Mapping[str, Type]
+
+
+class Ending(NamedTuple):
+    """A reply that the settings allow. `type` is None if it has no value."""
+
+    status: str
+    type: Type = None
+    value: Value = None
+
+
+class Call(NamedTuple):
+    """A request at the node with the identity `me`, which is None for a single process."""
+
+    name: str
+    me: Value
+    arguments: Values
+    id: Hashable = None
+    """What its reply refers to; None once nobody waits for that."""
+    is_taken: bool = False
+    progress: tuple[Values, Values] | None = None
+    """While it is running: the parameters of its action, and the node's variables after that."""
+    endings: tuple[Ending, ...] = ()
+    """A waiting read has one for each moment at which the node may have taken it."""
+
+
+@dataclass(frozen=True)
+class OpenCalls:
+    """The calls without a reply in one candidate state, the oldest first."""
+
+    calls: tuple[Call, ...] = ()
+    past: Any = field(default=None, compare=False, repr=False)
+    """The history of the clients as a linked list, which only `Service` reads."""
+
+    @property
+    def waiting(self) -> list[Call]:
+        return [call for call in self.calls if not call.is_taken]
+
+    @property
+    def due(self) -> list[Call]:
+        """The calls that have ended with a reply that their client has to get."""
+        ended = (call for call in self.calls if call.is_taken and call.endings)
+        return [call for call in ended if call.endings[0].status != "unknown"]
+
+
+class Service(Protocol):
+    """Follows some of the requests of an instance. It changes no `OpenCalls` in place."""
+
+    requests: dict[str, RequestType]
+    called: set[tuple[str, str | None]]
+    """The processes and actions that are taken only for one of these requests."""
+
+    def describe(self, call: Call) -> str:
+        """A call as a report shows it."""
+
+    def find_parameters(self, call: Call, state: State) -> dict[str, Value] | None:
+        """The arguments that a call gives to its action; None if it cannot be taken here."""
+
+    def admits(self, opened: OpenCalls, call: Call) -> bool:
+        """May the node take this call beside those that are running?"""
+
+    def arrive(self, opened: OpenCalls, call: Call, state: State) -> OpenCalls:
+        """Adds a call. A read that `is_taken` is due at once, if it can be. Raises WrongCall."""
+
+    def follow(self, opened: OpenCalls, before: State, step: Step) -> list[OpenCalls]:
+        """The calls after a step, once for each waiting call that may have caused it."""
+
+    def reply(
+        self,
+        opened: OpenCalls,
+        id: Hashable,
+        status: str,
+        fits: Callable[[Ending], bool],
+        shown: str,
+        position: int = 0,
+    ) -> OpenCalls:
+        """Ends a call with a value that is `shown` like this. Raises WrongCall."""
+
+    def check_history(self, opened: OpenCalls) -> tuple[int, str] | None:
+        """The `position` of a reply that the `object` does not allow, and the reason."""
+
+    def list_omissions(self) -> Iterator[NotChecked]:
+        """What the replies and histories so far have left unchecked."""
+
+
+def read_run_table(spec: str, key: str) -> Mapping[str, Any]:
+    """A table of the settings beside a spec, without compiling it. Raises UsageError."""
+    file = spec_files.run_file(spec)
+    table = TomlFile(str(file), read_toml(file)).data().get(key, {}) if file else {}
+    if not isinstance(table, dict):
+        raise UsageError(f"{file}: `{key}` is not a table")
+    return table
+
+
+def list_other_requests(spec: str, followed: Collection[str], how: str) -> Iterator[NotChecked]:
+    """The entries for the declared requests that a check leaves out. `how` includes one."""
+    try:
+        declared = read_run_table(spec, "requests")
+    except UsageError as why:  # a check that does not need the settings keeps its verdict
+        yield NotChecked(Unchecked.CONFIGURATION, "requests", why.text, "correct that file")
+        return
+    reason = "the settings declare it, but its replies are not compared"
+    remedy = f"{how}, or list it in `not_checked`"
+    for name in declared:
+        if name not in followed:
+            place = str(spec_files.run_file(spec))
+            yield NotChecked(Unchecked.RESULT, f"request {name}", reason, remedy, place)

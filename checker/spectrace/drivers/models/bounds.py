@@ -1,0 +1,58 @@
+"""Tells a guard that only keeps a model finite from one that the code has, too.
+
+`require version < most` stops the search, but real code counts on. The settings say so with
+`most = "unbounded"` under `[sizes]`. So an action that is disabled, but enabled in the same state
+with a larger `most`, is not one that the code has to hold back.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Mapping
+from functools import cached_property
+
+from spectrace.core.interface.errors import Error
+from spectrace.core.interface.machine import Key, read_run_table
+from spectrace.core.interface.spec import SpecMachine, Value, bind
+from spectrace.drivers.models.machine import Label
+from spectrace.drivers.models.receivers import Receivers
+
+MARGIN = 16  # by which a bound is raised, after it is doubled
+
+
+class ModelBounds:
+    """The parameters of an instance that its settings lift."""
+
+    def __init__(self, receivers: Receivers) -> None:
+        self.receivers = receivers
+        self.spec = receivers.spec
+        self._answers: dict[Hashable, bool] = {}
+
+    @cached_property
+    def _larger(self) -> SpecMachine | None:
+        instance = self.spec.instance
+        sizes = read_run_table(instance.model.source.name, "sizes")
+        bounds = {n: x for n, x in self.spec.params.items() if sizes.get(n) == "unbounded"}
+        raised = {name: 2 * x + MARGIN for name, x in bounds.items() if type(x) is int}
+        if not raised:
+            return None
+        model = instance.unhidden or instance.model
+        name = self.spec.selection.get("instance")
+        try:
+            return SpecMachine(bind(model, name, {**instance.sizes, **raised}))
+        except Error:  # an assumption rules these sizes out, so they are more than bounds
+            return None
+
+    def disable(self, label: Label, action: str, arguments: Mapping[str, Value], key: Key) -> bool:
+        """Is it only a bound that disables this action of the label's process?"""
+        larger = self._larger
+        if larger is None:
+            return False
+        case = label, self.receivers.read_variables(label, key)
+        if case not in self._answers:
+            state = self.spec.table.state(key)
+            own = [a for a in larger.named_actions[action] if a.process == label.signature.process]
+            try:
+                self._answers[case] = any(any(larger.steps(state, a, arguments)) for a in own)
+            except KeyError:  # it reads an entry that only the larger instance has
+                self._answers[case] = True
+        return self._answers[case]

@@ -1,0 +1,104 @@
+"""The requests of a `.spec` instance as steps of a test.
+
+Each call that a client can make, such as `write(Key1, Value2)` at Replica1, gets a label. Which
+steps of the spec it stands for depends on the state, since a node may compute some parameters.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from itertools import product
+from math import prod
+from typing import Any
+
+from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.errors import UnsupportedError
+from spectrace.core.interface.machine import Call, ConversionError, Ending, Key, Service, Value
+from spectrace.core.interface.spec import types
+from spectrace.drivers.models.bounds import ModelBounds
+from spectrace.drivers.models.machine import Argument, DrivenModel, Label, Signature
+from spectrace.drivers.models.receivers import Receivers
+from spectrace.drivers.models.spec import DrivenSpec
+
+MAX_CALLS = 10_000  # of one request: its nodes times the values of its arguments
+
+
+class DrivenRequests:
+    """The declared requests with these `names`. Raises UsageError for faulty settings."""
+
+    def __init__(self, spec: DrivenModel, names: Collection[str]) -> None:
+        assert isinstance(spec, DrivenSpec)
+        self.spec = spec
+        self.service: Service = load_hook("FollowedService")(spec.instance, names)
+        self._receivers = Receivers(spec)
+        self._bounds = ModelBounds(self._receivers)
+        self.calls: dict[Label, Call] = {}
+        self.actions: dict[Signature, Signature | None] = {}
+        """The action of each request; None if it only reads."""
+        actions = {(s.process, s.name): s for s in spec.actions if s.kind == "action"}
+        for name, (process, identity, action, arguments) in self.service.requests.items():
+            signature = Signature("request", name, process, identity is not None, tuple(arguments))
+            self.actions[signature] = actions[process, action] if action else None
+            self.calls.update(self._list_calls(signature))
+        self.labels = {(x.name, x.me, x.arguments): label for label, x in self.calls.items()}
+
+    def _list_calls(self, signature: Signature) -> Iterator[tuple[Label, Call]]:
+        request = self.service.requests[signature.name]
+        domains = ({"self": request.identity} if request.identity else {}) | {**request.arguments}
+        if prod(map(types.card, domains.values())) > MAX_CALLS:
+            text = f"the request `{signature.name}` can be made in more than {MAX_CALLS:,} ways"
+            raise UnsupportedError(text, "drive a smaller instance")
+        for values in product(*map(types.values, domains.values())):
+            named = dict(zip(domains, values, strict=True))
+            arguments = {n: Argument(x, self.spec.find_shape(domains[n])) for n, x in named.items()}
+            me = named.pop("self", None)
+            actor = request.process if me is None else arguments["self"].shape.to_plain(me)
+            label = Label(-1, signature, arguments, signature, actor)
+            yield label, Call(signature.name, me, tuple(named.items()))
+
+    def assign_steps(
+        self, key: Key, edges: Sequence[tuple[Label, Key]]
+    ) -> Iterator[tuple[Label, tuple[tuple[Label, Key], ...]]]:
+        """The calls that a node can take in a state, each with those of the edges that it causes.
+
+        A read causes no step, so it gets an edge with its own label that stays in the state.
+        """
+        state = self.spec.table.state(key)
+        for label, call in self.calls.items():
+            action = self.actions[label.signature]
+            own = [e for e in edges if e[0].signature is action and e[0].actor == label.actor]
+            if action is None and self._receivers.is_running(label, key):
+                own = [(label, key)]
+            known = self.service.find_parameters(call, state) if own else None
+            if known is not None and (caused := [e for e in own if _has_values(e[0], known)]):
+                yield label, tuple(caused)
+
+    def is_beyond_model(self, label: Label, key: Key) -> bool:
+        """Would real code take this call, which has no step only because the model is finite?"""
+        action = self.actions[label.signature]
+        known = self._list_arguments(label, key)
+        return bool(action and known and self._bounds.disable(label, action.name, known, key))
+
+    def explain(self, label: Label, key: Key) -> str | None:
+        """The guard by which the spec holds a call back, if there is one."""
+        action = self.actions[label.signature]
+        known = self._list_arguments(label, key)
+        return self.spec.explain_guard(key, action, known) if action and known else None
+
+    def _list_arguments(self, label: Label, key: Key) -> dict[str, Value] | None:
+        call = self.calls[label]
+        known = self.service.find_parameters(call, self.spec.table.state(key))
+        return None if known is None else {"self": call.me, **known}
+
+    def has_value(self, given: Any, ending: Ending) -> bool:
+        """Is this value of the code the one that a reply should have?"""
+        if ending.type is None or given is ...:
+            return given is None
+        try:
+            return bool(self.spec.find_shape(ending.type).from_plain(given) == ending.value)
+        except ConversionError:
+            return False
+
+
+def _has_values(label: Label, known: dict[str, Value]) -> bool:
+    return all(known.get(name, x.value) == x.value for name, x in label.values.items())

@@ -1,0 +1,169 @@
+"""Follows code that serves requests: each candidate state also has its calls without a reply.
+
+The test makes a call, and the code has to take the call's action in that step. If the spec holds
+the call back, it waits, and the code may take it by itself in any later step, like a message that
+it has kept. A reply rules out the candidates in which it is early or has another value, and silence
+rules out those in which one is due.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator, Sequence
+from functools import partial
+
+from spectrace.core.interface.machine import OpenCalls, WrongCall, show_plain
+from spectrace.drivers.driver import Session
+from spectrace.drivers.errors import Mismatch, WrongHistory
+from spectrace.drivers.graph import AbstractInput, Edge, Node, Receipt, Situation
+from spectrace.drivers.models.requests import DrivenRequests
+from spectrace.drivers.refusals import MAX_WAITING
+from spectrace.drivers.tracking import Candidates, CannotFollow, Link, call_spec, is_within_bound
+
+
+class ServingCandidates(Candidates):
+    """The candidates of one behaviour of a driver with requests."""
+
+    requests: DrivenRequests
+    made: list[AbstractInput]
+    """The calls so far. The position of each is its id."""
+
+    def begin(self, starts: Sequence[Node]) -> None:
+        super().begin(starts)
+        assert self.graph.methods.requests
+        self.requests = self.graph.methods.requests
+        self.made = []
+        for link in self.links:
+            link.calls = OpenCalls()
+
+    # ── steps ──
+
+    def take(self, input: AbstractInput) -> None:
+        self._has_held |= input.is_refused
+        if input.label not in self.graph.calls:
+            self._take_after_held(input)
+            return
+        assert input.label
+        self.forget_sent()
+        self._handle_held()
+        self.made.append(self.graph.calls[input.label])
+        self.links = [
+            after for link in filter(is_within_bound, self.links) for after in self._receive(link)
+        ]
+
+    def _receive(self, link: Link) -> list[Link]:
+        """The outcomes of the newest call. It may queue behind one that waits at its node."""
+        input = self.made[-1]
+        assert input.label and link.calls
+        may_wait = any(other.owner == input.owner for other in self._list_waiting(link))
+        call = self.requests.calls[input.label]
+        call = call._replace(id=len(self.made) - 1, is_taken=not may_wait)
+        state = self.graph.spec.table.state(link.node.key)
+        link.calls = self.requests.service.arrive(link.calls, call, state)
+        if may_wait:  # `compare` adds the candidates in which the node has taken it
+            return [link]
+        return list(self._take_call(link, input)) or [link]
+
+    def _list_waiting(self, link: Link) -> list[AbstractInput]:
+        assert link.calls
+        labels = (self.requests.labels[x.name, x.me, x.arguments] for x in link.calls.waiting)
+        return [self.graph.calls[label] for label in dict.fromkeys(labels)]
+
+    def _take_call(self, link: Link, input: AbstractInput) -> Iterator[Link]:
+        assert input.label
+        if self.requests.actions[input.label.signature] is None:
+            return
+        edges = call_spec(self.graph.expand, link.node).get(input, ())
+        if not edges and self.requests.is_beyond_model(input.label, link.node.key):
+            raise CannotFollow
+        for edge in edges:
+            yield from self._follow(link, edge, link.held)
+
+    def _list_late_receipts(self, link: Link) -> Iterator[Link]:
+        yield from super()._list_late_receipts(link)
+        for input in self._list_waiting(link) if is_within_bound(link) else ():
+            yield from self._take_call(link, input)
+
+    def _follow(self, link: Link, edge: Edge, held: tuple[Receipt, ...]) -> Iterator[Link]:
+        assert link.calls
+        label, target = edge
+        spec = self.graph.spec
+        outcomes = [link.calls]
+        if link.calls.calls and spec.is_known(target):
+            step = spec.table.make_step(label.number, spec.table.state(target))
+            before = spec.table.state(link.node.key)
+            outcomes = self.requests.service.follow(link.calls, before, step)
+            # The test makes every call, so no other client can have caused the action of one.
+            if label.signature in self.graph.methods.requested:
+                outcomes = [x for x in outcomes if len(x.waiting) < len(link.calls.waiting)]
+        for calls in outcomes:
+            yield Link(self.graph.node(target), label, link, link.sent + label.sent, held, calls)
+
+    def find_situation(self) -> Situation:
+        """The situation without the calls that a busy node would not take now."""
+        plain = super().find_situation()
+        admits = self.requests.service.admits
+        opened = [link.calls for link in self.links if link.calls and link.calls.calls]
+        blocked = set()
+        for input in plain.inputs if opened else ():
+            if input.label and (call := self.requests.calls.get(input.label)):
+                is_full = any(len(calls.waiting) > MAX_WAITING for calls in opened)
+                if is_full or not all(admits(calls, call) for calls in opened):
+                    blocked.add(input)
+        if not blocked:
+            return plain
+        inputs = tuple(input for input in plain.inputs if input not in blocked)
+        narrowed = Situation(plain.nodes, inputs, plain.is_restricted, {})
+        return self.graph.situations.setdefault((plain, inputs), narrowed)
+
+    # ── replies ──
+
+    def _compare_replies(self, session: Session) -> None:
+        while session.replies:
+            number, status, value = session.replies.pop(0)
+            fits = partial(self.requests.has_value, value)
+            shown = "no value" if value is None else show_plain(value)
+            kept = []
+            reason = ""
+            for link in self.links:
+                assert link.calls
+                try:
+                    link.calls = self.requests.service.reply(
+                        link.calls, number, status, fits, shown
+                    )
+                    kept.append(link)
+                except WrongCall as why:  # the last candidate has taken the most waiting calls
+                    reason = str(why)
+            if not kept:
+                raise Mismatch(reason)
+            self.links = kept
+            self.evidence.results += status == "ok"
+
+    def follow_late_replies(self, session: Session) -> None:
+        """Compares the due replies that timers have brought after the last step.
+
+        Timers may take steps that the test does not see, so other replies cannot be judged. And a
+        time-out is no substitute for a reply that was due.
+        """
+        due = self.list_unanswered()
+        session.replies[:] = [x for x in session.replies if x[0] in due and x[1] != "unknown"]
+        self._compare_replies(session)
+
+    def require_replies(self, circumstance: str) -> None:
+        """Rules out the candidates in which a reply is due, now that no more can come."""
+        kept = [link for link in self.links if link.calls and not link.calls.due]
+        if not kept:
+            assert self.links[0].calls
+            call = self.requests.service.describe(self.links[0].calls.due[0])
+            raise Mismatch(f"the reply to `{call}` is due, but {circumstance}")
+        self.links = kept
+
+    def check_history(self) -> None:
+        """Checks the history of the clients, which all candidates share."""
+        opened = [link.calls for link in self.links if link.calls]
+        if violation := call_spec(self.requests.service.check_history, opened[0]):
+            raise WrongHistory(violation[1])
+
+    def list_unanswered(self) -> set[Hashable]:
+        """The ids of the calls whose replies are due in every candidate."""
+        due = [{call.id for call in link.calls.due} for link in self.links if link.calls]
+        return set.intersection(*due)

@@ -1,0 +1,203 @@
+"""Writes the tour of a spec as ITF files, for a test runner in any language.
+
+Each file is one behaviour, and together they take every transition. A behaviour goes by a shortest
+way to a state with an untaken transition, and continues while further ones are near. The tour of a
+driver does the same, but has to follow the choices of the code; here the files make them all.
+
+The files follow `quint run --mbt`: a state names the action that has led to it, and has an option
+for every argument of any action.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.machine import Key
+from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
+from spectrace.drivers.models.machine import DrivenModel, KeyPath, Signature
+from spectrace.drivers.result import DriveResult
+from spectrace.drivers.runner import DriveOptions, Stopwatch
+from spectrace.drivers.strategies import MAX_NEARBY
+
+ACTION = "mbt::actionTaken"
+PICKS = "mbt::nondetPicks"
+NONE = {"tag": "None", "value": {"#tup": []}}
+FILE_NAME = re.compile(r"tour_\d{6}\.itf\.json")
+
+Edge = tuple[int, Key]  # the number of a label, and the target
+
+
+@dataclass(repr=False)
+class WrittenTour(DriveResult):
+    """The result of `drive` with `write_tour`. Its verdict is "done", since it tests no code."""
+
+    folder: Path = Path()
+    files: list[Path] = field(default_factory=list)
+
+    def _format(self, verbose: bool) -> list[str]:
+        size = f"{format_count(len(self.files), 'file')} with {format_count(self.steps, 'step')}"
+        details = [self._describe_transitions(), *self.format_not_checked(verbose)]
+        return [self.title, f"wrote {size} to {self.folder}", *(f"  {x}" for x in details)]
+
+    def data(self) -> dict[str, Any]:
+        return {**super().data(), "files": list(map(str, self.files))}
+
+
+class Tour:
+    """The whole graph of a spec within its bound. Raises UsageError if it is too large."""
+
+    def __init__(self, spec: DrivenModel, max_transitions: int, stopwatch: Stopwatch) -> None:
+        table = spec.table
+        self.edges: dict[Key, list[Edge]] = {}
+        self.size = 0
+        self._parents: dict[Key, tuple[Key, int] | None] = dict.fromkeys(table.initial())
+        if not self._parents:
+            raise UsageError(f"{spec.name} has no initial state")
+        queue = list(self._parents)
+        for key in queue:
+            self.edges[key] = [e for e in table.expand(key) if not table.labels[e[0]].beyond]
+            self.size += len(self.edges[key])
+            if self.size > max_transitions:
+                text = f"{spec.title} has more than {max_transitions:,} transitions"
+                raise UsageError(text, "choose a smaller instance, or raise --max-transitions")
+            if stopwatch.has_run_out():
+                raise UsageError("the time limit was reached before the tour was planned")
+            for number, target in self.edges[key]:
+                if target not in self._parents:
+                    self._parents[target] = key, number
+                    queue.append(target)
+        self.untaken = {key: edges[::-1] for key, edges in self.edges.items()}
+
+    def list_paths(self, depth: int) -> Iterator[KeyPath]:
+        """Paths that take all edges. Only one to a distant edge is longer than `depth`."""
+        for key in self.edges:  # the nearest first
+            if self._parents[key] is None and not self.untaken[key]:
+                yield key, []  # every initial state begins a path
+            while self.untaken[key]:
+                first, path = self._find_shortest_way(key)
+                path.append(self.untaken[key].pop())
+                while way := self._take_nearby(path[-1][1], depth - len(path)):
+                    path += way
+                yield first, path
+
+    def _find_shortest_way(self, key: Key) -> tuple[Key, list[Edge]]:
+        edges = []
+        while parent := self._parents[key]:
+            edges.append((parent[1], key))
+            key = parent[0]
+        return key, edges[::-1]
+
+    def _take_nearby(self, start: Key, length: int) -> list[Edge]:
+        """A way of at most this length that ends with an untaken edge; empty if none is near."""
+        ways: dict[Key, list[Edge]] = {start: []}
+        queue = [start]
+        for visited, key in enumerate(queue):
+            if visited > MAX_NEARBY or len(ways[key]) >= length:
+                break
+            if self.untaken[key]:
+                return [*ways[key], self.untaken[key].pop()]
+            for number, target in self.edges[key]:
+                if target not in ways:
+                    ways[target] = [*ways[key], (number, target)]
+                    queue.append(target)
+        return []
+
+
+class TourEncoder:
+    """Converts the paths of a tour to ITF. Each state and each step is encoded only once."""
+
+    def __init__(self, spec: DrivenModel, tour: Tour) -> None:
+        numbers = {number for edges in tour.edges.values() for number, _ in edges}
+        labels = list(map(spec.make_label, numbers))
+        arguments = {label: spec.encode_arguments(label) for label in labels}
+        no_picks = dict.fromkeys(sorted({n for given in arguments.values() for n in given}), NONE)
+        names = name_actions(spec)
+        self._title = spec.title
+        self._start = {ACTION: "init", PICKS: no_picks}
+        self._steps = {}
+        for label, given in arguments.items():
+            picks = {name: {"tag": "Some", "value": value} for name, value in given.items()}
+            self._steps[label.number] = {ACTION: names[label.signature], PICKS: no_picks | picks}
+        self._encode_state = cache(
+            lambda key: spec.presenter.show(spec.make_trace((key, []))).itf()
+        )
+
+    def encode(self, path: KeyPath) -> str:
+        first, edges = path
+        steps = [(self._start, first), *((self._steps[number], key) for number, key in edges)]
+        states = [
+            self._encode_state(key)["states"][0] | {"#meta": {"index": index}} | step
+            for index, (step, key) in enumerate(steps)
+        ]
+        plain = self._encode_state(first)
+        # Quint writes no lists or objects here, so a reader need not expect any.
+        meta = {key: value for key, value in plain["#meta"].items() if isinstance(value, str)}
+        meta["description"] = f"a part of the tour of {self._title}"
+        document = {"#meta": meta, "vars": [*plain["vars"], ACTION, PICKS], "states": states}
+        return json.dumps(document) + "\n"
+
+
+def name_actions(spec: DrivenModel) -> dict[Signature, str]:
+    """An identifier for each action, such as `on_Vote`, or `Leader_on_Vote` if there are two."""
+    names = {s: f"on {s.name}" if s.kind == "handler" else s.name for s in spec.actions}
+    counts = Counter(names.values())
+    for signature, name in names.items():
+        if counts[name] > 1 and signature.process:
+            name = f"{signature.process} {name}"
+        names[signature] = re.sub(r"\W", "_", name)
+    return names
+
+
+def write_files(
+    spec: DrivenModel, folder: Path, options: DriveOptions, started: float
+) -> WrittenTour:
+    """Replaces the tour in a folder. Raises UsageError."""
+    result = WrittenTour("done", spec.title, "the tour", 0, spec.coverage, folder=folder)
+    stopwatch = Stopwatch(result.seconds, started, options.time_limit)
+    tour = Tour(spec, options.max_transitions, stopwatch)
+    encoder = TourEncoder(spec, tour)
+    _clear_folder(folder)
+    for path in tour.list_paths(options.depth):
+        result.behaviours += 1
+        result.steps += len(path[1])
+        result.files.append(folder / f"tour_{result.behaviours:06}.itf.json")
+        spec_files.write(result.files[-1], encoder.encode(path), verbatim=True)
+        if stopwatch.has_run_out():
+            result.verdict, result.stopped_by = "inconclusive", "time"
+            break
+    taken = set()
+    for key, edges in tour.edges.items():
+        for number, _ in set(edges).difference(tour.untaken[key]):
+            spec.record(key, number)
+            taken.add(spec.signatures[spec.table.labels[number].action])
+            result.transitions_taken += 1
+    result.transitions = tour.size
+    result.coverage = spec.coverage
+    for signature in spec.actions:
+        if signature not in taken and not signature.is_switched_off:
+            remedy = "choose an instance that reaches it"
+            result.add_not_checked(
+                NotChecked(Unchecked.ACTION, signature.name, "in no file", remedy)
+            )
+    stopwatch.end_phase("search")
+    return result
+
+
+def _clear_folder(folder: Path) -> None:
+    """Removes the files of an earlier tour, which a test runner would replay, too."""
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        for file in folder.iterdir():
+            if FILE_NAME.fullmatch(file.name):
+                file.unlink()
+    except OSError as error:
+        raise UsageError(f"cannot write into {folder}: {error.strerror}") from None

@@ -1,0 +1,295 @@
+"""Follows the requests and replies of other implementations, for `drive` and for bindings.
+
+Our own records say which call has caused each step, and have one state at each moment. Other code
+says less, so its checker keeps several candidate states, each with its own `OpenCalls`. This module
+applies the runtime's `PendingRequests` and `History` to those, so the settings mean the same for
+all code. `spectrace/core/models/requests.py` defines the terms, and documents the methods.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Hashable, Iterator
+from dataclasses import replace
+from typing import Any
+
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import (
+    STATUSES,
+    Call,
+    Ending,
+    OpenCalls,
+    RequestType,
+    State,
+    Step,
+    WrongCall,
+)
+from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.spec import Binder, EvaluationError, Instance, SpecFaultError, Value
+from spectrace_impl.requests.history import History, check_object, omit
+from spectrace_impl.requests.interface import Status
+from spectrace_impl.requests.pending import Key, Outcome, Pending, PendingRequests, name_values
+from spectrace_impl.requests.reading import read_interface
+from spectrace_impl.requests.values import ValueConverter
+from spectrace_impl.settings import parse_run_file, read_run_file
+
+STATUS_NAMES = dict(zip((Status.OK, Status.REFUSED, Status.UNKNOWN), STATUSES, strict=True))
+STATUS_BY_NAME = {name: status for status, name in STATUS_NAMES.items()}
+KEY = ("", 0)  # of a call that is evaluated by itself
+
+
+class FollowedService:
+    """A `Service` for the declared requests with these `names`. Raises UsageError."""
+
+    def __init__(self, instance: Instance, names: Collection[str]) -> None:
+        self.instance = instance
+        model = instance.model
+        if not model.processes:
+            raise UsageError(f"{model.name} has no process that could take a request")
+        interface = read_interface(parse_run_file(model, read_run_file(model)), instance)
+        assert interface
+        check_object(interface, model)
+        # Here the identities of a `data` sort have names, like those of any other.
+        self.interface = replace(interface, values=ValueConverter(instance, ()))
+        self.display = self.interface.values.display
+        self.requests: dict[str, RequestType] = {}
+        for name in names:
+            request = interface.requests[name]
+            ident = model.processes[request.process].ident
+            identity = Binder(model, instance.sizes).type(ident) if ident else None
+            self.requests[name] = RequestType(
+                request.process, identity, request.action, request.arguments
+            )
+        others = [request for name, request in interface.requests.items() if name not in names]
+        # An action needs no call if a request that is not followed may have caused it.
+        self.called = {(x.process, x.action) for x in self.requests.values()}
+        self.called -= {(x.process, x.action) for x in others}
+        self._missing = [x.name for x in others if x.action and x.in_history]
+        self._answered: set[str] = set()
+        self._linearizable: set[Hashable] = set()
+        self._omissions: dict[NotChecked, None] = {}
+
+    def describe(self, call: Call) -> str:
+        types = self.requests[call.name].arguments
+        values = ", ".join(self.display.value(x, types[name]) for name, x in call.arguments)
+        return f"{self._name_node(call)}: {call.name}({values})"
+
+    def _name_node(self, call: Call) -> str:
+        process, me = self._locate(call)
+        if me is None:
+            return process
+        return f"{process} {me}" if isinstance(me, int) else self.display.value(me)
+
+    def _locate(self, call: Call) -> tuple[str, Value]:
+        return self.requests[call.name].process, call.me
+
+    def _read_variables(self, call: Call, state: State) -> State:
+        """The variables of the node of a call, as that node has them."""
+        process, me = self._locate(call)
+        own = (x for x in self.instance.vars.values() if x.process == process)
+        visible = (x for x in own if not (x.hidden or x.ghost))
+        return {x.name: state[x.name][me] if x.keyed else state[x.name] for x in visible}
+
+    # ── steps ──
+
+    def find_parameters(self, call: Call, state: State) -> dict[str, Value] | None:
+        request = self.interface.requests[call.name]
+        if request.action is None:
+            return {} if self._read(call, state).endings else None
+        variables = self._read_variables(call, state)
+        try:
+            return request.compute_parameters(variables, call.me, dict(call.arguments))
+        except EvaluationError:  # as for the head of an empty queue; a node waits then, too
+            return None
+
+    def admits(self, opened: OpenCalls, call: Call) -> bool:
+        pending = PendingRequests(self.interface, call.me)
+        for number, other in enumerate(opened.calls):
+            if other.progress and self._locate(other) == self._locate(call):
+                pending["", number] = Pending(self.interface.requests[other.name], {})
+        return pending.admits(self.interface.requests[call.name])
+
+    def arrive(self, opened: OpenCalls, call: Call, state: State) -> OpenCalls:
+        for other in opened.calls:
+            if other.id == call.id:
+                raise WrongCall(f"`{self.describe(other)}` has the same id, and no reply yet")
+        if self.requests[call.name].action is None and self.admits(opened, call):
+            call = self._read(call, state)
+        call = call._replace(is_taken=call.is_taken and bool(call.endings))
+        return OpenCalls((*opened.calls, call), self._extend_history(opened, call, None, 0))
+
+    def follow(self, opened: OpenCalls, before: State, step: Step) -> list[OpenCalls]:
+        action = step.action.origin
+        node = action.process, dict(step.arguments).get("self")
+        if action.kind in ("crash", "stop"):
+            kept = tuple(call for call in opened.calls if self._locate(call) != node)
+            return [OpenCalls(kept, opened.past)]
+        message = (step.received.values if step.received else ()) or (None,)
+        choices = [pair for pair in step.arguments if pair[0] != "self"]
+        bound = name_values(action, (), (message, message[-1]), choices)
+        name = action.name
+        causes: list[Call | None] = [] if (action.process, name) in self.called else [None]
+        for call in opened.waiting:
+            is_its_action = self._locate(call) == node and self.requests[call.name].action == name
+            if is_its_action and self.admits(opened, call):
+                known = self.find_parameters(call, before)
+                if known is not None and all(bound.get(n, x) == x for n, x in known.items()):
+                    causes.append(call)
+
+        def advance(call: Call, cause: Call | None) -> Call:
+            if self._locate(call) != node:
+                return call
+            if call is cause or call.progress:
+                return self._run(call, name, bound, before, step.require_state())
+            is_waiting_read = not call.is_taken and self.requests[call.name].action is None
+            return self._read(call, step.require_state()) if is_waiting_read else call
+
+        outcomes = []
+        for cause in causes:
+            # A call that was given up while it waited is over once it has had its effect.
+            left = (call for call in opened.calls if call is not cause or call.id is not None)
+            outcomes.append(OpenCalls(tuple(advance(call, cause) for call in left), opened.past))
+        return outcomes
+
+    def _read(self, call: Call, state: State) -> Call:
+        """Adds the reply that a request without an action gets in this state, if any."""
+        request = self.interface.requests[call.name]
+        pending = PendingRequests(self.interface, call.me)
+        variables = self._read_variables(call, state)
+        try:
+            outcome = pending.begin(KEY, request, dict(call.arguments), variables)
+        except EvaluationError as fault:
+            raise self._describe_fault(call, fault) from None
+        endings = [*call.endings, _to_ending(outcome)] if outcome else call.endings
+        return call._replace(endings=tuple(dict.fromkeys(endings)))
+
+    def _run(self, call: Call, step: str, bound: State, before: State, after: State) -> Call:
+        """A call after a step of its node. If the call was waiting, that step is its action."""
+        request = self.interface.requests[call.name]
+        pending = PendingRequests(self.interface, call.me)
+        pending[KEY] = Pending(request, *map(dict, call.progress or [call.arguments]))
+        old, new = self._read_variables(call, before), self._read_variables(call, after)
+        try:
+            ended = dict(pending.follow(step, None if call.progress else KEY, bound, old, new))
+        except EvaluationError as fault:
+            raise self._describe_fault(call, fault) from None
+        if ended:
+            return call._replace(is_taken=True, progress=None, endings=(_to_ending(ended[KEY]),))
+        _, values, called = pending[KEY]
+        assert called is not None
+        return call._replace(is_taken=True, progress=(tuple(values.items()), tuple(called.items())))
+
+    def _describe_fault(self, call: Call, fault: EvaluationError) -> SpecFaultError:
+        where = f"the settings of the request `{self.describe(call)}`"
+        return SpecFaultError(f"evaluation error in {where}: {fault.text}")
+
+    # ── replies ──
+
+    def reply(
+        self,
+        opened: OpenCalls,
+        id: Hashable,
+        status: str,
+        fits: Callable[[Ending], bool],
+        shown: str,
+        position: int = 0,
+    ) -> OpenCalls:
+        call = next((call for call in opened.calls if call.id == id), None)
+        others = tuple(other for other in opened.calls if other is not call)
+        if status == "unknown":  # a node may always stop waiting, and yet take the call later
+            if call and not call.is_taken and self.requests[call.name].action:
+                others += (call._replace(id=None),)
+            return OpenCalls(others, opened.past)
+        if call is None:
+            why = "it was never made, has had its reply, or was lost in a crash"
+            raise WrongCall(f"there is a reply to a request that is not open: {why}")
+        allowed = call.endings if call.is_taken else (*call.endings, Ending("refused"))
+        for ending in allowed:
+            if ending.status == status and (status == "refused" or fits(ending)):
+                if status == "ok":
+                    self._answered.add(call.name)
+                return OpenCalls(others, self._extend_history(opened, call, ending, position))
+        done = "refused" if status == "refused" else f"answered with {shown}"
+        raise WrongCall(f"`{self.describe(call)}` is {done}, but {self._explain(opened, call)}")
+
+    def _explain(self, opened: OpenCalls, call: Call) -> str:
+        """What the settings expect of a call now."""
+        request = self.interface.requests[call.name]
+        if call.endings:
+            return f"its reply should be {' or '.join(map(self._show, call.endings))}"
+        if call.is_taken or request.action is None:
+            moments = [
+                (x.step or "a step") + (f" with `{x.when.text}`" if x.when else "")
+                for x in request.endings
+                if x.status is Status.OK
+            ]
+            return f"its reply is due only after {' or '.join(moments)}"
+        if not self.admits(opened, call):
+            return "its node is busy with another request, and neither is `concurrent`"
+        return f"the spec has not taken its action {request.action}"
+
+    def _show(self, ending: Ending) -> str:
+        if ending.type:
+            return self.display.value(ending.value, ending.type)
+        return "without a value" if ending.status == "ok" else f"`{ending.status}`"
+
+    # ── the history ──
+
+    def _extend_history(
+        self, opened: OpenCalls, call: Call, ending: Ending | None, position: int
+    ) -> Any:
+        """Links the begin or the end of a call to the history, if that will be checked."""
+        is_operation = self.interface.object and self.interface.requests[call.name].in_history
+        if self._missing or not is_operation:
+            return opened.past
+        return opened.past, (Call(call.name, call.me, call.arguments, call.id), ending, position)
+
+    def check_history(self, opened: OpenCalls) -> tuple[int, str] | None:
+        events = []
+        past = opened.past
+        while past:
+            past, event = past
+            events.append(event)
+        if tuple(events) in self._linearizable:  # many behaviours of a driver look alike to clients
+            return None
+        history = History(self.interface, self.instance.model)
+        keys: dict[Hashable, Key] = {}  # of the latest call with each id
+        positions: dict[Key, int] = {}
+        for time, (call, ending, position) in enumerate(reversed(events)):
+            node = self._name_node(call)
+            if ending is None:
+                keys[call.id] = "the clients", len(positions) + 1
+                request = self.interface.requests[call.name]
+                history.begin(node, keys[call.id], request, dict(call.arguments), time)
+            else:
+                history.end(node, keys[call.id], self._to_outcome(ending), time)
+            positions[keys[call.id]] = position
+        if not history.ends:
+            return None
+        violation, omissions = history.check()
+        if history.culprit:
+            text = f"the replies follow the spec, but not its `object`: {violation}"
+            return positions[history.culprit[1]], text
+        self._omissions |= dict.fromkeys(omissions)
+        self._linearizable.add(tuple(events))
+        return None
+
+    def _to_outcome(self, ending: Ending) -> Outcome:
+        if ending.type is None:
+            return Outcome(STATUS_BY_NAME[ending.status])
+        typed = ending.type, ending.value
+        return Outcome(Status.OK, self.interface.values.write(*typed), typed)
+
+    def list_omissions(self) -> Iterator[NotChecked]:
+        remedy = "let the code answer it, or list it in `not_checked`"
+        for name in self.requests:
+            if name not in self._answered:
+                yield NotChecked(Unchecked.RESULT, f"request {name}", "never answered", remedy)
+        if self.interface.object and self._missing:
+            yield omit(f"the history lacks {', '.join(self._missing)}", "report these requests too")
+        elif self.interface.object and not self._linearizable:
+            yield omit("no history with a reply was checked", "let the code answer some requests")
+        yield from self._omissions
+
+
+def _to_ending(outcome: Outcome) -> Ending:
+    return Ending(STATUS_NAMES[outcome.status], *(outcome.typed or ()))

@@ -1,0 +1,200 @@
+"""Drivers that make the requests of a `.run.toml`, and report their replies."""
+
+import asyncio
+import shutil
+import sys
+from pathlib import Path
+
+import mirror_code
+import pytest
+from mirror_code import Ignored, Mirror
+
+import spectrace
+from spectrace.testing import Driver, DriverError, action, on, request
+
+SPEC = Path(__file__).parents[1] / "support" / "mirror" / "mirror.spec"
+FAST = {"saved": False, "steps": 40, "depth": 10}
+
+
+class Nodes(Driver, spec=SPEC):
+    early, bug = "keep", None
+
+    def setup(self):
+        self.code = Mirror(self.network.send, self.early, self.bug)
+
+    @on("Copy", "Copied")
+    def deliver(self, to, message):
+        self.code.handle(message)
+
+    def observe(self):
+        return self.code.observe()
+
+
+class Served(Nodes):
+    @request
+    def write(self, v, reply):
+        self.code.write(v, reply)
+
+    @request("read")
+    def ask_primary(self, reply):
+        self.code.read(reply)
+
+    @request
+    def get(self, reply):
+        self.code.get(reply)
+
+
+class Plain(Nodes):
+    @action
+    def Write(self, v):
+        self.code.write(v, Ignored())
+
+    @action
+    def Read(self):
+        return self.code.value
+
+
+def vary(base=Served, spec=None, **members):
+    return type("Varied", (base,), members, spec=spec)
+
+
+def copy_spec(folder, old, new):
+    """The spec with changed settings."""
+    settings = SPEC.with_suffix(".run.toml")
+    (folder / settings.name).write_text(settings.read_text().replace(old, new))
+    return shutil.copy(SPEC, folder)
+
+
+def list_subjects(result):
+    return {entry.subject for entry in result.not_checked if not entry.intended}
+
+
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize("early", ["keep", "refuse", "drop", "give_up"])
+def test_the_code_may_refuse_or_delay_what_the_spec_holds_back(early):
+    result = spectrace.drive(vary(early=early), strict=True, **FAST)
+    assert result.exit == 0, str(result)
+    assert result.refused_count and result.transitions_taken == result.transitions
+
+
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize(
+    ("bug", "length", "text"),
+    [
+        ("early_reply", 1, "its reply is due only after on Copied"),
+        ("dirty_read", 2, "the spec has not taken its action Read"),
+        ("overlapping_write", 2, "other messages"),
+        ("stale_kept", 4, "answered with no value, but its reply should be Value"),
+        ("refuses_all", 1, "is refused, but its reply should be none"),
+        ("wrong_value", 2, "`Backup: get()` is answered with 'Value"),
+        ("refuses_and_keeps", 4, "other messages"),
+        ("no_reply", 3, "is due, but the code is idle"),
+        ("two_replies", 3, "not open"),
+    ],
+)
+def test_a_bug_is_found_and_shrunk(bug, length, text):
+    result = spectrace.drive(vary(bug=bug), **FAST)
+    assert result.verdict == "reject" and text in result.failure.text, str(result)
+    assert len(result.inputs) == length
+
+
+@pytest.mark.slow
+def test_a_held_request_is_explained_saved_and_can_be_skipped(tmp_path):
+    driver = vary(bug="dirty_read")
+    options = FAST | {"saved": tmp_path}
+    assert "dirty" in spectrace.drive(driver, **options).failure.remark
+    assert spectrace.drive(driver, **options).found_by == "saved"
+    skipped = spectrace.drive(vary(driver, skip=["refused read"]), **FAST)
+    assert [(x.subject, x.intended) for x in skipped.not_checked] == [("refused read", True)]
+
+
+@pytest.mark.slow
+def test_a_bound_holds_requests_back_unless_the_settings_lift_it(tmp_path):
+    spec = copy_spec(tmp_path, 'most = "unbounded"', "")
+    result = spectrace.drive(vary(spec=spec, early="refuse"), **FAST)
+    assert result.verdict == "reject" and "writes < most" in result.failure.remark
+
+
+@pytest.mark.slow
+def test_a_busy_node_takes_only_concurrent_requests(tmp_path):
+    driver = vary(spec=copy_spec(tmp_path, "concurrent = true", ""), bug="dirty_read")
+    result = spectrace.drive(driver, sizes={"waits": False}, **FAST)
+    assert "neither is `concurrent`" in result.failure.text
+
+
+@pytest.mark.slow
+def test_code_that_follows_a_faulty_spec_violates_the_object():
+    options = FAST | {"steps": 1000}
+    result = spectrace.drive(vary(bug="dirty_read"), sizes={"waits": False}, **options)
+    assert "no linearization" in result.failure.text
+    assert result.inputs[1:] == ["Primary: read()", "Backup: get()"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("late", "verdict"), [("ok", "accept"), ("unknown", "reject")])
+def test_a_timer_may_bring_a_due_reply_but_not_replace_it(late, verdict):
+    async def get(self, reply):
+        arguments = (reply, self.code.copy) if late == "ok" else (reply.unknown,)
+        asyncio.get_running_loop().call_later(1, *arguments)
+
+    assert spectrace.drive(vary(get=get), **FAST).verdict == verdict
+
+
+def test_a_driver_without_requests_keeps_its_verdict(tmp_path):
+    result = spectrace.drive(vary(Plain, bug="early_reply"), strict=True, **FAST)
+    assert (result.verdict, result.exit) == ("accept", 20)
+    assert list_subjects(result) == {"request write", "request read", "request get"}
+    damaged = spectrace.drive(vary(Plain, copy_spec(tmp_path, "[sizes]", "[")), **FAST)
+    assert (damaged.verdict, list_subjects(damaged)) == ("accept", {"requests"})
+
+
+def test_what_a_driver_leaves_out_of_its_requests_is_listed():
+    @request
+    def read(self, reply):
+        reply.unknown()
+        return "unused"
+
+    result = spectrace.drive(vary(Plain, read=read), **FAST)
+    requests = {"request write", "request read", "request get"}
+    assert list_subjects(result) == {*requests, "Linearizable", "Read", "read"}
+
+
+@pytest.mark.slow
+def test_a_crash_ends_the_calls_of_its_node_and_a_stopped_node_gets_none():
+    def restart(self, process):
+        self.code.writer, self.code.kept = None, []
+
+    def stop(self, process):
+        self.code.get = None
+
+    options = FAST | {"faults": "crash(Primary) <= 1, stop(Backup) <= 1"}
+    assert spectrace.drive(vary(restart=restart, stop=stop), **options).verdict == "accept"
+    result = spectrace.drive(vary(restart=lambda self, process: None), **options)
+    assert "lost in a crash" in result.failure.text
+
+
+def test_a_replay_makes_the_requests_of_its_steps():
+    steps = ["Primary: Write(Value2)"]
+    assert spectrace.drive(Served, replay=steps).reproduced
+    assert spectrace.drive(vary(bug="early_reply"), replay=steps).verdict == "reject"
+
+
+@pytest.mark.parametrize(
+    ("members", "options", "text"),
+    [
+        ({"x": request("wirte")(lambda self: 0)}, {}, "did you mean `write`"),
+        ({"write": lambda self, v: 0}, {}, r"def write\(self, v, reply\)"),
+        ({"outputs": ["Read"]}, {}, "the action of a request"),
+        ({}, {"threads": 2}, "does not work with `threads`"),
+    ],
+)
+def test_mistakes(members, options, text):
+    with pytest.raises(DriverError, match=text):
+        spectrace.drive(vary(**members), **options)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("bug", "exit"), [("none", 0), ("dirty_read", 14), ("early_reply", 14)])
+def test_a_program_takes_requests(bug, exit):
+    command = [sys.executable, mirror_code.__file__, bug]
+    assert spectrace.drive(SPEC, command=command, strict=True, **FAST).exit == exit
