@@ -1,8 +1,8 @@
 """Makes the times of nodes on different machines comparable, for the history of their requests.
 
-A node's clock is put forward whenever a message would otherwise arrive before it was sent. The run
-could have happened at the corrected times, so a correct protocol is never rejected for the clocks.
-On one machine nothing is corrected.
+A node's clock is put forward whenever a message would otherwise arrive before it was sent, or the
+node would restart before its previous line. The run could have happened at the corrected times, so
+a correct protocol is never rejected for the clocks.
 """
 
 from __future__ import annotations
@@ -19,13 +19,20 @@ class Clocks:
 
     offsets: dict[str, float] = field(default_factory=dict)
     sent: dict[str, float] = field(default_factory=dict)
+    latest: dict[str, float] = field(default_factory=dict)  # the time of each node's last line
 
     def copy(self) -> Clocks:
-        return Clocks(dict(self.offsets), dict(self.sent))
+        return Clocks(dict(self.offsets), dict(self.sent), dict(self.latest))
 
     def read(self, line: dict[str, Any]) -> float:
-        """The corrected time of a line."""
-        return float(line["at"] + self.offsets.get(line["node"], 0.0))
+        """The corrected time of the next line of a node."""
+        node = line["node"]
+        at = float(line["at"] + self.offsets.get(node, 0.0))
+        if at < self.latest.get(node, at):
+            self.offsets[node] = self.latest[node] + MIN_DELAY - line["at"]
+            at = line["at"] + self.offsets[node]
+        self.latest[node] = at
+        return at
 
     def follow(self, step: dict[str, Any]) -> None:
         """Notes the messages of a valid line."""
@@ -33,4 +40,5 @@ class Clocks:
             sent = self.sent.pop(received["id"], None)
             if sent is not None and sent > self.read(step):
                 self.offsets[step["node"]] = sent + MIN_DELAY - step["at"]
-        self.sent |= {message["id"]: self.read(step) for message in step.get("sent") or ()}
+        at = self.read(step)
+        self.sent |= {message["id"]: at for message in step.get("sent") or ()}

@@ -25,6 +25,7 @@ from spectrace_impl.records.merge import merge_lines
 from spectrace_impl.records.replay import Replay
 from spectrace_impl.records.requests import PARTIAL
 from spectrace_impl.records.versions import is_released_text, is_shipped
+from spectrace_impl.requests.history import omit
 
 
 @dataclass
@@ -136,8 +137,13 @@ def _list_omissions(model: Model, replay: Replay, result: RecordResult) -> Itera
         reason = "the record has another text of this spec, and was checked against that"
         remedy = "validate it with a copy of the spec's file"
         yield NotChecked(Unchecked.CONFIGURATION, model.name, reason, remedy)
-    if replay.own_requests:
-        yield from replay.own_requests.omissions
+    requests = replay.own_requests
+    has_history = requests.interface.object if requests else result.has_store
+    absent = [name for name in replay.nodes if name not in replay.follower.started]
+    if has_history and absent:
+        yield omit(f"there is no record of {', '.join(absent)}", "give the records of all nodes")
+    elif requests:
+        yield from requests.omissions
     if (replay.own_requests or replay.clients).has_early_replies:
         yield NotChecked(Unchecked.RESULT, "answers", *PARTIAL)
     elif result.counts["return"] and not result.served:

@@ -325,6 +325,8 @@ class Replay(LineChecks):
             raise LineRejected("order", "the time (`at`) is missing")
         if line.data.get("event") == "run":
             self.times = {k: t for k, t in self.times.items() if k[0] != line.file}
+        if line.data.get("event") == "restart" and not self.simulated:
+            self.times.pop(key, None)  # its clock may have been set back while it was down
         before = self.times.get(key, at)
         if at < before:
             of = "" if self.simulated else f" of {key[1]}"

@@ -17,13 +17,14 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import note_file, spec_files
 from spectrace.core.interface.loading import load
 from spectrace.core.interface.reports import NotChecked, Unchecked
-from spectrace.core.interface.spec import Model, ir
+from spectrace.core.interface.spec import Model, ir, types
 from spectrace_impl.expressions import State
 from spectrace_impl.requests.interface import Interface, Request, SequentialObject, Status
 from spectrace_impl.requests.pending import Key, Outcome
 from spectrace_impl.requests.values import to_text
 
 LINEARIZABLE = "Linearizable"  # the name of the property
+KEY_HINT = "name an argument `key` if it selects the object, or `process` if it is the caller"
 
 
 def load_object(named: SequentialObject, model: Model) -> Model:
@@ -39,16 +40,46 @@ def load_object(named: SequentialObject, model: Model) -> Model:
 
 
 def check_object(interface: Interface, model: Model) -> None:
-    """Raises UsageError before a run if the object is missing, or lacks one of the requests."""
+    """Raises UsageError before a run if the object is missing, or does not fit the requests.
+
+    If all requests have an argument too many, that is a key or a process under another name, and
+    the verdict would be wrong. Where only some have one, such as the id of a write, `History`
+    lists it as not checked.
+    """
     if interface.object is None:
         return
+    spec = load_object(interface.object, model)
+    requests = [request for request in interface.requests.values() if request.in_history]
+    problems = [_describe_surplus(request, spec) for request in requests]
+    if problems and all(problems):
+        raise UsageError(problems[0], KEY_HINT)
+
+
+def _describe_surplus(request: Request, spec: Model) -> str:
+    """Says that a request has more arguments than its operation in `spec`, or else is empty."""
     from spectrace.histories.objects.fields import action_key, possible_actions
 
-    operations = [action.name for action in load_object(interface.object, model).actions]
-    for name, request in interface.requests.items():
-        if request.in_history and not {*possible_actions(name)} & {*map(action_key, operations)}:
-            hint = f"name it like one of {', '.join(operations)}, or set in_history = false"
-            raise UsageError(f"`{interface.object.spec}` has no operation `{name}`", hint)
+    operations = [a for a in spec.actions if action_key(a.name) in possible_actions(request.name)]
+    if not operations:
+        names = ", ".join(action.name for action in spec.actions)
+        hint = f"name it like one of {names}, or set in_history = false"
+        raise UsageError(f"`{spec.name}` has no operation `{request.name}`", hint)
+    special = {"process", "result"} if _has_keys(spec) else {"process", "result", "key"}
+    arguments = request.arguments.keys() - special
+    for operation in operations:
+        taken = [t for name, t in operation.params if ir.base_name(name) not in special]
+        # Several arguments can be the fields of one parameter.
+        has_fields = len(taken) == 1 and any(
+            isinstance(part, types.Record | types.MapOf) for part in types.walk_type(taken[0])
+        )
+        if len(arguments) <= len(taken) or has_fields:
+            return ""
+    return f"`{request.usage}` has more arguments than `{operation.name}` of `{spec.name}`"
+
+
+def _has_keys(spec: Model) -> bool:
+    """Does an object take `key` itself? Otherwise each key has an object of its own."""
+    return any(ir.base_name(name) == "key" for action in spec.actions for name, _ in action.params)
 
 
 class History:
@@ -86,7 +117,7 @@ class History:
         if not self.ends:
             return None, [omit("no client got a reply", "let clients call, as with --clients")]
         spec = load_object(named, self.model)
-        has_keys = any(ir.base_name(n) == "key" for a in spec.actions for n, _ in a.params)
+        has_keys = _has_keys(spec)
         calls = [call for call, (request, _, _) in self.calls.items() if request.in_history]
         lines = [self._describe(call, not has_keys) for call in calls]
         with tempfile.TemporaryDirectory(prefix="spectrace-") as folder:
@@ -103,7 +134,12 @@ class History:
         assert isinstance(result, HistoryResult)
         if result.witness:
             self.culprit = calls[result.witness.operation["call"] - 1]
-            return self._explain(self.culprit), []
+            why = self._explain(self.culprit)
+            for request in self.interface.requests.values():
+                is_made = request.in_history and self.answered.get(request.name)
+                if is_made and (surplus := _describe_surplus(request, spec)):
+                    return f"{why} ({surplus}: {KEY_HINT})", []
+            return why, []
         if result.verdict != "accept":
             reason = result.reason or "the search reached its limit"
             return None, [omit(reason, "use fewer clients or faults, or a shorter run")]

@@ -24,6 +24,7 @@ from spectrace.core.interface.commands import parse_definitions, validate_sizes
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import (
     NestingError,
+    exists,
     limit_json,
     read_toml,
     replace_file,
@@ -196,8 +197,10 @@ def prepare_folder(
         folder.mkdir(parents=True, exist_ok=True)
         with locking_folder(folder):
             old = read_config(folder)
-            if old and (alone or cluster.endpoints) and _is_same_name(old.spec, cluster.spec):
-                old.spec = cluster.spec  # on another machine, the spec is in another place
+            if old and Path(old.spec).name == Path(cluster.spec).name:
+                is_other_machine = alone or cluster.endpoints
+                if is_other_machine or _has_moved(plan, folder, old):
+                    old.spec = cluster.spec
             config = _complete_config(plan, folder, cluster, old)
             if cluster.endpoints and not is_local(config.endpoints.values()):
                 write_certificate(folder)
@@ -216,8 +219,10 @@ def prepare_folder(
     return config
 
 
-def _is_same_name(one: str, other: str) -> bool:
-    return Path(one).name == Path(other).name
+def _has_moved(plan: ClusterPlan, folder: Path, old: ClusterConfig) -> bool:
+    """Is a spec at another path the one of this cluster, after a project was renamed or copied?"""
+    is_same_text = old.text == plan.nodes.instance.model.source.packed
+    return is_same_text or is_copy(folder) or not exists(Path(old.spec))
 
 
 def _complete_config(

@@ -15,6 +15,7 @@ from __future__ import annotations
 import contextlib
 import ipaddress
 import os
+import re
 import secrets
 import ssl
 import subprocess
@@ -79,9 +80,15 @@ def read_credentials(folder: Path, endpoints: Iterable[Endpoint], listens: bool)
         return Credentials(secret, connecting)
     accepting = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     accepting.minimum_version = ssl.TLSVersion.TLSv1_3
-    _read_private(key)
+    is_encrypted = re.search(rb"BEGIN ENCRYPTED|,ENCRYPTED", _read_private(key))
     with _reading(f"{certificate} with {key.name}"):
-        accepting.load_cert_chain(certificate, key, password="")  # never prompt for one
+        try:
+            accepting.load_cert_chain(certificate, key, password="")  # never prompt for one
+        except ssl.SSLError:
+            if not is_encrypted:
+                raise
+            hint = f"replace it by the output of `openssl pkey -in {key}`"
+            raise UsageError(f"{key} is encrypted, and a node takes no password", hint) from None
     return Credentials(secret, connecting, accepting)
 
 

@@ -116,7 +116,8 @@ class Disk:
         self.maps: dict[str, Map] = {}  # maps as they are on disk
         lives = {name: n for name, n in self.counters.items() if name.startswith(LIFE)}
         self.history = History(self.counter("origin"), lives)
-        self.life = LIFE + os.urandom(6).hex()
+        database = min(lives, default=LIFE + os.urandom(6).hex()).partition("/")[0]
+        self.life = f"{database}/{os.urandom(6).hex()}"
         self.position: Position | None = None  # after the last sync of this life
         self.witness = Witness(path.with_suffix(".witness"))
 

@@ -60,6 +60,8 @@ def _open_checked(folder: Path, name: str, plan: ClusterPlan) -> Disk:
     evidence += [f.name for f in list_pieces(record) if has_later_writes(f, disk.last_lines())]
     if evidence:
         disk.close()
+        if any(map(disk.history.is_foreign, witnessed.values())):
+            raise DamageError(path, "is the database of another node or cluster")
         raise DamageError(path, f"is rolled back: it lacks data that {evidence[0]} shows it had")
     return disk
 

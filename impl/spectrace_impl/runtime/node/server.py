@@ -64,10 +64,13 @@ class NodeServer:
         """Listens at the endpoint. Raises NodeError."""
         host, port = self.endpoint
         end = time.monotonic() + LISTEN_TIMEOUT
+        tls = self.credentials.accepting
+        # asyncio does the handshake of TLS before `_serve`, whose time limit does not cover it
+        limit = INTRODUCTION_TIMEOUT if tls else None
         while self.listener is None:
             try:
                 self.listener = await asyncio.start_server(
-                    self._serve, host, port, ssl=self.credentials.accepting
+                    self._serve, host, port, ssl=tls, ssl_handshake_timeout=limit
                 )
             except OSError as why:
                 if why.errno != errno.EADDRINUSE or time.monotonic() > end:

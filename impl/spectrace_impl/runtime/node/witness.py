@@ -37,6 +37,15 @@ class History(NamedTuple):
             return True
         return self.lives.get(position.life, 0) >= position.commits
 
+    def is_foreign(self, position: Position) -> bool:
+        """Is a position that of another database, and not a later one of this?
+
+        Lives are named DATABASE/START. Those of earlier releases have one part, and tell nothing.
+        """
+        database, _, start = position.life.partition("/")
+        own = {life.partition("/")[0] for life in self.lives if "/" in life}
+        return bool(start and own) and position.origin == self.origin and database not in own
+
 
 def read_witness(path: Path) -> dict[str, Position]:
     """The positions in a file, by node; none if it is missing or torn."""

@@ -82,9 +82,12 @@ class Client:
         at = nodes.index(self._last) if self._last in nodes else 0
         doubt = None  # why the outcome of an attempt is unknown
         has_connected = False
+        untried = set(nodes)
+        self._store.connected = False  # a silent node sets it, as the cluster may only be slow
         while (left := begun + self._timeout - time.monotonic()) > 0:
             node = nodes[at % len(nodes)]
             at += 1
+            untried.discard(node)
             if connection := self._connect(node):
                 has_connected = True
                 # a node that does not reply must leave time for the others
@@ -99,14 +102,16 @@ class Client:
                         break
                 elif result:
                     raise UsageError(*result)
-            elif not has_connected and time.monotonic() - begun > CONNECT_TIMEOUT:
+            may_run = has_connected or untried or self._store.connected
+            if not may_run and time.monotonic() - begun > CONNECT_TIMEOUT:
                 break
             time.sleep(RETRY_INTERVAL)
         if doubt:
             raise NoReplyError(f"{doubt}; `{request}` may have been executed, or still be")
         if not has_connected:
             hint = "start the cluster with `spectrace run SPEC --data DIR`, or see its output"
-            text = f"{self._store.folder}: {', '.join(nodes)} cannot be reached"
+            tried = ", ".join(node for node in nodes if node not in untried)
+            text = f"{self._store.folder}: {tried} cannot be reached"
             raise self._store.obstacle or UsageError(text, hint)
         raise UsageError(
             f"no node takes `{request}` in {self._timeout:g} s",

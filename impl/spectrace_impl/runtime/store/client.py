@@ -7,6 +7,7 @@ no node can have accepted the command before.
 from __future__ import annotations
 
 import socket
+import ssl
 import time
 import uuid
 from collections.abc import Iterator
@@ -239,6 +240,11 @@ class Session:
             self.obstacle = UsageError(
                 f"the cluster of {self.folder} does not run: "
                 f"something listens at {host}:{port}, but {why}"
+            )
+        except (EOFError, ConnectionResetError, ssl.SSLEOFError):
+            self.obstacle = UsageError(
+                f"{name} at {host}:{port} closes the connection, as if only one end used TLS",
+                f"{self.folder} needs `ca.pem` or `cert.pem` exactly if the nodes have such files",
             )
         raise ConnectionRefusedError
 
