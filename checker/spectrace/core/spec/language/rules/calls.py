@@ -18,6 +18,7 @@ from spectrace.core.spec.language.rules.queries import check_byzantine, check_en
 from spectrace.core.spec.language.wording import a_kind, describe_fields
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.operators import CALLS
+from spectrace.core.spec.typed.subtyping import TypeMismatch, is_ordered, join
 
 FOLDS = ("sum", "min", "max")
 SET_FUNCTIONS = ("only", "union", "intersection")  # `f(e for x in S)` is `f({e for x in S})`
@@ -236,7 +237,29 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
     args = list(map(checker.expr, e.args))
     if name in FOLDS and len(args) == 1:
         args = [as_set(args[0])]
+    elif name in FOLDS and (extreme := _select_by_order(checker, e, *args)):
+        return extreme
     return checker.apply(operator.name, args, e, e.args, label=f"`{name}`")
+
+
+def _select_by_order(
+    checker: TypeChecker, e: s.Call, left: ir.Expr, right: ir.Expr
+) -> ir.Expr | None:
+    """`max(a, b)` as `if a > b then a else b`, and `min` alike, for ordered types but numbers.
+
+    Numbers have operators of their own, which compute the interval of the result.
+    """
+    try:
+        t = join(left.type, right.type)
+    except TypeMismatch:
+        return None
+    if isinstance(t, types.Int | types.Unknown) or not is_ordered(t):
+        return None
+    a = ir.Local(left.type, checker.names.fresh("a"))
+    b = ir.Local(right.type, checker.names.fresh("b"))
+    is_first = ir.Apply(types.BOOL, "gt" if e.name.name == "max" else "lt", (a, b), span=e.span)
+    chosen = ir.If(t, is_first, a, b, span=e.span)
+    return ir.Let(t, a.name, left, ir.Let(t, b.name, right, chosen), span=e.span)
 
 
 def _is_sort(checker: TypeChecker, name: str) -> bool:

@@ -156,7 +156,7 @@ ROWS = [
     ),
     OperatorRow(
         "min2",
-        "the lesser",
+        "the lesser of two values that `<` compares",
         _arith(lambda a, b, c, d: (min(a, c), min(b, d))),
         lambda _, a, b: min(a, b),
         expand=_pick("lt"),
@@ -164,7 +164,7 @@ ROWS = [
     ),
     OperatorRow(
         "max2",
-        "the greater",
+        "the greater of two values that `<` compares",
         _arith(lambda a, b, c, d: (max(a, c), max(b, d))),
         lambda _, a, b: max(a, b),
         expand=_pick("gt"),
