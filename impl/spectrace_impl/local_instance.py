@@ -14,7 +14,7 @@ from collections.abc import Iterator
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.spec.instantiate.bind import InstanceBuilder
+from spectrace.core.spec.instantiate.bind import MAX_INITIAL_DOMAIN, InstanceBuilder
 from spectrace.core.spec.instantiate.binder import Binder
 from spectrace.core.spec.instantiate.discard import DiscardRule
 from spectrace.core.spec.instantiate.network import NetworkBuilder
@@ -28,9 +28,10 @@ from spectrace.core.spec.typed.instance import (
     Transition,
     hidden_var,
 )
-from spectrace.core.spec.typed.ir import Choose, Expr, Node, Read, Stmt
-from spectrace.core.spec.typed.model import InstanceDecl, Model
-from spectrace.core.spec.typed.types import Int, Set, Type, Union
+from spectrace.core.spec.typed.ir import Choose, Expr, Mapping, Node, Read, Stmt
+from spectrace.core.spec.typed.model import InstanceDecl, Model, VarDecl
+from spectrace.core.spec.typed.traversal import free_names, parts
+from spectrace.core.spec.typed.types import Int, MapOf, Set, Type, Union, card, is_sparse
 from spectrace.core.spec.typed.values import Value
 from spectrace.logs.recent import RecentCache
 
@@ -93,6 +94,15 @@ def find_discards(instance: Instance) -> list[DiscardRule]:
     return builder.actions.discards()
 
 
+def _lists_huge_map(e: Expr) -> bool:
+    """Does an expression build a map over data or a lifted bound, which cannot be `Sparse`?"""
+    if isinstance(e, Mapping) and isinstance(e.type, MapOf):
+        is_constant = is_sparse(e.type) and e.name not in free_names(e.body)
+        if card(e.type.key) > MAX_INITIAL_DOMAIN and not is_constant:
+            return True
+    return any(map(_lists_huge_map, parts(e)))
+
+
 class LocalBinder(Binder):
     """Binds for running nodes, which have no network variable and need only one of many choices."""
 
@@ -134,6 +144,15 @@ class LocalInstanceBuilder(InstanceBuilder):
             counter = hidden_var(IN_FLIGHT, IN_FLIGHT_TYPE, 0, "network")
             return replace(instance, vars={**instance.vars, IN_FLIGHT: counter})
         return instance
+
+    def _check_initial(self, e: Expr, env: dict[str, Type], decl: VarDecl) -> None:
+        if _lists_huge_map(e):
+            raise NotRunnable(
+                f"the initial value of `{decl.name}` is a map with too many keys to list",
+                decl.span,
+                "start all keys with the same value, and nest maps instead of pairing their keys",
+            )
+        super()._check_initial(e, env, decl)
 
     def network(self) -> NetworkBuilder:
         return LocalNetwork(self.binder, self.variables)

@@ -107,9 +107,9 @@ class OperationCluster(MeasuredCluster):
             self.latencies[name].append(self.now - began)
             self.results.append(result)
 
-    def _expire(self, node: SimulatedNode, name: str, number: int) -> None:
+    def _expire(self, node: SimulatedNode, name: str, number: int, *arguments: Any) -> None:
         if name not in self.request_actions or self.begun is None or self.is_measuring():
-            super()._expire(node, name, number)
+            super()._expire(node, name, number, *arguments)
 
     def inject_fault(self) -> None:
         if self.condition == "node_stops" and "acquire" in self.operations and self.holder is None:

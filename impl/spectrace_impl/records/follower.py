@@ -44,6 +44,7 @@ from spectrace.logs.compiled.start import start_states
 from spectrace.logs.compiled.valuations import Valuations
 from spectrace_impl.local_instance import IN_FLIGHT
 from spectrace_impl.records.discarded import DiscardedMessages
+from spectrace_impl.records.faults import make_fault_action
 
 # the first 200 relevant steps are all checked, then every 2nd of the next 200, then every 3rd, …
 STEPS_PER_RATE = 200
@@ -272,9 +273,7 @@ class Follower:
         self.branches |= branches
         self.step_counts[id(step.action)] += 1
         self.state = self._share_sequences(state, step.writes & self.sequences)
-        for message, n in self.changes:
-            self.previous_log.add(message, n)
-        self.changes = ()
+        self._begin_changes()
         if received is not None and self.instance.network != "set" and received.name in self.logged:
             self._count(received, -1)
         for message in sent:
@@ -294,6 +293,27 @@ class Follower:
             self.recent.append((before, action, given, chosen, received, sent, self.state))
         return list(sent)
 
+    def take_fault(self, event: str, message: Rec, position: int) -> PropertyFinding | None:
+        """A message of a bag or fifo network is "lost" or "duplicated". Checks the properties.
+
+        position: that of the message in its fifo channel.
+        """
+        before = self.state
+        self._begin_changes()
+        if message.name in self.logged:
+            self._count(message, -1 if event == "lost" else 1, position)
+        if self.counts_in_flight:
+            self.state = {**self.state, IN_FLIGHT: self.log.total}
+        action = make_fault_action(self.instance, event)
+        self.recent.append((before, action, (message,), [], None, (), self.state))
+        return self.check(before, None, (), message)
+
+    def _begin_changes(self) -> None:
+        """Brings `previous_log` up to date, before a step changes `log`."""
+        for message, n in self.changes:
+            self.previous_log.add(message, n)
+        self.changes = ()
+
     def make_trace(self) -> Trace | None:
         """The last steps, without the network; None if there was none."""
         visible = [name for name, var in self.instance.vars.items() if not var.hidden]
@@ -308,13 +328,13 @@ class Follower:
             steps.append(Step(action.name, kind, action.process, tuple(choices), *messages, state))
         return Trace({n: self.recent[0][0][n] for n in visible}, tuple(steps)) if steps else None
 
-    def _count(self, message: Rec, n: int) -> None:
+    def _count(self, message: Rec, n: int, position: int | None = None) -> None:
         """A message enters the network (1), or leaves it (-1)."""
         self.log.add(message, n)
         if message.name in self.read_by_step_properties:
             self.changes += ((message, n),)
         if var := self.networks.get(message.name):
-            self.state = {**self.state, var: _change_count(self.state[var], message, n)}
+            self.state = {**self.state, var: _change_count(self.state[var], message, n, position)}
 
     def start(self, node: Value, identity: Value, own: State) -> PropertyFinding | None:
         """A process has started with the initial values `own`."""
@@ -347,9 +367,9 @@ class Follower:
         return self._check(before, None) if len(self.started) == self.processes else None
 
     def check(
-        self, before: State, step: CompiledAction, sent: Iterable[Rec], received: Rec | None
+        self, before: State, step: CompiledAction | None, sent: Iterable[Rec], received: Rec | None
     ) -> PropertyFinding | None:
-        """Checks the properties after a step."""
+        """Checks the properties after a step, or after a fault of the network (None)."""
         self.taken += 1
         messages = {
             *(message.name for message in sent),
@@ -358,7 +378,7 @@ class Follower:
             IN_FLIGHT,
         }
         self.previous_log.after = self.log
-        return self._check(before, {*step.writes, *messages})
+        return self._check(before, messages.union(step.writes if step else ()))
 
     def _check(self, before: State, written: set[str] | None) -> PropertyFinding | None:
         for prop in self.invariants:
@@ -429,15 +449,20 @@ def _finding(prop: Property, fault: EvaluationError | None) -> PropertyFinding:
     return PropertyFinding("step" if prop.kind == "step" else "invariant", prop.name)
 
 
-def _change_count(network: Value, message: Rec, n: int) -> Value:
-    """A network with one more message (1), or without the first copy of it (-1)."""
+def _change_count(network: Value, message: Rec, n: int, position: int | None) -> Value:
+    """A network with one more message (1), or without the first copy of it (-1).
+
+    position: where in a fifo channel a fault adds or removes the message instead.
+    """
     if isinstance(network, frozenset):
         return network | {message} if n > 0 else network - {message}
     if isinstance(network, Bag):
         return network.add(message, n) if network[message] + n >= 0 else network
     *_, to, sender = message.values
     queue = network[sender][to]
-    if n > 0:
+    if position is not None:
+        queue = (*queue[:position], *[message] * (1 + n), *queue[position + 1 :])
+    elif n > 0:
         queue = (*queue, message)
     elif message in queue:
         at = queue.index(message)

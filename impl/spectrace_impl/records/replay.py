@@ -7,7 +7,7 @@ spec takes the same step (see `Follower`), and everything in the line must agree
 
 - The step is enabled.
 - The received message was sent to this node with these fields. Over a reliable network, it was not
-  received before.
+  received before, unless a fault of the instance has duplicated it.
 - The spec sends exactly these messages, changes these variables to these values, and persists the
   durable ones.
 - The vector clock advances by one.
@@ -48,6 +48,7 @@ from spectrace.logs.files.records import is_header
 from spectrace_impl.records.checks import LineChecks, LineRejected, RecordedNode, same
 from spectrace_impl.records.clients import ClientMismatch
 from spectrace_impl.records.clocks import Clocks
+from spectrace_impl.records.faults import FAULT_OF_EVENT, change_channel, find_fault, read_budgets
 from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
 from spectrace_impl.records.header import clients_of, instance_of, nodes_of, requests_of
 from spectrace_impl.records.partial import EarlierMessages, without_history
@@ -107,6 +108,7 @@ class Replay(LineChecks):
         self.sent = SentMessages(self.nodes)
         self.channels: dict[tuple[str, str], list[str]] = {}  # fifo: ids in flight, in order
         self.redelivers = self.instance.network == "set"
+        self.budgets = read_budgets(self.instance)
         self.numbers: dict[str, int] = {}  # file → the number `n` of its last line
         self.clients = clients_of(header, self.plain_reader)
         self.requests: str | None = data.get("clients")  # the action that takes requests of clients
@@ -149,6 +151,8 @@ class Replay(LineChecks):
             self.earlier,
             self.channels,
             self.sent,
+            self.sent.duplicates,
+            self.budgets,
             self.follower.state,
             self.follower.log.all,
         )
@@ -196,10 +200,8 @@ class Replay(LineChecks):
                         "message",
                         f"{data['id']} was sent to {message.target}, not to {data.get('node')}",
                     )
-                if event == "lost" and not self.redelivers:
-                    raise LineRejected(
-                        "message", f"a {self.instance.network} network does not lose messages"
-                    )
+                if not self.redelivers:
+                    self._take_fault(event, data["id"], message)
             case "resume":
                 self._resume(data, self._find_node(data.get("node")))
             case "failure":
@@ -213,6 +215,25 @@ class Replay(LineChecks):
             case _ if event not in ENVIRONMENT_EVENTS:
                 raise LineRejected("behaviour", f"unknown event `{event}`")
         self.counts["no answer" if event == "return" and "status" in data else event] += 1
+
+    def _take_fault(self, event: str, message_id: str, message: SentMessage) -> None:
+        """A bag or fifo network loses or duplicates a message, which the instance must allow."""
+        fault = find_fault(self.budgets, event, message.message)
+        if fault is None:
+            verb = "lose" if event == "lost" else "duplicate"
+            raise LineRejected(
+                "message",
+                f"a {self.instance.network} network does not {verb} messages, "
+                f"except within the budget of a `fault {FAULT_OF_EVENT[event]}`",
+            )
+        self.budgets = self.budgets | {fault: self.budgets[fault] - 1}  # copies share the old one
+        if event == "lost":
+            self.sent.remove(message_id)
+        else:
+            self.sent.duplicates[message_id] += 1
+        channel = self.channels.get((message.source, message.target), [])
+        position = change_channel(channel, event, message_id)
+        self._check_finding(self.follower.take_fault(event, self._full_message(message), position))
 
     def _resume(self, data: dict[str, Any], node: RecordedNode) -> None:
         """The record of a node begins: its variables are taken as the line gives them."""

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import struct
 from array import array
+from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
@@ -63,11 +64,13 @@ class SentMessages:
         self.kinds: dict[tuple[str, str], int] = {}  # (message, target) → its number
         self.kind_names: list[tuple[str, str]] = []  # number → (message, target)
         self.recent: dict[tuple[str, Payload], Payload] = {}
+        self.duplicates: Counter[str] = Counter()  # id → its further copies in flight
 
     def copy(self) -> SentMessages:
         """A copy with the same messages."""
         other = SentMessages(self.nodes)
         other.by_start = {k: r.copy() for k, r in self.by_start.items()}
+        other.duplicates = self.duplicates.copy()
         other.kinds = self.kinds
         other.kind_names = self.kind_names
         return other
@@ -137,6 +140,9 @@ class SentMessages:
             return bytes(struct.calcsize(self.clock_format))
 
     def remove(self, message_id: str) -> None:
-        """Removes a message that is no longer in flight."""
+        """Removes one copy of a message, which is no longer in flight."""
+        if self.duplicates.get(message_id):
+            self.duplicates[message_id] -= 1
+            return
         start, i = self._locate(message_id)
         self.by_start[start].payloads[i] = None

@@ -5,28 +5,30 @@ Sorts may be of any size.
 
 from __future__ import annotations
 
+import json
 import sys
 from base64 import b64decode
 from collections.abc import Callable
 from functools import lru_cache, partial
 from typing import Any
 
+from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.reports import truncate
 from spectrace.core.interface.spec import (
     REST,
     Bag,
-    Display,
     Id,
     Instance,
     Map,
     Rec,
     Sparse,
     Value,
+    data,
     types,
 )
 
 # raised where JSON is not a value of the type
-READ_ERRORS = TypeError, ValueError, KeyError, AttributeError
+READ_ERRORS = TypeError, ValueError, KeyError, AttributeError, RecursionError
 MAX_TABLE = 1000  # types with up to this many values are read through a table
 
 Read = Callable[[Any], Value]
@@ -40,22 +42,19 @@ def _fail() -> Any:
     raise ValueError
 
 
-class NumberRange(dict[str, Value]):
-    """Maps strings to the numbers of a range that is too large to tabulate."""
+class UnlistedKeys(dict[str, Value]):
+    """Maps the texts of keys to the values of a type that is too large to tabulate."""
 
-    def __init__(self, t: types.Int) -> None:
-        self.type = t
+    def __init__(self, read: Read) -> None:
+        self.read = read
 
     def __missing__(self, text: str) -> Value:
-        n = int(text)
-        if str(n) != text or not types.is_member(n, self.type):
-            raise KeyError(text)
-        return n
+        return self.read(text)
 
     def get(self, text: str, default: Any = None) -> Any:
         try:
             return self[text]
-        except (KeyError, ValueError):
+        except READ_ERRORS:
             return default
 
 
@@ -64,7 +63,8 @@ class JsonDecoder:
 
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
-        self.display = Display(instance)
+        self.encoder = JsonEncoder(instance)
+        self.display = self.encoder.display
         # sort → name → index
         self.numbers = {
             s: {n: i for i, n in enumerate(names)} for s, names in instance.names.items()
@@ -80,8 +80,8 @@ class JsonDecoder:
 
     def define(self, values: Any) -> None:
         """Learns the identities in the key `values` of a line. Raises one of READ_ERRORS."""
-        for name, data in values.items():
-            index = int.from_bytes(b64decode(data, validate=True), "big")
+        for name, encoded in values.items():
+            index = int.from_bytes(b64decode(encoded, validate=True), "big")
             identity = Id(name.partition("~")[0], index)
             self.long[name] = identity if identity.digest_name() == name else _fail()
 
@@ -119,7 +119,9 @@ class JsonDecoder:
                 return {self.display.identity(Id(s, i)): Id(s, i) for i in range(size)}.__getitem__
             case types.Sort():
                 # Cached: a value that is new to one node soon reaches the others
-                return lru_cache(MAX_TABLE)(partial(self._identity, t))
+                read_name = lru_cache(MAX_TABLE)(partial(self._identity, t))
+                is_name = partial(self.encoder.is_name, t.name)
+                return lambda x: read_name(x) if is_name(x) else self._read_data(t, x)
             case types.Record(name, fields):
                 parts = [(n, self.reader(f)) for n, f in fields]
                 return lambda encoded: (
@@ -168,9 +170,25 @@ class JsonDecoder:
         i = self.numbers.get(t.name, {}).get(name)
         if i is None and name.startswith(t.name):
             i = int(name.removeprefix(t.name)) - 1
-        if i is None or not 0 <= i < (t.size or 0) or self.display.identity(Id(t.name, i)) != name:
+        if i is None or not 0 <= i < (t.size or 0):
             raise ValueError
-        return Id(t.name, i)
+        identity = Id(t.name, i)
+        return identity if name in (repr(identity), self.display.identity(identity)) else _fail()
+
+    def _read_data(self, t: types.Sort, plain: Any) -> Id:
+        identity = data.make_identity(t.name, plain)
+        is_valid = types.is_member(identity, t) and self.display.data(identity) is not None
+        return identity if is_valid else _fail()
+
+    def _read_key(self, t: types.Int | types.Sort, text: str) -> Value:
+        """The key of a sparse map, from the text that `Display` gives it."""
+        if isinstance(t, types.Int):
+            key = self.reader(t)(int(text))
+        elif self.encoder.is_name(t.name, text):
+            key = self._identity(t, text)
+        else:
+            key = self._read_data(t, json.loads(text))
+        return key if self.display.value(key) == text else _fail()
 
     def _bag(self, t: types.BagOf, encoded: list[Any]) -> Bag:
         item = self.reader(t.elem)
@@ -190,7 +208,7 @@ class JsonDecoder:
     def keys(self, t: types.Type) -> dict[str, Value]:
         """The values of a type, keyed by their text."""
         if t not in self.tables:
-            if isinstance(t, types.Int) and types.card(t) > types.MAX_DENSE_KEYS:
-                return NumberRange(t)
+            if isinstance(t, types.Int | types.Sort) and types.card(t) > types.MAX_DENSE_KEYS:
+                return UnlistedKeys(partial(self._read_key, t))
             self.tables[t] = {self.display.value(x): x for x in types.values(t)}
         return self.tables[t]

@@ -18,12 +18,13 @@ from spectrace.core.interface.files import Source, spec_files
 from spectrace.core.interface.loading import RELEASES, find_released_text
 from spectrace.core.interface.spec import Instance, Model, Value, types
 
-FORMAT = 3  # the latest version, in which long identities have short names
+FORMAT = 3  # the version of most records, in which long identities have short names
+LATEST_FORMAT = 4  # that of records with plain data, or with faults of a bag or fifo network
 FOLDER_FORMAT = 3  # that of cluster folders, whose nodes prove that they belong to the cluster
 ARCHIVE = Path(__file__).with_name("format0.tar.xz")
 
 
-def check_format(data: Any, what: str, latest: int = FORMAT) -> int:
+def check_format(data: Any, what: str, latest: int = LATEST_FORMAT) -> int:
     """The format of stored data. Raises UsageError if it is newer than this version."""
     version = data.get("format", 0) if isinstance(data, dict) else 0
     if type(version) is not int or version < 0:

@@ -1,27 +1,14 @@
-"""Converts between the values of a spec and those of clients, which are JSON.
-
-An identity of a data sort carries any JSON value: its index is the byte 3 and the text of that
-value, read as one number. So equal values are the same identity on every node, without a table.
-"""
+"""Converts between the values of a spec and those of clients, which are JSON."""
 
 from __future__ import annotations
 
-import json
 from collections.abc import Collection, Mapping
-from contextlib import suppress
 from typing import Any
 
 from spectrace.core.interface.machine import PlainReader, UnreadableValue
-from spectrace.core.interface.spec import REST, Display, Id, Instance, Sparse, Value, types
+from spectrace.core.interface.spec import REST, Display, Id, Instance, Sparse, Value, data, types
 
-MARK = b"\x03"  # batches of the store's commands begin with 1 or 2
-
-
-def to_text(plain: Any) -> str:
-    """The one JSON text of a value. Raises TypeError and ValueError."""
-    return json.dumps(
-        plain, sort_keys=True, separators=(",", ":"), ensure_ascii=False, allow_nan=False
-    )
+to_text = data.to_text
 
 
 class ValueConverter(PlainReader):
@@ -42,12 +29,11 @@ class ValueConverter(PlainReader):
         if given is None:
             raise UnreadableValue(f"none is not of type {t.name}")
         try:
-            encoded = MARK + to_text(given).encode()
+            identity = data.make_identity(t.name, given)
         except (TypeError, ValueError):
             raise UnreadableValue(f"{self.show(given)} is not a JSON value") from None
-        identity = Id(t.name, int.from_bytes(encoded, "big"))
         if isinstance(t.size, int) and identity.index >= t.size:
-            most = (t.size.bit_length() - 1) // 8 - len(MARK)
+            most = (t.size.bit_length() - 1) // 8 - len(data.MARK)
             raise UnreadableValue(f"a value of {t.name} has at most {max(most, 0):,} bytes of JSON")
         return identity
 
@@ -88,10 +74,8 @@ class ValueConverter(PlainReader):
         return v
 
     def _write_identity(self, v: Id, quotes: bool) -> Any:
-        encoded = v.index.to_bytes((v.index.bit_length() + 7) // 8, "big")
-        if v.sort in self.data and encoded.startswith(MARK):
-            with suppress(ValueError):  # an identity that the spec has chosen itself
-                plain = json.loads(encoded[1:])
-                return to_text(plain) if quotes else plain
+        plain = data.read_data(v) if v.sort in self.data else None
+        if plain is not None:
+            return to_text(plain) if quotes else plain
         name = self.display.identity(v)
         return to_text(name) if quotes and v.sort in self.data else name

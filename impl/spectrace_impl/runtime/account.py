@@ -1,12 +1,16 @@
-"""The actions, requests and settings of a spec, minus those that a run has tried or used."""
+"""The actions, requests, faults and settings of a spec, minus those that a run has used."""
 
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 
 from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.spec import FaultDecl
+from spectrace_impl.records.faults import read_budgets
 from spectrace_impl.requests.history import LINEARIZABLE
 from spectrace_impl.runtime.plan import ClusterPlan
+
+FLAG_OF_FAULT = {"crash": "crash", "loss": "loss", "duplication": "duplicate"}  # for --faults
 
 
 def list_untried_actions(
@@ -27,6 +31,33 @@ def list_untried_actions(
             is_intended = name not in answered  # the user's own clients have not made it
             entries.append(NotChecked(Unchecked.ACTION, name, reason, remedy, None, is_intended))
     return mark_intended([*entries, *_list_idle_settings(plan)], plan.nodes.instance.intended)
+
+
+def list_missing_faults(
+    plan: ClusterPlan,
+    taken: Container[str],
+    injected: Container[FaultDecl],
+    rates: Mapping[str, float],
+) -> Iterator[NotChecked]:
+    """The faults of the instance that have not happened. `rates`: those of --faults, by kind.
+
+    It is intended that a fault is missing if the user has not asked for it.
+    """
+    instance = plan.nodes.instance
+    for fault in read_budgets(instance):
+        if fault in injected or (fault.kind == "crash" and f"restart {fault.target}" in taken):
+            continue
+        is_requested = bool(rates.get(fault.kind))
+        if is_requested:
+            remedy = "run for longer, or make it more frequent"
+        elif fault.kind in FLAG_OF_FAULT:
+            remedy = f"use --simulate --faults {FLAG_OF_FAULT[fault.kind]}"
+        else:
+            remedy = "leave it to `spectrace check`"
+        name = f"{fault.kind} {fault.target}" if fault.target else fault.kind
+        reason = "the instance declares this fault, and the run has not had it"
+        place = instance.model.place(fault)
+        yield NotChecked(Unchecked.ACTION, name, reason, remedy, place, not is_requested)
 
 
 def list_idle(conditions: Iterable[tuple[str, object, str]]) -> list[NotChecked]:

@@ -26,7 +26,7 @@ from spectrace.core.interface.runtime import (
     end_on_signal,
     python_command,
 )
-from spectrace_impl.runtime.account import list_untried_actions
+from spectrace_impl.runtime.account import list_missing_faults, list_untried_actions
 from spectrace_impl.runtime.checking import VALIDATE, RunCheck, check_records, skip_check
 from spectrace_impl.runtime.folder import (
     ClusterConfig,
@@ -398,6 +398,7 @@ def run_cluster(
         check.not_checked.extend(
             list_untried_actions(plan, check.taken, check.answered, seconds, check.not_checked)
         )
+        check.not_checked.extend(list_missing_faults(plan, check.taken, (), {}))
     return _summarize(cluster, reports, options, check)
 
 

@@ -14,7 +14,8 @@ a set network may lose messages, so old ones are dropped.
 from __future__ import annotations
 
 import random
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import partial
 from itertools import chain, islice
 from typing import Any
 
@@ -34,6 +35,8 @@ from spectrace.core.interface.spec import (
     types,
 )
 from spectrace.logs.compiled.start import no_initial_state
+from spectrace_impl.requests.pending import name_values
+from spectrace_impl.runtime.argument_timers import Arguments, ArgumentTimers
 from spectrace_impl.runtime.compiled import BlockedStep, LocalAction, LocalStep, State
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.protocol import Snapshot
@@ -48,6 +51,8 @@ FIRST_CHOICES = 8
 MAX_CHOICES = 1024
 FURTHER_CHANCE = 0.25
 MAX_IDLE = 1000  # eager steps without any change of the state; more are an endless loop
+
+TimerKey = tuple[str, Arguments]  # an action, and the arguments if it has a timer for each
 
 
 class SpecFault(Exception):
@@ -85,6 +90,11 @@ class Ready:
     def name(self) -> str:
         return self.action.action.name
 
+    def name_values(self) -> Mapping[str, Value]:
+        """The parameters, choices, fields and sender that the step binds, by their names."""
+        message = (self.received.fields, self.received.sender) if self.received else ((), None)
+        return name_values(self.action.action, self.params, message, self.choices)
+
 
 class Core:
     """The node at an address. Call `boot` first."""
@@ -119,9 +129,16 @@ class Core:
             if plan.protocol.timer(name).eager and not plan.protocol.needs_client(name)
         ]
         self.idle = 0  # eager steps since the last change of the state
-        self.snapshots: dict[str, Snapshot] = {}  # action → when its timer last expired
-        # action → its attempts in a row, and the delays since the last (see `Timer.backoff`)
-        self.retries: dict[str, tuple[int, int]] = {}
+        self.snapshots: dict[TimerKey, Snapshot] = {}  # when each timer last expired
+        # timer → its attempts in a row, and the delays since the last (see `Timer.backoff`)
+        self.retries: dict[TimerKey, tuple[int, int]] = {}
+        self.argument_timers = {
+            name: ArgumentTimers(
+                action, timer, self.process.vars.keys() & guard_variables(action.action.body)
+            )
+            for name, action in self.process.spontaneous.items()
+            if (timer := plan.protocol.timer(name)).per
+        }
 
     def boot(self, stored: State | None, boots: int, clock: dict[str, int] | None = None) -> Ready:
         """Starts with the initial values, or with the stored ones after a crash. `boots` counts
@@ -233,33 +250,64 @@ class Core:
         self.idle = 0
         return None
 
+    def has_timer(self, name: str, arguments: Arguments) -> bool:
+        """Does the timer of an action run, or the one for these arguments if it has several?"""
+        if timers := self.argument_timers.get(name):
+            return arguments in timers.running
+        return self.plan.protocol.is_timed(name)
+
+    def update_argument_timers(self, step: Ready) -> Iterator[TimerKey]:
+        """Yields the timers of arguments that start or restart with the node's last step."""
+        is_boot = step.action.action.kind in ("start", "restart")
+        for name, timers in self.argument_timers.items():
+            if is_boot or not step.changed.keys().isdisjoint(timers.guards):
+                for arguments in timers.update(self.state, partial(self._is_enabled, name)):
+                    self.snapshots.pop((name, arguments), None)
+                    self.retries.pop((name, arguments), None)
+                    yield name, arguments
+            if step.name in timers.timer.resets and timers.timer.resets_if(step.name, self.state):
+                yield from ((name, arguments) for arguments in timers.select(step.name_values()))
+
+    def _is_enabled(self, name: str, known: dict[str, Value]) -> bool:
+        action = self.process.spontaneous[name]
+        try:
+            return any(
+                isinstance(action.first(self.state, self.address.identity, params), LocalStep)
+                for params in action.assignments(self.rng, known, self._candidates)
+            )
+        except EvaluationError as fault:
+            raise SpecFault(self.address.name, name, fault) from None
+
     def list_attempts(
-        self, name: str, pulses: Callable[[], dict[Any, Any]]
+        self, name: str, pulses: Callable[[], dict[Any, Any]], arguments: Arguments = ()
     ) -> list[dict[str, Value]]:
         """The parameters to pass to `attempt`, one dict for each call, when a timer expires."""
         timer = self.plan.protocol.timer(name)
+        known = dict(zip(timer.per, arguments))
         if timer.unless or timer.choose:
-            before = self.snapshots.get(name)
-            now = self.snapshots[name] = Snapshot(self.state, pulses())
-            attempts, waited = self.retries.pop(name, (0, 0))
+            key = name, arguments
+            before = self.snapshots.get(key)
+            now = self.snapshots[key] = Snapshot(self.state, pulses())
+            attempts, waited = self.retries.pop(key, (0, 0))
             if timer.unless and timer.unless(now, self.address.identity, before):
                 return []
             if waited < min(attempts, timer.backoff):
-                self.retries[name] = attempts, waited + 1
+                self.retries[key] = attempts, waited + 1
                 return []
-            self.retries[name] = attempts + 1, 0
+            self.retries[key] = attempts + 1, 0
             if timer.choose:
-                return timer.choose(now, self.address.identity, self.process.identities)
+                chosen = timer.choose(now, self.address.identity, self.process.identities)
+                return [known | params for params in chosen if known | params == params | known]
         if timer.given:
             params = timer.given(self.state, self.process.identities, self.rng)
             return params if isinstance(params, list) else [params]
         if not timer.each:
-            return [{}]
+            return [known]
         action = self.process.spontaneous[name]
         names = [n for n, _ in action.params]
         return [
             dict(zip(names, p, strict=True))
-            for p in action.assignments(self.rng, {}, self._candidates)
+            for p in action.assignments(self.rng, known, self._candidates)
         ]
 
     def _handle(self, e: Envelope) -> Ready | None:

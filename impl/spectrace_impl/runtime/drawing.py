@@ -104,6 +104,12 @@ class Drawer:
                 yield anchor(state, me)
 
 
+def list_stored(t: types.Type, values: Iterable[Value]) -> list[Value]:
+    """The parts of some values that are of a type, each once."""
+    parts = chain.from_iterable(map(_walk, values))
+    return list(dict.fromkeys(x for x in parts if _has_shape(x, t) and types.is_member(x, t)))
+
+
 def _has_shape(v: Value, t: types.Type) -> bool:
     """Is a value of this type, apart from ranges and capacities?"""
     match t:

@@ -63,6 +63,8 @@ class Timer:
     backoff: int = 0
     # Does a step named in `resets` count? It gets that name, and the variables after the step.
     resets_if: Callable[[str, dict[str, Any]], bool] = lambda name, state: True
+    # The parameters for each value of which the action has its own timer (argument_timers.py).
+    per: tuple[str, ...] = ()
 
 
 EAGER = Timer(eager=True)

@@ -36,7 +36,7 @@ from spectrace_impl.runtime.protocol import (
 )
 from spectrace_impl.settings import Table, parse_run_file
 
-TIMER_KEYS = ("after", "resets", "resets_if", "each", "unless", "backoff")
+TIMER_KEYS = ("after", "resets", "resets_if", "each", "per", "unless", "backoff")
 OPERATIONS = ("acquire", "release", "commit", "read", "write")
 NEVER = 1e9  # seconds
 LEADS = "leads"
@@ -171,6 +171,9 @@ class RunFile:
         resets = table.names("resets", self.steps, "action")
         timer = Timer(low, high, resets, each=table.get("each", bool, False))
         timer = replace(timer, backoff=table.get("backoff", int, 0))
+        if "per" in table.data:
+            action = nodes.processes[self._find_process(table, name)].spontaneous[name]
+            timer = replace(timer, per=table.names("per", dict(action.params), "parameter"))
         if "resets_if" in table.data:
             conditions = table.table("resets_if", resets, "step in `resets`")
             process = self._find_process(table, name)

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from spectrace.core.interface.spec import EvaluationError
 from spectrace_impl.expressions import State
 from spectrace_impl.requests.interface import Interface, Request, Status
-from spectrace_impl.requests.pending import Key, Outcome, PendingRequests, name_values
+from spectrace_impl.requests.pending import Key, Outcome, PendingRequests
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 
 MAX_HOLD = 0.1  # seconds that a call waits to be taken
@@ -107,8 +107,7 @@ class RequestServer:
         self.state = ready.state
         if not self.pending:
             return
-        message = (ready.received.fields, ready.received.sender) if ready.received else ((), None)
-        bound = name_values(ready.action.action, ready.params, message, ready.choices)
+        bound = ready.name_values()
         try:
             ended = list(self.pending.follow(ready.name, ready.request, bound, before, ready.state))
         except EvaluationError as fault:

@@ -51,7 +51,7 @@ def pack(v: Value, t: types.Type) -> Any:
         case types.Set(e, _):
             return sorted((pack(x, e) for x in v), key=ENCODER.encode)
         case types.MapOf(k, x) if isinstance(v, Sparse):
-            return [pack(v.rest, x), sorted([key, pack(val, x)] for key, val in v.items())]
+            return [pack(v.rest, x), [[pack(key, k), pack(v[key], x)] for key in sorted(v)]]
         case types.MapOf(k, x):
             return sorted(
                 ([pack(key, k), pack(val, x)] for key, val in v.items()), key=ENCODER.encode
@@ -82,7 +82,7 @@ def unpack(d: Any, t: types.Type) -> Value:
         case types.Set(e, _):
             return frozenset(unpack(x, e) for x in d)
         case types.MapOf(k, x) if types.is_sparse(t):
-            return Sparse(unpack(d[0], x), {key: unpack(val, x) for key, val in d[1]})
+            return Sparse(unpack(d[0], x), {unpack(key, k): unpack(val, x) for key, val in d[1]})
         case types.MapOf(k, x):
             return Map((unpack(key, k), unpack(val, x)) for key, val in d)
         case types.BagOf(e, _):
@@ -99,8 +99,9 @@ def describe_shape(t: types.Type) -> str:
             return f"{name}({', '.join(members)})"
         case types.Sort(name):
             return name
-        case types.MapOf(_, x) if types.is_sparse(t):
-            return f"Sparse[{describe_shape(x)}]"
+        case types.MapOf(k, x) if types.is_sparse(t):
+            sort = f"{k.name}, " if isinstance(k, types.Sort) else ""
+            return f"Sparse[{sort}{describe_shape(x)}]"
     inner = ", ".join(map(describe_shape, types.children(t)))
     return f"{type(t).__name__}[{inner}]" if inner else type(t).__name__
 
@@ -183,7 +184,7 @@ def packed_type(t: types.Type) -> Any:
         case types.Seq(e, _) | types.Set(e, _):
             return list[packed_type(e)]  # type: ignore[misc]
         case types.MapOf(_, x) if types.is_sparse(t):
-            return tuple[packed_type(x), list[tuple[int | str, packed_type(x)]]]  # type: ignore[misc]
+            return tuple[packed_type(x), list[tuple[int | str | Ext, packed_type(x)]]]  # type: ignore[misc]
         case types.MapOf(k, x):
             return list[tuple[packed_type(k), packed_type(x)]]  # type: ignore[misc]
         case types.BagOf(e, _):

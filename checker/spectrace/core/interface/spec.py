@@ -74,7 +74,7 @@ if TYPE_CHECKING:
     )
 
     # The IR: nodes, types, declarations, traversals and values
-    from spectrace.core.spec.typed import ir, types
+    from spectrace.core.spec.typed import data, ir, types
     from spectrace.core.spec.typed.build import elem, is_partial
     from spectrace.core.spec.typed.capacities import (
         LOWER_PREFIX,

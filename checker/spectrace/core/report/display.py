@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Iterator
 from itertools import islice
+from typing import Any
 
 from spectrace.core.engines.results import State, Step
 from spectrace.core.report.changes import (
@@ -17,7 +18,7 @@ from spectrace.core.report.changes import (
     StateChange,
 )
 from spectrace.core.spec.semantics.interpreter import EvaluationScope, messages_in_network
-from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed import data, types
 from spectrace.core.spec.typed.instance import Instance, Transition, Var
 from spectrace.core.spec.typed.ir import Choose, Send
 from spectrace.core.spec.typed.traversal import statements
@@ -25,6 +26,7 @@ from spectrace.core.spec.typed.types import Int, MapOf, Option, Record, Tuple, T
 from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value, base_name
 
 MAX_PROCESSES = 1_000  # of one kind that are listed
+MAX_DIGITS = 4_300  # that `int` reads; the data of clients can have more
 MAX_POSITIONAL_FIELDS = 2  # a message with more fields shows their names
 
 
@@ -80,11 +82,17 @@ class Display:
         return str(value)
 
     def identity(self, identity: Id) -> str:
-        """The name that the instance gives an identity, or else its sort and number."""
+        """The instance's name for an identity, or its data as JSON, or its sort and number."""
         names = self.instance.names.get(identity.sort, ())
         if identity.index < len(names):
             return names[identity.index]
-        return repr(identity)
+        plain = self.data(identity)
+        return repr(identity) if plain is None else data.to_text(plain)
+
+    def data(self, identity: Id) -> Any:
+        """The JSON value that an identity carries in a cluster; None if it carries none."""
+        is_huge = self.instance.sizes.get(identity.sort, 0) >= data.MIN_SORT_SIZE
+        return data.read_data(identity) if is_huge else None
 
     def sort(self, values: Iterable[Value]) -> list[Value]:
         """Sorts values by their text."""
@@ -458,7 +466,10 @@ class Display:
 def natural_sort_key(text: str) -> tuple[tuple[int, int, str], ...]:
     """A sort key that puts RM10 after RM9."""
     parts = filter(None, re.split(r"(\d+)", text))
-    return tuple((0, int(part), "") if part.isdigit() else (1, 0, part) for part in parts)
+    return tuple(
+        (0, int(part), "") if part.isdecimal() and len(part) <= MAX_DIGITS else (1, 0, part)
+        for part in parts
+    )
 
 
 def _join_sorted(texts: Iterable[str]) -> str:

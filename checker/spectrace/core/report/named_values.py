@@ -154,7 +154,9 @@ class TraceCopier:
             case Rec():
                 return Rec(v.name, tuple(map(self.value, v.values)))
             case Sparse():
-                return Sparse(self.value(v.rest), {k: self.value(x) for k, x in v.items()})
+                return Sparse(
+                    self.value(v.rest), {self.value(k): self.value(x) for k, x in v.items()}
+                )
             case Map():
                 return self.map_type({self.value(k): self.value(x) for k, x in v.items()})
             case Bag():

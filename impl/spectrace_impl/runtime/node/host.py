@@ -16,6 +16,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.core.interface.spec import EvaluationError, Value
+from spectrace_impl.runtime.argument_timers import Arguments
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.clients import ClientHandler
@@ -180,9 +181,9 @@ class Host:
             if handled := self.stored.pop(e.id, None):
                 self.commits.batch.handle(*handled)
 
-    def _fire(self, name: str) -> None:
+    def _fire(self, name: str, arguments: Arguments) -> None:
         """Tries an action whose timer has expired."""
-        for params in self.core.list_attempts(name, self.pulses.latest):
+        for params in self.core.list_attempts(name, self.pulses.latest, arguments):
             ready = self.core.attempt(name, params)
             if ready is not None:
                 self._take(ready)
@@ -226,7 +227,7 @@ class Host:
             batch.steps.append(ready)
         batch.then.append(partial(self._on_commit, ready))
         self.counts[ready.name] += 1
-        self.timers.reset(ready.name)
+        self.timers.reset(ready)
         self.commits.schedule()
 
     def _store_messages(self, ready: Ready) -> None:

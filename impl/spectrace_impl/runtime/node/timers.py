@@ -9,7 +9,8 @@ from typing import Any
 
 import msgspec
 
-from spectrace_impl.runtime.core import Core
+from spectrace_impl.runtime.argument_timers import Arguments
+from spectrace_impl.runtime.core import Core, Ready, TimerKey
 from spectrace_impl.runtime.node.links import PeerLink
 from spectrace_impl.runtime.node.status import StatusExchange
 from spectrace_impl.runtime.wire import DECODER, ENCODER, BadFrame, encode_frame
@@ -68,17 +69,19 @@ class Pulses:
 
 
 class Timers:
-    """The timers of one node. `fire`: called with the name of an action that is due.
+    """The timers of one node. `fire`: called with an action that is due, and its arguments.
 
     No timer replaces the leader while a node is busy, or just after this one has stalled.
     """
 
-    def __init__(self, core: Core, fire: Callable[[str], None], status: StatusExchange) -> None:
+    def __init__(
+        self, core: Core, fire: Callable[[str, Arguments], None], status: StatusExchange
+    ) -> None:
         self.status = status
         self.core = core
         self.fire = fire
         self.protocol = core.plan.protocol
-        self.handles: dict[str, asyncio.TimerHandle] = {}
+        self.handles: dict[TimerKey, asyncio.TimerHandle] = {}
 
     def start(self) -> None:
         for name in self.core.process.spontaneous:
@@ -88,28 +91,34 @@ class Timers:
         for handle in self.handles.values():
             handle.cancel()
 
-    def reset(self, done: str) -> None:
-        """Restarts the timers whose `resets` name the action or handler `done`."""
+    def reset(self, step: Ready) -> None:
+        """Restarts the timers whose `resets` name a step, and starts those that it has enabled."""
         for name in self.core.process.spontaneous:
             timer = self.protocol.timer(name)
-            if done in timer.resets and timer.resets_if(done, self.core.state):
+            if step.name in timer.resets and timer.resets_if(step.name, self.core.state):
                 self._arm(name)
+        for name, arguments in self.core.update_argument_timers(step):
+            self._arm(name, arguments)
 
-    def _arm(self, name: str) -> None:
-        if not self.protocol.is_timed(name):
+    def _arm(self, name: str, arguments: Arguments = ()) -> None:
+        if not self.core.has_timer(name, arguments):
             return
         timer = self.protocol.timer(name)
-        if name in self.handles:
-            self.handles[name].cancel()
+        if handle := self.handles.get((name, arguments)):
+            handle.cancel()
         delay = self.core.rng.uniform(timer.low, timer.high)
         if timer.unless:  # a detector; what it starts or asks for takes longer with more data
             delay *= self.status.compute_patience()
-        self.handles[name] = asyncio.get_running_loop().call_later(delay, self._expire, name)
+        loop = asyncio.get_running_loop()
+        self.handles[name, arguments] = loop.call_later(delay, self._expire, name, arguments)
 
-    def _expire(self, name: str) -> None:
-        is_late = asyncio.get_running_loop().time() - self.handles[name].when() > MAX_LATENESS
-        self._arm(name)
+    def _expire(self, name: str, arguments: Arguments) -> None:
+        due = self.handles.pop((name, arguments)).when()
+        if not self.core.has_timer(name, arguments):
+            return
+        is_late = asyncio.get_running_loop().time() - due > MAX_LATENESS
+        self._arm(name, arguments)
         if not (
             name in self.protocol.replaces_leader and (is_late or self.status.is_anyone_busy())
         ):
-            self.fire(name)
+            self.fire(name, arguments)

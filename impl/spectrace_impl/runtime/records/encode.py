@@ -252,7 +252,7 @@ class Encoders:
         """An identity of a sort whose values carry data."""
         if v.index.bit_length() > MAX_NUMBERED_BITS:
             return self.long.encode(v)
-        return to_json(self.plain.display.identity(v))
+        return to_json(self.plain.identity(v))
 
     def _function(self, pattern: str, result: str) -> Encode:
         return self._define("given", f"{pattern} = given", f"return {result}")

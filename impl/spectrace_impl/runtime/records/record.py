@@ -30,7 +30,8 @@ says where the committed commands are. `settings` declares a spec's own requests
 `resume` gives the state of a node whose earlier steps are not in the record; the first line then
 has `part`.
 
-Values are plain JSON: identities by name, sets as sorted lists, maps as objects, integers of more
+Values are plain JSON: identities by name or as the data that they carry,
+sets as sorted lists, maps as objects, integers of more
 than 63 bits as strings. The size of a line depends on the change, not on the state. If a node has
 recorded a sequence before, `{"keep": n, "add": [...]}` is its first n items and new ones; of a map,
 `[[key, value], ...]` are the changed pairs. A map with a huge key type lists the pairs that differ
@@ -48,7 +49,7 @@ from typing import Any, NamedTuple
 
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.spec import ir, types
-from spectrace_impl.records.versions import sizes_to_json
+from spectrace_impl.records.versions import LATEST_FORMAT, sizes_to_json
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
 from spectrace_impl.runtime.records.encode import COMMA, Encode, Encoders, to_json
@@ -114,7 +115,7 @@ class Recorder:
             for a in self.plan.addresses.values()
         }
         about = {
-            "format": version,
+            "format": LATEST_FORMAT if interface and interface.values.data else version,
             "spec": instance.model.name,
             "text": instance.model.source.packed,
             "instance": instance.name,

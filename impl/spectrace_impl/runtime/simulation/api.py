@@ -92,7 +92,8 @@ def run(
 
     Raises the same errors as `bind`.
     """
-    from spectrace_impl.runtime.account import list_idle
+    from spectrace_impl.records.faults import read_budgets
+    from spectrace_impl.runtime.account import list_idle, list_missing_faults
     from spectrace_impl.runtime.records.record import Recorder
     from spectrace_impl.runtime.records.states import StateCollector
     from spectrace_impl.runtime.simulation.bugs import needs_store, simulator_class
@@ -125,6 +126,9 @@ def run(
         name = plan.nodes.instance.model.name
         text = f"--clients {clients}: {name} does not serve a key-value store"
         raise UsageError(text, plan.protocol.instead or OWN_STORE_HINT)
+    rates = {"loss": injected.loss, "duplication": injected.duplicate}
+    declared = {} if plan.network == "set" else read_budgets(plan.nodes.instance)
+    budgets = {fault: n for fault, n in declared.items() if rates.get(fault.kind)}
     path = None if record is None else Path(record)
     shadow = Shadow(plan) if check else None
     states = StateCollector(plan) if path and path.name.endswith(".json") else None
@@ -146,6 +150,7 @@ def run(
                 WORKLOADS[workload],
             )
             cluster.states = states
+            cluster.budgets = budgets
             outcome = cluster.run(seconds)
             outcome.omissions += list_standstill(cluster.callers, seconds)
             if file and states:
@@ -155,12 +160,19 @@ def run(
     except OSError as why:
         raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
     is_led = plan.protocol.leads or plan.protocol.service
+    may_duplicate = not plan.reliable or any(fault.kind == "duplication" for fault in budgets)
     idle = [
         ("--faults leader", injected.leader and not is_led, "`[leads]` in the settings"),
-        ("--faults duplicate", injected.duplicate and plan.reliable, "a network that may do that"),
+        (
+            "--faults duplicate",
+            injected.duplicate and not may_duplicate,
+            "a network that may do that",
+        ),
         ("--workload", workload != "store" and not clients, "clients of the store"),
         ("--bug", needs_store(bug) and not cluster.clients, "clients of the store"),
         ("--whole-state", whole_state and not recorder, "--record FILE.ndjson"),
     ]
     outcome.omissions += list_idle(idle)
+    rates["crash"] = injected.crash or injected.leader
+    outcome.omissions += list_missing_faults(plan, outcome.counts, outcome.injected, rates)
     return result_of(plan, outcome, shadow, bug, str(path) if path else None, not_checked)

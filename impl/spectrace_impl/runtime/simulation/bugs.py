@@ -225,10 +225,10 @@ class HalfAStep(Core):
 class FalseGuard(Simulator):
     """A timer runs an action although its `require` is false."""
 
-    def _expire(self, node: SimulatedNode, name: str, number: int) -> None:
+    def _expire(self, node: SimulatedNode, name: str, number: int, *arguments: Any) -> None:
         core = node.core
         if core is None or node.writing or self.rng.random() > HIGH_PROBABILITY:
-            super()._expire(node, name, number)
+            super()._expire(node, name, number, *arguments)
             return
         action = self.unguarded.processes[core.process.name].spontaneous[name]
         try:
@@ -238,7 +238,7 @@ class FalseGuard(Simulator):
             ready = None
         if ready is not None:
             self._take(node, replace(ready, action=core.process.spontaneous[name]))
-        self._arm(node, name)
+        self._arm(node, name, *arguments)
 
     @cached_property
     def unguarded(self) -> CompiledProcesses:

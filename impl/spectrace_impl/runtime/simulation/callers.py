@@ -13,6 +13,7 @@ from functools import partial
 from itertools import islice
 from typing import Any, Protocol
 
+from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.spec import Bag, Id, Map, Rec, Value, types
 from spectrace_impl.requests.interface import Interface, Request, Status
@@ -21,6 +22,7 @@ from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.serving import Call
 
 MAX_RANGE = 64  # numbers and identities are drawn from this many
+SHARED_KEYS = 4  # data for an argument `key` is drawn from so few that clients meet
 MOVE = 0.2  # the probability that a client uses another node in the next round
 PAUSE = 0.01  # mean seconds between two rounds; short, so that requests overlap
 RETRY_DELAY = 0.005  # seconds between a refusal and the next attempt
@@ -51,6 +53,7 @@ class Caller:
         self.number = 0
         self.replied_at = 0.0  # when it last got a reply
         self.written = 0
+        self.key_types = [request.arguments.get("key") for request in interface.requests.values()]
         self.seen: dict[str, Value] = {}  # data sort → the value that it last sent or got
         self.node: str | None = None  # the node that it asked last
         self.latencies: list[float] = []
@@ -138,6 +141,8 @@ class Caller:
             case types.Option(element):
                 return None if rng.random() < 0.2 else self._draw(element)
             case types.Sort(name) if name in self.interface.values.data:
+                if t in self.key_types:
+                    return self.interface.values.read(t, f"key{rng.randrange(SHARED_KEYS) + 1}")
                 if name in self.seen and rng.random() < 0.5:
                     return self.seen[name]
                 self.written += 1
@@ -160,7 +165,9 @@ class Caller:
                 if isinstance(t, types.BagOf):
                     return Bag({item: items.count(item) for item in items})
                 return tuple(items) if isinstance(t, types.Seq) else frozenset(items)
-            case types.MapOf(key, cell) if not types.is_sparse(t):
+            case types.MapOf() if types.is_sparse(t):
+                raise UsageError(f"simulated clients cannot draw a `{types.show(t)}`")
+            case types.MapOf(key, cell):
                 return Map((k, self._draw(cell)) for k in types.values(key))
         return rng.choice(list(islice(types.values(t), MAX_RANGE)))
 

@@ -9,9 +9,10 @@ from __future__ import annotations
 from collections import defaultdict, deque
 
 from spectrace.core.interface.spec import Display, EvaluationError, Rec, Value
+from spectrace_impl.records.faults import change_channel
 from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
 from spectrace_impl.runtime.core import Ready
-from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.plan import ClusterPlan, Envelope
 
 
 class Divergence(Exception):
@@ -58,6 +59,12 @@ class Shadow(Follower):
             self._check_order(ready)
         self._compare(ready, me, sent)
         return self.check(before, step, sent, received)
+
+    def follow_fault(self, event: str, envelope: Envelope) -> PropertyFinding | None:
+        """Like `step`, for a message that a bag or fifo network has "lost" or "duplicated"."""
+        channel = self.channels[envelope.source, envelope.target]
+        position = change_channel(channel, event, envelope.id)
+        return self.take_fault(event, self.plan.record_of(envelope), position)
 
     def _check_order(self, ready: Ready) -> None:
         """Checks that a fifo channel delivers its oldest message. Raises Divergence."""

@@ -5,7 +5,8 @@ Network, disks, clocks and faults are drawn from one seed, so a run can be repea
 A step that changes durable variables occupies its node until the disk has synced; then its messages
 leave. A crash in between loses the step, or with the probability `torn` only its messages. In a
 reliable network (`ClusterPlan.reliable`) a lost message is sent again until it arrives, and
-messages that a node had not handled before a crash are delivered again.
+messages that a node had not handled before a crash are delivered again. Only the faults that the
+instance declares for such a network reach the protocol (records/faults.py).
 """
 
 from __future__ import annotations
@@ -19,13 +20,14 @@ from functools import partial
 from typing import Any
 
 from spectrace.core.interface.reports import NotChecked
-from spectrace.core.interface.spec import EvaluationError
+from spectrace.core.interface.spec import EvaluationError, FaultDecl
+from spectrace_impl.records.faults import Budgets, find_fault
 from spectrace_impl.records.follower import PropertyFinding
-from spectrace_impl.records.versions import FORMAT
+from spectrace_impl.records.versions import FORMAT, LATEST_FORMAT
 from spectrace_impl.requests.history import LINEARIZABLE, History
 from spectrace_impl.requests.interface import Status
 from spectrace_impl.requests.pending import Outcome
-from spectrace_impl.runtime.core import Core, Ready, SpecFault
+from spectrace_impl.runtime.core import Core, Ready, SpecFault, TimerKey
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.records.states import StateCollector
@@ -65,7 +67,8 @@ class SimulatedNode:
     replica: Replica | None = None
     server: RequestServer | None = None
     burst: tuple[float, int] = (0.0, 0)  # an instant, and the messages that bypassed the network
-    timers: dict[str, int] = field(default_factory=dict)  # action → number of its current timer
+    # an action, with its arguments if it has a timer for each → the number of its current timer
+    timers: dict[str | TimerKey, int] = field(default_factory=dict)
 
 
 @dataclass
@@ -88,6 +91,8 @@ class RunOutcome:
     omissions: list[NotChecked] = field(default_factory=list)
     # Whether each of those requests that clients could make has had a reply.
     answered: dict[str, bool] = field(default_factory=dict)
+    # The instance's faults of messages that have happened.
+    injected: set[FaultDecl] = field(default_factory=set)
 
 
 class Simulator:
@@ -129,6 +134,7 @@ class Simulator:
         # node → its side of the current partition; empty without one
         self.sides: dict[str, int] = {}
         self.channels: dict[tuple[str, str], deque[Envelope]] = {}
+        self.budgets: Budgets = {}  # set by a caller that wants the instance's faults of messages
         self.lagging: list[Envelope] = []  # among the messages of the last step
         timed = {
             p.name: [(n, plan.protocol.timer(n)) for n in p.spontaneous]
@@ -162,7 +168,8 @@ class Simulator:
         """Runs for some simulated seconds, or until a property is violated."""
         self.end = duration
         if self.recorder:
-            self.recorder.begin(0.0, FORMAT if self.plan.protocol.service else 1)
+            version = FORMAT if self.plan.protocol.service else 1
+            self.recorder.begin(0.0, LATEST_FORMAT if self.budgets else version)
         try:
             for node in self.nodes.values():
                 self.start(node)
@@ -328,12 +335,15 @@ class Simulator:
             for name in self.resets.get((node.address.process, ready.name), ()):
                 if self.plan.protocol.timer(name).resets_if(ready.name, ready.state):
                     self._arm(node, name)
+            for name, arguments in node.core.update_argument_timers(ready):
+                self._arm(node, name, *arguments)
         self.lagging = []
         if self.callers and len(ready.send) > 1 and self.rng.random() < LAG_CHANCE:
             self.lagging = self.rng.sample(ready.send, self.rng.randrange(1, len(ready.send)))
         if send:
             for envelope in ready.send:
-                self.send(envelope)
+                for _ in range(self._draw_copies(envelope)):
+                    self.send(envelope)
         if node.replica and node.core:
             node.replica.advance(ready.state)
         if node.server and node.core:
@@ -398,20 +408,25 @@ class Simulator:
 
     # timers
 
-    def _arm(self, node: SimulatedNode, name: str) -> None:
-        if not self.plan.protocol.is_timed(name):
+    def _arm(self, node: SimulatedNode, name: str, *arguments: Any) -> None:
+        if node.core is None or not node.core.has_timer(name, arguments):
             return
         timer = self.plan.protocol.timer(name)
         self.number += 1
-        node.timers[name] = self.number
+        node.timers[(name, arguments) if arguments else name] = self.number
         delay = self.rng.uniform(timer.low, timer.high) * node.clock_rate
-        self.after(delay, self._expire, node, name, self.number)
+        self.after(delay, self._expire, node, name, self.number, *arguments)
 
-    def _expire(self, node: SimulatedNode, name: str, number: int) -> None:
-        if node.core is None or node.timers.get(name) != number:
+    def _expire(self, node: SimulatedNode, name: str, number: int, *arguments: Any) -> None:
+        if node.core is None or node.timers.get((name, arguments) if arguments else name) != number:
             return
-        self._arm(node, name)
-        attempts = node.core.list_attempts(name, partial(self._pulses, node))
+        if arguments and not node.core.has_timer(name, arguments):
+            return
+        if arguments and node.writing:  # skipping this attempt would double a time-out
+            self.after(RETRY_DELAY, self._expire, node, name, number, *arguments)
+            return
+        self._arm(node, name, *arguments)
+        attempts = node.core.list_attempts(name, partial(self._pulses, node), arguments)
         if not node.writing:
             self._attempt(node, name, attempts)
 
@@ -439,6 +454,25 @@ class Simulator:
         return pulses
 
     # the network
+
+    def _draw_copies(self, envelope: Envelope) -> int:
+        """How often a message is delivered: once, unless a fault of the instance strikes."""
+        if not self.budgets:
+            return 1
+        if self._inject("lost", self.faults.loss, envelope):
+            return 0
+        return 2 if self._inject("duplicated", self.faults.duplicate, envelope) else 1
+
+    def _inject(self, event: str, probability: float, envelope: Envelope) -> bool:
+        fault = find_fault(self.budgets, event, envelope.message)
+        if fault is None or self.outcome.finding or self.rng.random() >= probability:
+            return False
+        self.budgets[fault] -= 1
+        self.outcome.injected.add(fault)
+        self.note(event, envelope.target, id=envelope.id)
+        if self.shadow:
+            self.outcome.finding = self.shadow.follow_fault(event, envelope)
+        return True
 
     def send(self, envelope: Envelope) -> None:
         """Sends a message. It may be lost or duplicated."""

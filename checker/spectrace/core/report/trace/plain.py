@@ -32,7 +32,7 @@ class JsonEncoder:
             case None | bool() | int() | str():
                 return value
             case Id():
-                return self.display.identity(value)
+                return self.identity(value)
             case Rec():
                 return self.record(value)
             case Map():
@@ -44,6 +44,18 @@ class JsonEncoder:
             case frozenset():
                 return [self.value(x) for x in self.display.sort(value)]
         return [self.value(x) for x in value]
+
+    def identity(self, identity: Id) -> Any:
+        """The data of an identity, or its name if it has none or the data looks like a name."""
+        plain = self.display.data(identity)
+        if plain is None:
+            return self.display.identity(identity)
+        return Id.__repr__(identity) if self.is_name(identity.sort, plain) else plain
+
+    def is_name(self, sort: str, plain: Any) -> bool:
+        """Is a JSON value read as the name of an identity, and not as its data?"""
+        names = self.instance.names.get(sort, ())
+        return isinstance(plain, str) and (plain.startswith(sort) or plain in names)
 
     def record(self, record: Rec) -> dict[str, Any]:
         fields = self.instance.records[record.name].fields

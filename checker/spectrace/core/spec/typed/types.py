@@ -20,7 +20,7 @@ from spectrace.core.spec.typed.tree import Tree, memoized_in_tree
 from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
 HUGE = 1 << 4096  # counts of values saturate here
-MAX_DENSE_KEYS = 1 << 20  # maps from a larger range of integers are Sparse
+MAX_DENSE_KEYS = 1 << 20  # maps from a larger sort or range of integers are Sparse
 MAX_CACHED_VALUES = 64  # scalar types with up to this many values keep a list of them
 # A Tree is an expression over parameters (ir.Expr), which has a value in an instance.
 Bound = int | Tree | None
@@ -132,6 +132,8 @@ class MapOf(Type):
 
 def is_sparse(t: MapOf) -> bool:
     """Are the values of this map type `Sparse`, because it has too many keys?"""
+    if isinstance(t.key, Sort):
+        return (t.key.size or 0) > MAX_DENSE_KEYS
     return (
         isinstance(t.key, Int)
         and isinstance(t.key.lo, int)

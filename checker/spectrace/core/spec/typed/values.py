@@ -7,7 +7,7 @@
     record, message       Rec
     tuple, sequence       tuple
     set, bag              frozenset, Bag
-    map                   Map; Sparse if its keys are a huge range
+    map                   Map; Sparse if its keys are a huge range or sort
 
 lower/layout.py says how a value is packed into bits.
 """
@@ -155,7 +155,7 @@ class Map(dict[Value, Value]):
 
 
 class Sparse(Map):
-    """A map over a huge range of integers, which stores only the values other than `rest`.
+    """A map over a huge range or sort, which stores only the values other than `rest`.
 
     They are stored in two dicts: a changed copy shares the lower one and copies the upper one,
     which is merged into the lower one when its size exceeds the square root of the lower one's.
