@@ -26,7 +26,7 @@ from spectrace.drivers.models.shapes import SCALARS
 from spectrace.drivers.player import Player
 from spectrace.drivers.process.loading import names_python_file
 from spectrace.drivers.process.opening import open_driver
-from spectrace.drivers.replay import read_script
+from spectrace.drivers.replay import open_recorded, read_script
 from spectrace.drivers.result import DriveResult
 from spectrace.drivers.runner import DriveOptions, Runner
 from spectrace.drivers.saved import DEFAULT_FOLDER, FailureStore
@@ -87,7 +87,8 @@ def drive(
         time_limit: The seconds of search after which no further behaviour begins.
         step_timeout: The real seconds after which a step counts as hanging.
         saved: The folder for failures; True for `.spectrace`, False for none.
-        replay: Take only these steps: a result of `check`, a trace, an ITF file or a scenario.
+        replay: Take only these steps: a result of `check`, a trace, an ITF file, a record of
+            `run`, or a scenario.
         fixtures: The values for the parameters of `setup`.
         echo: Gets the conversation with the program, and what it writes to stderr.
         threads: Let this many callers overlap. Random schedules replace the walks and the tour.
@@ -120,7 +121,7 @@ def drive(
         with limit_loading(time_limit):
             spec = _load_spec(driver, instance, sizes, faults, replay, config)
         graph = InputGraph(DriverMethods(driver, spec, is_concurrent=bool(threads)))
-        script = None if replay is None else read_script(spec, replay)
+        script = None if replay is None else read_script(graph.methods, replay)
         fixtures = _select_fixtures(driver, fixtures or {})
         store = None
         if saved is not False:
@@ -203,6 +204,8 @@ def _load_spec(
     target = driver._target
     if not (instance or sizes or faults or config) and (origin := open_origin(replay)):
         return origin
+    if recorded := open_recorded(target.spec, replay, bool(instance or sizes or faults or config)):
+        return recorded
     every_fault = _list_faults(target.faults, faults)
     every_size = {**(target.sizes or {}), **(sizes or {})}
     if not config:  # which replaces the driver's own configuration

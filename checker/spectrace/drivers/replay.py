@@ -8,14 +8,19 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from spectrace.core.interface.commands import load_hook
 from spectrace.core.interface.diagrams import read_itf
 from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.loading import LoadOptions, find_tla_options, model_of
 from spectrace.core.interface.machine import Key, State, list_violations
 from spectrace.core.interface.runtime import Limits
 from spectrace.core.interface.search import Result, Step, Trace
+from spectrace.core.interface.spec import Instance
 from spectrace.drivers.graph import TURN, AbstractInput, Plan, Situation
+from spectrace.drivers.methods import DriverMethods
 from spectrace.drivers.models.machine import DrivenModel, KeyPath
+from spectrace.drivers.models.recorded import DrivenRecord
 from spectrace.drivers.player import Behaviour, Player
 
 MAX_TURNS = 10_000  # of the event loop, in one replay
@@ -32,8 +37,46 @@ class Script:
     """The exit code of `check` for that."""
 
 
-def read_script(spec: DrivenModel, source: Any) -> Script:
+def open_recorded(spec: Any, source: object, has_own_sizes: bool) -> DrivenRecord | None:
+    """The model for a file that `spectrace run` has written, if `source` is one."""
+    if not (_names_file(source) and os.path.isfile(str(source))):
+        return None
+    if find_tla_options(spec, LoadOptions()):
+        return None
+    model = (spec.unhidden or spec.model) if isinstance(spec, Instance) else model_of(spec)
+    run = load_hook("open_record")(model, str(source), has_own_sizes)
+    return DrivenRecord(run) if run else None
+
+
+def _follow_record(spec: DrivenRecord, methods: DriverMethods) -> Script:
+    """Tells the machine of a record what the code decides, and finds the recorded path in it."""
+    run = spec.run
+    signatures = dict(zip(run.actions, spec.signatures))
+    run.outputs = [action for action, s in signatures.items() if s in methods.outputs]
+    run.dictated = {
+        action: methods.list_given(s) + methods.list_dictated(s) for action, s in signatures.items()
+    }
+    table = spec.table
+    first = key = table.key(run.start)
+    edges: list[tuple[int, Key]] = []
+    for taken in range(1, len(run.recorded) + 1):
+        number, key = next(
+            edge for edge in table.expand(key) if run.count_replayed(table.state(edge[1])) == taken
+        )
+        edges.append((number, key))
+    violation = run.rejection and run.rejection.property
+    if not violation:
+        return Script((first, edges), None, Exit.OK)
+    return Script(
+        (first, edges), violation, Exit.FAULT if run.rejection.is_fault else Exit.VIOLATED
+    )
+
+
+def read_script(methods: DriverMethods, source: Any) -> Script:
     """The path of a result, a trace, a file or the lines of a scenario. Raises UsageError."""
+    spec = methods.spec
+    if isinstance(spec, DrivenRecord):
+        return _follow_record(spec, methods)
     if _names_file(source):
         states = spec.presenter.read_states(
             read_itf(spec_files.load_bytes(Path(source)), str(source))
@@ -54,7 +97,7 @@ def read_script(spec: DrivenModel, source: Any) -> Script:
 
 def _names_file(source: object) -> bool:
     if isinstance(source, str):
-        return source.endswith(".json") or os.path.isfile(source)
+        return source.endswith((".json", ".ndjson")) or os.path.isfile(source)
     return isinstance(source, Path)
 
 

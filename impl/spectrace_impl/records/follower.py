@@ -15,7 +15,7 @@ from collections import Counter, deque
 from collections.abc import Callable, Iterable
 from copy import copy
 from functools import lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
 from spectrace.core.interface.runtime import Same, dataclass
 from spectrace.core.interface.search import Step, Trace
@@ -32,8 +32,8 @@ from spectrace.core.interface.spec import (
     Property,
     Rec,
     State,
+    Transition,
     Value,
-    ir,
     types,
     unwrap_choice,
 )
@@ -129,6 +129,17 @@ class PropertyFinding:
     fault: EvaluationError | None = None
 
 
+class TakenStep(NamedTuple):
+    """A step that the spec has followed. `arguments`: its parameters, then its choices."""
+
+    before: State
+    action: Transition
+    arguments: tuple[tuple[str, Value], ...]
+    received: Rec | None
+    sent: tuple[Rec, ...]
+    after: State
+
+
 class NotEnabled(Exception):
     """The spec does not allow the step. `site`: the `require` or `choose` that refuses it."""
 
@@ -193,8 +204,7 @@ class Follower:
         self.branches = 0  # that were taken, as in engines/python/branches.py
         self.step_counts: Counter[int] = Counter()  # by the id of the action
         self.taken = 0  # steps so far, including starts of processes
-        # the state before each, the action, its arguments and choices, messages, and the next state
-        self.recent: deque[tuple[Any, ...]] = deque(maxlen=REPORTED_STEPS)
+        self.recent: deque[TakenStep] = deque(maxlen=REPORTED_STEPS)
 
     def keep_messages(self) -> None:
         """Keeps messages of all kinds, even those that no property reads.
@@ -252,11 +262,12 @@ class Follower:
                 sender = received.values[-1]
 
         before = self.state
-        chosen = []
+        arguments = [(name, x) for (name, _), x in zip(action.params, given, strict=True)]
+        sites: list[Any] = self.compiled.module.sites
 
         def pick(site: int, domain: Iterable[Value], options: Any) -> Value:
             choice = choose(site)
-            chosen.append((site, choice))
+            arguments.append((sites[site].name, choice))
             if choice in domain:
                 choices = (choice,) if options is None else options((choice,))
                 for y in choices:
@@ -290,7 +301,9 @@ class Follower:
         if action.kind == "start":
             self.recent.clear()
         else:
-            self.recent.append((before, action, given, chosen, received, sent, self.state))
+            self.recent.append(
+                TakenStep(before, action, tuple(arguments), received, tuple(sent), self.state)
+            )
         return list(sent)
 
     def take_fault(self, event: str, message: Rec, position: int) -> PropertyFinding | None:
@@ -305,7 +318,7 @@ class Follower:
         if self.counts_in_flight:
             self.state = {**self.state, IN_FLIGHT: self.log.total}
         action = make_fault_action(self.instance, event)
-        self.recent.append((before, action, (message,), [], None, (), self.state))
+        self.recent.append(TakenStep(before, action, (("message", message),), None, (), self.state))
         return self.check(before, None, (), message)
 
     def _begin_changes(self) -> None:
@@ -318,14 +331,10 @@ class Follower:
         """The last steps, without the network; None if there was none."""
         visible = [name for name, var in self.instance.vars.items() if not var.hidden]
         steps = []
-        for _, action, given, chosen, received, sent, after in self.recent:
-            sites: list[Any] = self.compiled.module.sites
-            choices = [*zip(dict(action.params), given, strict=True)]
-            choices += [(ir.base_name(sites[site].name), value) for site, value in chosen]
+        for _, action, arguments, received, sent, after in self.recent:
             kind = "crash" if action.kind == "restart" else action.kind
             state = {name: after[name] for name in visible}
-            messages = received, tuple(sent)
-            steps.append(Step(action.name, kind, action.process, tuple(choices), *messages, state))
+            steps.append(Step(action.name, kind, action.process, arguments, received, sent, state))
         return Trace({n: self.recent[0][0][n] for n in visible}, tuple(steps)) if steps else None
 
     def _count(self, message: Rec, n: int, position: int | None = None) -> None:

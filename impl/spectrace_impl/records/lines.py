@@ -19,6 +19,17 @@ from spectrace.logs.files.lines import Log, LogLine
 RECORDER_START = b'{"n":1,"at":'  # the beginning of a recorder's first line
 
 
+class RecordInMemory(Log):
+    """A record that has no file of its own, such as the one inside an ITF trace."""
+
+    def __init__(self, name: str, lines: list[LogLine]) -> None:
+        self.name = name
+        self.lines = lines
+
+    def __iter__(self) -> Iterator[LogLine]:
+        return iter(self.lines)
+
+
 def last_object(raw: bytes) -> dict[str, Any] | None:
     """The JSON object in a line; if the line begins with a truncated object, the one after that.
 
@@ -36,6 +47,9 @@ def last_object(raw: bytes) -> dict[str, Any] | None:
 
 def read_record(log: Log) -> Iterator[LogLine]:
     """The lines of a record, without truncated ones. Raises UsageError."""
+    if isinstance(log, RecordInMemory):
+        yield from log
+        return
     decode = msgspec.json.Decoder().decode
     try:
         with log.open() as file:

@@ -75,11 +75,15 @@ def read_in_order(logs: Sequence[Log]) -> tuple[LogLine, Iterator[LogEvent]]:
 
 
 def validate_record(
-    model: Model, logs: list[Log], watch: Callable[[Iterator[LogEvent]], Iterator[LogEvent]] = iter
+    model: Model,
+    logs: list[Log],
+    watch: Callable[[Iterator[LogEvent]], Iterator[LogEvent]] = iter,
+    observe: Callable[[Replay, LogLine], None] = lambda replay, line: None,
 ) -> RecordResult:
     """Validates a record, or those of all nodes of a run, against its spec.
 
     watch: passes on the events, and may end the check by an exception.
+    observe: is called after each line that the spec explains, even if it violates a property.
     Raises UsageError, BindError.
     """
     header, events = read_in_order(logs)
@@ -91,10 +95,13 @@ def validate_record(
             last = event.lines[0]
             result.lines += 1
             replay.line(event)
+            observe(replay, last)
             if isinstance(last.data.get("action"), str):
                 result.actions[last.data["action"]] += 1
         replay.finish()
     except LineRejected as why:
+        if why.about == "property":
+            observe(replay, last)
         recorded_text = header.data.get("text", model.source.packed)
         if recorded_text != model.source.packed and not is_shipped(model):
             why.reasons.append(

@@ -15,6 +15,7 @@ from spectrace.logs.api.validation_results import Validated
 from spectrace.logs.files.lines import Log, json_text
 from spectrace_impl.records import record
 from spectrace_impl.records.diagrams import diagram_from_record, lines_until
+from spectrace_impl.records.itf import read_itf_of_run
 
 
 def report_record(model: Model, traces: list[str], logs: list[Log]) -> RecordAnswer:
@@ -22,6 +23,16 @@ def report_record(model: Model, traces: list[str], logs: list[Log]) -> RecordAns
     with locating_errors(model, given=True):
         result = record.validate_record(model, logs)
     return RecordAnswer(traces, result, perf_counter() - started, logs)
+
+
+def report_itf_of_run(model: Model, traces: list[str], log: Log) -> ItfAnswer | None:
+    """The result for an ITF file, if `spectrace run` has written it."""
+    started = perf_counter()
+    with locating_errors(model, given=True):
+        behaviour = read_itf_of_run(model, log)
+    if behaviour is None:
+        return None
+    return ItfAnswer(traces, behaviour.result, perf_counter() - started, [behaviour.log])
 
 
 class RecordAnswer(Validated):
@@ -132,3 +143,20 @@ class RecordAnswer(Validated):
     def _list_coverage(self) -> list[str]:
         counts = [f"  {n:,} × {action}" for action, n in sorted(self.found.actions.items())]
         return counts + self._require_coverage().lines()
+
+
+class ItfAnswer(RecordAnswer):
+    """The result for the ITF file of a run. It also has the JSON keys of any other ITF file."""
+
+    def data(self) -> dict[str, Any]:
+        data = super().data()
+        data |= {"explanations": 1, "most_explanations": 1, "thorough": False, "scope": []}
+        data |= {"ignored": {}, "unknown_messages": {}, "silent": {}, "binding": self.traces[0]}
+        data["lines_per_second"] = round(self.found.lines / self.seconds) if self.seconds else None
+        data["coverage"] |= {key: {} for key in ("rules", "compared", "guards", "properties")}
+        data["coverage"]["unread"] = []
+        if diagnosis := data["diagnosis"]:
+            lists = "different", "enabled", "before", "related", "remedies"
+            diagnosis |= {key: [] for key in lists}
+            diagnosis |= {"reads_as": self.found.line.get("action", "a state"), "expected": {}}
+        return data

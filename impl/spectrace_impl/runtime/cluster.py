@@ -44,6 +44,7 @@ from spectrace_impl.runtime.node.recovery import request_replacement
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
 from spectrace_impl.runtime.records.merge import merge_records
+from spectrace_impl.runtime.records.states import convert_to_itf
 from spectrace_impl.runtime.simulation.result import format_last_steps
 
 STOP_TIMEOUT = 10.0  # seconds until a node that does not stop is killed
@@ -392,7 +393,11 @@ def run_cluster(
         if options.record:
             records = [folder / f"{name}.ndjson" for name in cluster.names]
             with open_replacement(options.record) as file:
-                file.writelines(merge_records(records, _find_fault(reports).get("fault")))
+                lines = merge_records(records, _find_fault(reports).get("fault"))
+                if options.record.name.endswith(".itf.json") and not options.only:
+                    file.write(convert_to_itf(plan.nodes.instance, lines, "a real run"))
+                else:
+                    file.writelines(lines)
         check = _check_run(cluster, options, patience)
     if check.taken is not None:
         check.not_checked.extend(

@@ -29,9 +29,11 @@ HOOKS = {  # the name of a function or class, and its module
     "ConcurrentRunner": "spectrace.races.runner",
     # requests and replies in drivers and bindings
     "FollowedService": "spectrace_impl.conformance",
-    # records of `spectrace run` in show, validate, mutate and explore
+    # records of `spectrace run` in show, validate, drive, mutate and explore
     "draw_record": "spectrace_impl.records.diagrams",
     "report_record": "spectrace_impl.records.result",
+    "report_itf_of_run": "spectrace_impl.records.result",
+    "open_record": "spectrace_impl.records.machine",
     "make_record_validator": "spectrace_impl.records.mutation",
     "resume_record": "spectrace_impl.records.resuming",
 }

@@ -91,6 +91,7 @@ if TYPE_CHECKING:
         MessageType,
         Transition,
         Var,
+        hidden_var,
         sort_by_dependency,
     )
     from spectrace.core.spec.typed.model import (

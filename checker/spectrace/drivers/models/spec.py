@@ -19,6 +19,7 @@ from spectrace.core.interface.spec import (
     MessageType,
     Rec,
     SpecFaultError,
+    SpecPresenter,
     State,
     Transition,
     Value,
@@ -78,8 +79,10 @@ def _identify(instance: Instance, action: Transition) -> tuple[str, str, str | N
 class DrivenSpec(DrivenModel):
     """native: False if only the names are needed, and no state will be expanded."""
 
-    def __init__(self, bound: Instance, native: bool = True) -> None:
-        presenter = present_instance(bound)
+    def __init__(
+        self, bound: Instance, native: bool = True, presenter: SpecPresenter | None = None
+    ) -> None:
+        presenter = presenter or present_instance(bound)
         self.instance = instance = presenter.instance
         table = make_table(presenter) if native else StepTable(presenter.machine, SpecFaultError)
         super().__init__(presenter, table, list_signatures(instance))
@@ -88,6 +91,7 @@ class DrivenSpec(DrivenModel):
         self.source = instance.model.source.name
         is_declared = instance.name in instance.model.instances
         self.selection = {"instance": instance.name} if is_declared else {}
+        self._unlisted: dict[tuple[str, str], Id] = {}  # see `TypedShape`
         self._shapes: dict[types.Type, TypedShape] = {}
         self._recorded: set[int] = set()
         self._uncounted = [0] * len(instance.actions)  # transitions that the coverage lacks
@@ -112,12 +116,14 @@ class DrivenSpec(DrivenModel):
 
     def find_shape(self, t: types.Type) -> TypedShape:
         if t not in self._shapes:
-            self._shapes[t] = TypedShape(t, self._display)
+            self._shapes[t] = TypedShape(t, self._display, self._unlisted)
         return self._shapes[t]
 
     def _list_identities(self) -> dict[str, list[Any]]:
         identities: dict[str, list[Any]] = {
             sort: [self._display.identity(Id(sort, i)) for i in range(size)]
+            if size <= types.MAX_DENSE_KEYS
+            else []
             for sort, size in self.instance.sorts.items()
         }
         for action in self.instance.actions:

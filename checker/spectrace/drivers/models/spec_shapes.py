@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from functools import partial
 from typing import Any
 
@@ -14,7 +14,7 @@ from spectrace.core.interface.machine import (
     PlainReader,
     find_name,
 )
-from spectrace.core.interface.spec import Display, Id, Map, Sparse, Value, types
+from spectrace.core.interface.spec import Display, Id, Map, Sparse, Value, data, types
 from spectrace.drivers.models.shapes import SCALARS, Record
 
 
@@ -35,12 +35,17 @@ UNKNOWN = _Unknown()
 
 
 class TypedShape:
-    """The conversions for one type."""
+    """The conversions for one type.
 
-    def __init__(self, t: types.Type, display: Display) -> None:
+    unlisted: the identities without data that a recorded run has used, by their sorts and names.
+    """
+
+    def __init__(
+        self, t: types.Type, display: Display, unlisted: Mapping[tuple[str, str], Id] = {}
+    ) -> None:
         self.type = t
         self._display = display
-        self._convert = _DriverReader(display).of_part(t)
+        self._convert = _DriverReader(display, unlisted).of_part(t)
 
     def show(self, value: Value) -> str:
         return self._display.value(value, self.type)
@@ -56,6 +61,9 @@ class TypedShape:
     def _to_plain(self, value: Value, t: types.Type, is_key: bool) -> Any:
         """`is_key`: the result has to be hashable."""
         if isinstance(value, Id):
+            plain = self._display.data(value)
+            if plain is not None:
+                return _freeze(plain) if is_key else plain
             return self._display.identity(value)
         if isinstance(value, bool | int | str | None):
             return value
@@ -86,6 +94,13 @@ class TypedShape:
         return items
 
 
+def _freeze(plain: Any) -> Any:
+    """A JSON value in a hashable form."""
+    if isinstance(plain, dict):
+        return Record({key: _freeze(x) for key, x in plain.items()})
+    return tuple(map(_freeze, plain)) if isinstance(plain, list) else plain
+
+
 class SingleProcessShape:
     """The address of a `single process`. The code may call it anything but another process."""
 
@@ -110,12 +125,29 @@ class _DriverReader(PlainReader):
 
     is_strict = True
 
+    def __init__(self, display: Display, unlisted: Mapping[tuple[str, str], Id]) -> None:
+        super().__init__(display)
+        self.unlisted = unlisted
+
     def of_part(self, t: types.Type) -> Converter:
         convert = self.of(t)
         usual = int if isinstance(t, types.Int) else None  # the most frequent type, in one call
         return lambda given: (
             given if type(given) is usual else UNKNOWN if given is ... else convert(given)
         )
+
+    def list_names(self, t: types.Type) -> Mapping[str, Value] | None:
+        is_huge = isinstance(t, types.Sort) and types.card(t) > types.MAX_DENSE_KEYS
+        return None if is_huge else super().list_names(t)
+
+    def read_identity(self, t: types.Sort, given: Any) -> Id:
+        """Only a recorded run has such a sort. The code gives data, or a name that it has got."""
+        if isinstance(given, str) and (t.name, given) in self.unlisted:
+            return self.unlisted[t.name, given]
+        try:
+            return data.make_identity(t.name, given)
+        except (TypeError, ValueError):
+            raise ConversionError(given, "a JSON value") from None
 
     def complete_sparse(self, t: types.MapOf, given: Any, entries: dict[Value, Value]) -> Map:
         return _PartialSparse(entries)

@@ -125,8 +125,8 @@ def _validate(options: ValidateOptions) -> Validated:
         has_records = all(map(is_record, logs))
         if options.per and (itf or has_records):
             raise UsageError("--per takes a log with a binding, not a record or a trace of states")
-        if options.spec.sizes and (itf or has_records):
-            raise UsageError("-D takes a log of events, not a record or a trace of states")
+        if options.spec.sizes and has_records:
+            raise UsageError("-D takes a log of events, not a record, which has its own sizes")
         if has_records:
             model = options.spec.require_model("a record of `spectrace run`")
             result: Validated = load_hook("report_record")(model, traces, logs)
@@ -138,16 +138,25 @@ def _validate(options: ValidateOptions) -> Validated:
                     f"{itf.name} is an ITF file, of a whole behaviour; "
                     "such files are validated one by one"
                 )
-            with locating_errors(model, given=True):
-                return _report(
-                    traces, [itf], ItfValidation(model, itf, options.spec.instance).run()
-                )
+            return _validate_itf(model, itf, options)
         return _validate_logs(_load_binding(options), logs, options)
     binding = _load_binding(options)
     if traces == ["-"] and _is_decided_early(binding) and is_stdin_ndjson():
         with closing(FollowedLog("-", has_peeked=True)) as log:
             return _validate_logs(binding, [log], options)
     return _validate_logs(binding, [Log(name) for name in traces], options)
+
+
+def _validate_itf(model: Model, itf: Log, options: ValidateOptions) -> Validated:
+    """The trace of a run has the sizes of that run, unless the user chooses others."""
+    spec = options.spec
+    if not (spec.instance or spec.sizes):
+        result: Validated | None = load_hook("report_itf_of_run")(model, options.traces, itf)
+        if result is not None:
+            return result
+    with locating_errors(model, given=True):
+        validation = ItfValidation(model, itf, spec.instance, spec.sizes)
+        return _report(options.traces, [itf], validation.run())
 
 
 def _load_binding(options: ValidateOptions) -> Binding:

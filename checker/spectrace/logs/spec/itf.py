@@ -8,7 +8,7 @@ leaves out are not compared; then several states of the spec may match one of th
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from operator import itemgetter
 from typing import Any
@@ -144,7 +144,9 @@ class ItfValidation(SpecValidation):
 
     compares_states = True
 
-    def __init__(self, model: Model, log: Log, instance: str | None) -> None:
+    def __init__(
+        self, model: Model, log: Log, instance: str | None, sizes: Mapping[str, Any] | None = None
+    ) -> None:
         states = ItfStates(log)
         meta = states.data.get("#meta")
         named = meta.get("instance") if isinstance(meta, dict) else None
@@ -152,9 +154,8 @@ class ItfValidation(SpecValidation):
             named if named in model.instances else next(iter(model.instances), None)
         )
         model = _with_variables_of_file(model, states.data)
-        super().__init__(
-            model, Binding(log.name, "", event=[EventSection("state")]), [states], name
-        )
+        binding = Binding(log.name, "", event=[EventSection("state")], sizes=dict(sizes or {}))
+        super().__init__(model, binding, [states], name)
         if not states.data["states"]:
             raise UsageError(f"{log.name} has no states")
         try:

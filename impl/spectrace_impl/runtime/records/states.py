@@ -1,36 +1,29 @@
-"""The global states of a simulated run, as an ITF trace."""
+"""Writes the global states of a run as an ITF trace, which records/itf.py describes and reads."""
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Iterable
 
-from spectrace.core.interface.diagrams import ItfCodec, itf_document
-from spectrace.core.interface.spec import Value
-from spectrace_impl.runtime.core import Ready
-from spectrace_impl.runtime.plan import ClusterPlan
+import msgspec
+
+from spectrace.core.interface.diagrams import itf_document
+from spectrace.core.interface.spec import Instance
+from spectrace.logs.files.lines import LogLine
+from spectrace_impl.records.behaviour import RecordedBehaviour
+from spectrace_impl.records.itf import LINES, encode_states, list_types
+from spectrace_impl.records.lines import RecordInMemory
 
 
-class StateCollector:
-    """Collects the state of the whole spec after each step, without the network."""
-
-    def __init__(self, plan: ClusterPlan) -> None:
-        self.plan = plan
-        self.itf = ItfCodec(plan.nodes.instance)
-        self.types = {n: v.type for n, v in plan.nodes.instance.vars.items() if not v.hidden}
-        self.states: list[dict[str, Any]] = []
-
-    def step(self, r: Ready, state: dict[str, Value]) -> None:
-        """Adds the state after a step. The starts of all nodes together make one initial state."""
-        starts = r.action.action.kind == "start"
-        if starts and len(self.states) > 1:
-            return
-        n = 0 if starts else len(self.states)
-        meta: dict[str, Any] = {"index": n}
-        if not starts:
-            meta |= {"action": r.name, "label": f"{r.node}: {r.name}"}
-        self.states[n:] = [
-            {"#meta": meta, **{v: self.itf.encode(t, state[v]) for v, t in self.types.items()}}
-        ]
-
-    def data(self) -> dict[str, Any]:
-        return itf_document(self.plan.nodes.instance, self.types, self.states, "a simulated run")
+def convert_to_itf(instance: Instance, record: Iterable[bytes], description: str) -> bytes:
+    """The content of an ITF file for the lines of a record."""
+    lines = [LogLine(description, n, msgspec.json.decode(x)) for n, x in enumerate(record)]
+    if not lines:  # no node has started
+        return b""
+    model = instance.unhidden or instance.model
+    behaviour = RecordedBehaviour(model, RecordInMemory(description, lines))
+    states = list(encode_states(behaviour))
+    starts = [0, *(line.number for line in behaviour.lines), len(lines)]
+    for state, start, end in zip(states, starts, starts[1:]):
+        state["#meta"][LINES] = [line.data for line in lines[start:end]]
+    instance = behaviour.result.instance
+    return msgspec.json.encode(itf_document(instance, list_types(instance), states, description))

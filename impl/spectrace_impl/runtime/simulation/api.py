@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import replace
+from io import BytesIO
 from pathlib import Path
 from typing import TYPE_CHECKING
-
-import msgspec
 
 from spectrace.core.interface.commands import Size, validate_instance_name, validate_sizes
 from spectrace.core.interface.errors import BindError, UsageError, arguments
@@ -95,7 +94,7 @@ def run(
     from spectrace_impl.records.faults import read_budgets
     from spectrace_impl.runtime.account import list_idle, list_missing_faults
     from spectrace_impl.runtime.records.record import Recorder
-    from spectrace_impl.runtime.records.states import StateCollector
+    from spectrace_impl.runtime.records.states import convert_to_itf
     from spectrace_impl.runtime.simulation.bugs import needs_store, simulator_class
     from spectrace_impl.runtime.simulation.callers import list_standstill
     from spectrace_impl.runtime.simulation.clients import WORKLOADS
@@ -131,15 +130,15 @@ def run(
     budgets = {fault: n for fault, n in declared.items() if rates.get(fault.kind)}
     path = None if record is None else Path(record)
     shadow = Shadow(plan) if check else None
-    states = StateCollector(plan) if path and path.name.endswith(".json") else None
-    if states and not check:
+    lines = BytesIO() if path and path.name.endswith(".json") else None  # to convert to ITF
+    if lines and not check:
         raise UsageError(
             "--record FILE.json writes the states of the whole spec, "
             "which --no-check does not compute"
         )
     try:
         with open_replacement(path) if path else nullcontext() as file:
-            recorder = Recorder(plan, file.write, whole_state) if file and not states else None
+            recorder = Recorder(plan, (lines or file).write, whole_state) if file else None
             cluster = simulator(
                 plan,
                 arguments.choose_seed(seed),
@@ -149,12 +148,12 @@ def run(
                 clients,
                 WORKLOADS[workload],
             )
-            cluster.states = states
             cluster.budgets = budgets
             outcome = cluster.run(seconds)
             outcome.omissions += list_standstill(cluster.callers, seconds)
-            if file and states:
-                file.write(msgspec.json.encode(states.data()))
+            if file and lines:
+                lines.seek(0)
+                file.write(convert_to_itf(plan.nodes.instance, lines, "a simulated run"))
     except BrokenPipeError:
         raise
     except OSError as why:
@@ -170,7 +169,7 @@ def run(
         ),
         ("--workload", workload != "store" and not clients, "clients of the store"),
         ("--bug", needs_store(bug) and not cluster.clients, "clients of the store"),
-        ("--whole-state", whole_state and not recorder, "--record FILE.ndjson"),
+        ("--whole-state", whole_state and (lines or not recorder), "--record FILE.ndjson"),
     ]
     outcome.omissions += list_idle(idle)
     rates["crash"] = injected.crash or injected.leader

@@ -30,7 +30,6 @@ from spectrace_impl.requests.pending import Outcome
 from spectrace_impl.runtime.core import Core, Ready, SpecFault, TimerKey
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.records.record import Recorder
-from spectrace_impl.runtime.records.states import StateCollector
 from spectrace_impl.runtime.serving import Call, RequestServer, describe_event
 from spectrace_impl.runtime.simulation.callers import Caller
 from spectrace_impl.runtime.simulation.clients import LockMonitor, SimulatedClient, store_workload
@@ -159,7 +158,6 @@ class Simulator:
             self.clients = [self.make_client(n, self, rng, workload) for n, rng in named.items()]
         self.store = StoreCheck(plan) if self.clients else None
         self.monitor = LockMonitor(self.clients, self.report_violation)
-        self.states: StateCollector | None = None  # set by a caller that wants all states
         # the leaders at the last leader crash; cleared when another node leads
         self.former_leaders: set[str] = set()
         self.leader_crashed_at = 0.0  # time of that crash
@@ -322,8 +320,6 @@ class Simulator:
             self.outcome.finding = self.outcome.finding or finding
         if self.store:
             self.store.step(ready)
-        if self.shadow and self.states:
-            self.states.step(ready, self.shadow.state)
         if (
             self.former_leaders
             and node.address.name not in self.former_leaders

@@ -1,0 +1,41 @@
+"""The states and steps of a recorded run, for its ITF trace and for `drive --replay`."""
+
+from __future__ import annotations
+
+from spectrace.core.interface.spec import Model, State
+from spectrace.logs.files.lines import Log, LogLine
+from spectrace_impl.records.follower import TakenStep
+from spectrace_impl.records.record import validate_record
+from spectrace_impl.records.replay import Replay
+
+
+class RecordedBehaviour:
+    """Validates a record, and keeps what the spec has explained. Raises UsageError, BindError.
+
+    The starts of all nodes together make the initial state, even if one starts late.
+    """
+
+    def __init__(self, model: Model, log: Log) -> None:
+        self.log = log
+        self.states: list[State] = []
+        self.steps: list[TakenStep] = []
+        self.lines: list[LogLine] = []  # one for each step
+        self.result = validate_record(model, [log], observe=self._observe)
+
+    def _observe(self, replay: Replay, line: LogLine) -> None:
+        follower = replay.follower
+        self.states = self.states or [follower.state]
+        if line.data.get("event") in ("start", "resume"):
+            node = replay.nodes[line.data["node"]]
+            for var in replay.instance.vars.values():
+                if var.process != node.process:
+                    continue
+                for n, state in enumerate(self.states):
+                    value = follower.state[var.name]
+                    if var.keyed:
+                        value = state[var.name].set(node.identity, value[node.identity])
+                    self.states[n] = {**state, var.name: value}
+        elif follower.recent and not (self.steps and self.steps[-1] is follower.recent[-1]):
+            self.steps.append(follower.recent[-1])
+            self.states.append(follower.state)
+            self.lines.append(line)

@@ -1,0 +1,170 @@
+"""The spec of a recorded run as a `StateMachine` that offers the steps of that run, for drivers.
+
+A run has sizes at which nobody can list the steps from a state, so the machine offers only the next
+recorded one. But the code under test need not decide as the run did. So it also offers every other
+outcome of what the code decides, and the actions that the code takes by itself.
+
+The hidden variable PROGRESS has the number of the next recorded step of each node, which lets one
+node get ahead by itself. It is empty after a step that the record does not have. No further input
+is offered then, and the replay is inconclusive. Messages come from the record, not from the state.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from itertools import islice
+
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.loading import locating_errors
+from spectrace.core.interface.machine import Action, Step, TooManyOpenValues
+from spectrace.core.interface.spec import (
+    MESSAGE_FAULTS,
+    Id,
+    Model,
+    Rec,
+    State,
+    Transition,
+    Value,
+    hidden_var,
+    ir,
+    types,
+)
+from spectrace.logs.compiled.steps import MAX_VALUES, CompiledMachine
+from spectrace.logs.files.lines import Log
+from spectrace.logs.files.records import is_record
+from spectrace_impl.records.behaviour import RecordedBehaviour
+from spectrace_impl.records.follower import TakenStep
+from spectrace_impl.records.itf import read_itf_of_run
+
+PROGRESS = "progress in the record"
+
+
+def open_record(model: Model, file: str, has_own_sizes: bool) -> RecordedMachine | None:
+    """The machine for a file that `spectrace run` has written; None for another. Raises UsageError.
+
+    has_own_sizes: the user has chosen an instance, in which an ITF file is read like any other.
+    """
+    log = Log(file)
+    with locating_errors(model, given=True):
+        if not is_record(log):
+            behaviour = None if has_own_sizes else read_itf_of_run(model, log)
+        elif has_own_sizes:
+            raise UsageError(f"{file} has its own instance, sizes and faults", "leave them out")
+        else:
+            behaviour = RecordedBehaviour(model, log)
+    if behaviour is None:
+        return None
+    result = behaviour.result
+    if result.rejected and result.rejected.about != "property":
+        raise UsageError(
+            f"{result.place}: {result.rejected.reasons[0]}", "see `spectrace validate`"
+        )
+    if result.is_partial:
+        raise UsageError(f"{file} does not begin with its run, so no code can start where it does")
+    return RecordedMachine(behaviour)
+
+
+class RecordedMachine(CompiledMachine):
+    """Before the first step, a driver sets `outputs` and `dictated`."""
+
+    def __init__(self, behaviour: RecordedBehaviour) -> None:
+        self.recorded = steps = behaviour.steps
+        self.rejection = behaviour.result.rejected  # the violation with which the run has ended
+        self.outputs: Collection[Action] = ()  # the actions that the code takes by itself
+        self.dictated: Mapping[Action, Collection[str]] = {}  # the arguments that it is given
+        instance = behaviour.result.instance
+        written = [action for action in instance.actions if action.kind not in ("start", "restart")]
+        transitions = list(dict.fromkeys([*written, *(step.action for step in steps)]))
+        progress = hidden_var(PROGRESS, types.Seq(types.Int(0, len(steps))), (), "network")
+        variables = {**instance.vars, PROGRESS: progress}
+        actions = tuple(map(_rename_restart, transitions))
+        super().__init__(replace(instance, actions=actions, vars=variables), network_outside=True)
+        self._action_of = dict(zip(transitions, self.actions))
+        first: dict[str, int] = {}  # by node
+        self._following = {}  # for each step, the next one of the same node
+        for number, line in reversed(list(enumerate(behaviour.lines))):
+            self._following[number] = first.get(line.data["node"], len(steps))
+            first[line.data["node"]] = number
+        self.start = {**behaviour.states[0], PROGRESS: (*first.values(), len(steps))}
+
+    def initial_states(self, random: object = None) -> Iterator[State]:
+        yield self.start
+        unmarked = {**self.start, PROGRESS: ()}
+        yield from (state for state in super().initial_states() if state != unmarked)
+
+    def list_identities(self) -> Iterator[Id]:
+        """The identities that enter the run: in its initial state, or as arguments and choices."""
+        values: list[Value] = [*self.start.values(), *(step.arguments for step in self.recorded)]
+        while values:
+            value = values.pop()
+            if isinstance(value, Id):
+                yield value
+            elif isinstance(value, tuple | frozenset | Mapping):
+                values += value.items() if isinstance(value, Mapping) else value
+
+    def count_replayed(self, state: State) -> int:
+        """How many steps from the start of the record have been taken; -1 after any other step."""
+        return int(min(state[PROGRESS], default=-1))
+
+    def distinct_steps(self, state: State, level: int = 1) -> Iterator[Step]:
+        number = self.count_replayed(state)
+        due = [n for n in state[PROGRESS] if n < len(self.recorded)]
+        steps = self._list_recorded(state, self.recorded[number]) if due else []
+        for action in self.outputs:
+            if action.kind == "handler":
+                hint = "give the driver a method for it"
+                raise UsageError(
+                    f"a record cannot be replayed with `{action.name}` as an output", hint
+                )
+            steps += self._list_outcomes(state, action, {}, None)
+        for step in steps:
+            taken = min((n for n in due if self._matches(step, self.recorded[n])), default=None)
+            progress = [self._following[n] if n == taken else n for n in state[PROGRESS]]
+            if step.state is not None:
+                step.state = {**step.state, PROGRESS: () if taken is None else tuple(progress)}
+            yield step
+
+    def _list_recorded(self, state: State, recorded: TakenStep) -> list[Step]:
+        """The outcomes of a recorded step, as far as the code decides them."""
+        action = self._action_of[recorded.action]
+        if action in self.outputs:
+            return []
+        if action.kind in MESSAGE_FAULTS:
+            ((_, message),) = recorded.arguments
+            return [Step(action, recorded.arguments, state, received=message)]
+        arguments = [(ir.base_name(name), value) for name, value in recorded.arguments]
+        counts = Counter(name for name, _ in arguments)  # a choice in a loop has several values
+        # A `result` with too many values to try, such as data, must be the recorded one.
+        large = [name for name in action.parameters if types.card(action.types[name]) > MAX_VALUES]
+        fixed = {"self", *self.dictated[action], *large}
+        known = {name: value for name, value in arguments if name in fixed and counts[name] == 1}
+        # A process can have several handlers for a message.
+        alike = [a for a in self.actions if (a.name, a.process) == (action.name, action.process)]
+        return [s for a in alike for s in self._list_outcomes(state, a, known, recorded.received)]
+
+    def _list_outcomes(
+        self, state: State, action: Action, known: Mapping[str, Value], message: Rec | None
+    ) -> list[Step]:
+        with suppress(TooManyOpenValues):
+            steps = list(islice(self.steps(state, action, known, message=message), MAX_VALUES + 1))
+            if len(steps) <= MAX_VALUES:
+                return steps
+        raise UsageError(
+            f"at the sizes of this run, the code could take `{action.name}` in too many ways",
+            "give the driver a method for it that takes its parameters and choices",
+        )
+
+    def _matches(self, step: Step, recorded: TakenStep) -> bool:
+        is_same_action = step.action is self._action_of[recorded.action]
+        is_same_message = recorded.received in (None, step.received)
+        return is_same_action and is_same_message and step.arguments == recorded.arguments
+
+
+def _rename_restart(action: Transition) -> Transition:
+    """A restart of a node is what `check` and drivers know as a crash."""
+    if action.kind != "restart":
+        return action
+    return replace(action, name=f"crash {action.process}", kind="crash")
