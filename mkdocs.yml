@@ -99,6 +99,7 @@ nav:
       - reference/bindings.md
       - reference/watch.md
       - reference/run-settings.md
+      - reference/clusters.md
       - reference/values.md
       - reference/tla-input.md
       - reference/compatibility.md

@@ -11,6 +11,7 @@ import pytest
 import spectrace
 from spectrace_impl.runtime.membership import read_credentials, write_certificate
 from spectrace_impl.runtime.node import server
+from spectrace_impl.runtime.node.disk import DamageError
 from spectrace_impl.runtime.records.merge import merge_records
 from spectrace_impl.runtime.store import caller, client
 
@@ -81,7 +82,7 @@ def test_the_database_of_another_node(folder):
     call(folder, node="Replica1")
     call(folder, node="Replica2")
     shutil.copy(folder / "Replica1.db", folder / "Replica2.db")
-    with pytest.raises(spectrace.Error, match="database of another node or cluster"):
+    with pytest.raises(DamageError, match="database of another node or cluster"):
         call(folder, node="Replica2")
 
 

@@ -103,7 +103,7 @@ class RecordedMachine(CompiledMachine):
             if isinstance(value, Id):
                 yield value
             elif isinstance(value, tuple | frozenset | Mapping):
-                values += value.items() if isinstance(value, Mapping) else value
+                values.extend(value.items() if isinstance(value, Mapping) else value)
 
     def count_replayed(self, state: State) -> int:
         """How many steps from the start of the record have been taken; -1 after any other step."""
