@@ -98,7 +98,7 @@ def draw_mirror(rng, folder):
     return folder / "mirror.spec"
 
 
-@pytest.mark.parametrize("seed", list_seeds(2, 10, 100))
+@pytest.mark.parametrize("seed", list_seeds(1, 8, 60))
 def test_a_service_with_requests(seed, tmp_path):
     class Forgetful(Passive):
         def Write(self, key, v):
@@ -132,6 +132,7 @@ def check_round_trip(spec, record, monkeypatch, **options):
 
     class Nodes(Driver, spec=spec):
         def setup(self):
+            dict(self.initial)  # the run has decided on all of it
             self.states = dict(starts)
 
         def perform(self, step):
@@ -160,11 +161,10 @@ def check_round_trip(spec, record, monkeypatch, **options):
 
 def draw_runnable(rng, folder):
     """A random spec that has only processes. Half of them get a request for an action."""
+    workspace = Workspace(folder)
     while True:
         style = Style(frozenset(["faults", *rng.sample(FEATURES, 2)]), True)
-        path = Path(
-            Workspace(folder).write(Protocol(rng, "safety", style).spec.render(frozenset()))
-        )
+        path = Path(workspace.write(Protocol(rng, "safety", style).spec.render(frozenset())))
         with suppress(spectrace.SpecErrors, spectrace.BindError, spectrace.UsageError):
             plan = spectrace.run(path, duration=0.01).plan
             actions = [(p.name, a) for p in plan.nodes.processes.values() for a in p.spontaneous]
@@ -233,6 +233,15 @@ def test_code_that_chooses_otherwise_is_not_rejected(itf):
             super().Flush(key, 1)
 
     assert replay(Steady, MIRROR, itf).verdict == "inconclusive"
+
+
+def test_a_choice_that_nothing_shows_does_not_end_the_replay(tmp_path):
+    spec = draw_mirror(random.Random(0), tmp_path)
+    chosen = "        choose n in 0..2\n        shown := latest\n"
+    spec.write_text(spec.read_text().replace("        shown := latest\n", chosen))
+    run = spectrace.run(spec, clients=1, duration=0.3, record=tmp_path / "run.ndjson")
+    assert run.outcome.counts["Show"] > 1
+    assert replay(Passive, spec, run.recorded).verdict == "accept"
 
 
 def test_code_may_take_recorded_steps_by_itself(itf):

@@ -59,9 +59,11 @@ def _follow_record(spec: DrivenRecord, methods: DriverMethods) -> Script:
     table = spec.table
     first = key = table.key(run.start)
     edges: list[tuple[int, Key]] = []
-    for taken in range(1, len(run.recorded) + 1):
+    for position in range(len(run.recorded)):
         number, key = next(
-            edge for edge in table.expand(key) if run.count_replayed(table.state(edge[1])) == taken
+            edge
+            for edge in table.expand(key)
+            if run.is_recorded(table.make_step(edge[0], {}), position)
         )
         edges.append((number, key))
     violation = run.rejection and run.rejection.property

@@ -5,8 +5,9 @@ recorded one. But the code under test need not decide as the run did. So it also
 outcome of what the code decides, and the actions that the code takes by itself.
 
 The hidden variable PROGRESS has the number of the next recorded step of each node, which lets one
-node get ahead by itself. It is empty after a step that the record does not have. No further input
-is offered then, and the replay is inconclusive. Messages come from the record, not from the state.
+node get ahead by itself. Messages come from the record, not from the state, so the record can be
+followed only while each step sends what the recorded one did. After any other step PROGRESS is
+empty: no further input is offered, and the replay is inconclusive.
 """
 
 from __future__ import annotations
@@ -78,22 +79,23 @@ class RecordedMachine(CompiledMachine):
         instance = behaviour.result.instance
         written = [action for action in instance.actions if action.kind not in ("start", "restart")]
         transitions = list(dict.fromkeys([*written, *(step.action for step in steps)]))
-        progress = hidden_var(PROGRESS, types.Seq(types.Int(0, len(steps))), (), "network")
-        variables = {**instance.vars, PROGRESS: progress}
-        actions = tuple(map(_rename_restart, transitions))
-        super().__init__(replace(instance, actions=actions, vars=variables), network_outside=True)
-        self._action_of = dict(zip(transitions, self.actions))
         first: dict[str, int] = {}  # by node
         self._following = {}  # for each step, the next one of the same node
         for number, line in reversed(list(enumerate(behaviour.lines))):
             self._following[number] = first.get(line.data["node"], len(steps))
             first[line.data["node"]] = number
-        self.start = {**behaviour.states[0], PROGRESS: (*first.values(), len(steps))}
+        at_start = tuple(first.values())
+        progress = hidden_var(PROGRESS, types.Seq(types.Int(0, len(steps))), at_start, "network")
+        variables = {**instance.vars, PROGRESS: progress}
+        actions = tuple(map(_rename_restart, transitions))
+        super().__init__(replace(instance, actions=actions, vars=variables), network_outside=True)
+        self._action_of = dict(zip(transitions, self.actions))
+        self.start = {**behaviour.states[0], PROGRESS: at_start}
 
     def initial_states(self, random: object = None) -> Iterator[State]:
+        """That of the run, and the others with which the code may start."""
         yield self.start
-        unmarked = {**self.start, PROGRESS: ()}
-        yield from (state for state in super().initial_states() if state != unmarked)
+        yield from super().initial_states()
 
     def list_identities(self) -> Iterator[Id]:
         """The identities that enter the run: in its initial state, or as arguments and choices."""
@@ -105,14 +107,16 @@ class RecordedMachine(CompiledMachine):
             elif isinstance(value, tuple | frozenset | Mapping):
                 values.extend(value.items() if isinstance(value, Mapping) else value)
 
-    def count_replayed(self, state: State) -> int:
-        """How many steps from the start of the record have been taken; -1 after any other step."""
-        return int(min(state[PROGRESS], default=-1))
+    def is_recorded(self, step: Step, number: int) -> bool:
+        """Is a step the one with this number in the record, with all its choices?"""
+        recorded = self.recorded[number]
+        is_same_action = step.action is self._action_of[recorded.action]
+        return is_same_action and step.arguments == recorded.arguments
 
     def distinct_steps(self, state: State, level: int = 1) -> Iterator[Step]:
-        number = self.count_replayed(state)
+        """The outcomes of the next recorded step, and the outputs. Raises UsageError."""
         due = [n for n in state[PROGRESS] if n < len(self.recorded)]
-        steps = self._list_recorded(state, self.recorded[number]) if due else []
+        steps = self._list_recorded(state, self.recorded[min(due)]) if due else []
         for action in self.outputs:
             if action.kind == "handler":
                 hint = "give the driver a method for it"
@@ -158,9 +162,13 @@ class RecordedMachine(CompiledMachine):
         )
 
     def _matches(self, step: Step, recorded: TakenStep) -> bool:
-        is_same_action = step.action is self._action_of[recorded.action]
-        is_same_message = recorded.received in (None, step.received)
-        return is_same_action and is_same_message and step.arguments == recorded.arguments
+        """Does the same node take the same action, and send the same messages?"""
+        action = self._action_of[recorded.action]
+        return (
+            (step.action.name, step.action.process) == (action.name, action.process)
+            and dict(step.arguments).get("self") == dict(recorded.arguments).get("self")
+            and step.sent == recorded.sent
+        )
 
 
 def _rename_restart(action: Transition) -> Transition:
