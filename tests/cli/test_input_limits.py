@@ -240,7 +240,7 @@ def test_a_time_limit_covers_reading(cli: Command, monkeypatch, command: str, sp
         while True:
             pass
 
-    if spec == "Test.tla" and re.match("weaken|.*--faults", command):
+    if spec == "Test.tla" and "--faults" in command:
         assert cli(*command.replace("SPEC", spec).split()).code == 1  # not for TLA+
         return
     monkeypatch.setattr(deadline, "MIN_LOADING_SECONDS", 0)

@@ -365,7 +365,7 @@ def test_a_false_counterexample_is_not_shown(cli: Command, monkeypatch: pytest.M
         "test Lock.tla --ray local",
         "fmt Lock.tla",
         "show Lock.tla --unused",
-        "weaken Lock.tla",
+        "weaken Lock.tla --all-instances",
         "scenario Lock.tla Take --faults loss",
         "export Lock.tla --to tla",
         "validate Lock.tla Lock.cfg --per Node",

@@ -66,6 +66,7 @@ COMMANDS = [
     "test {}.spec",
     "scenario Lamp.tla Toggle --config {}.cfg",
     "weaken {}.spec",
+    "weaken Lamp.tla --config {}.cfg",
     "tlc -config {}.cfg Lamp.tla",
     "prove {}.spec",
     "validate whole.spec {}.ndjson",

@@ -106,4 +106,4 @@ def test_standard_input_counts_instead_of_the_file(module, monkeypatch, capsys):
         monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(text.encode("utf-16"))))
         assert run([*words, "-", "--json"]) == code
         answer = json.loads(capsys.readouterr().out)
-        assert answer.get("property") == "TypeOK" or "TLA+" in answer["error"]["message"]
+        assert answer.get("property") == "TypeOK" or "TypeOK" in answer["error"]["message"]

@@ -16,7 +16,6 @@ from spectrace.experiments.mutants.api import weaken
 from spectrace.experiments.mutants.changes import KINDS
 
 FLAGS = [
-    reword("spec", "A path, `-`, or the name of a shipped protocol."),
     Flag("--all-instances", "Judge each change by every instance, as `test` does."),
     Flag("--no-counts", "With --all-instances: ignore the declared counts."),
     Flag("--kinds LIST", "Kinds of changes to try.", parse=split_commas, default=",".join(KINDS)),
@@ -31,8 +30,9 @@ def command(printer: Printer, spec: str, **keywords: Any) -> int:
     """Change a spec in small ways, and list the changes that no property notices.
 
     A change drops a `require`, an assignment or a send, shifts or reverses a comparison, swaps
-    `min` and `max`, or shrinks a quorum by one. Changes that affect no reachable state or step do
-    not count.
+    `min` and `max`, or shrinks a quorum by one. In TLA+ and PlusCal, it drops or negates a guard,
+    changes a comparison, or leaves a variable unchanged. Changes that affect no reachable state or
+    step do not count.
 
     Exit codes: 0 done; 1 usage, or the instance does not hold; 20 a limit was hit before the last
     change.

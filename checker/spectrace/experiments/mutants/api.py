@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Iterable, Mapping
+from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
 from contextlib import closing
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Unpack
 
 from spectrace.core.base import arguments
 from spectrace.core.base.arguments import suggest_name
@@ -21,6 +21,7 @@ from spectrace.core.base.deadline import (
 from spectrace.core.base.errors import UsageError
 from spectrace.core.engines.results import Limits
 from spectrace.core.models.loading.api import bind, bind_within, model_of
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
 from spectrace.core.sizing.exploring import reporting_unsupported
 from spectrace.core.spec.instantiate.sizes import find_declaration
 from spectrace.core.spec.language.settings import Size
@@ -28,7 +29,7 @@ from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Model
 from spectrace.core.system.clocks import perf_counter
 from spectrace.experiments.mutants.changes import KINDS, SpecMutant, generate_mutants
-from spectrace.experiments.mutants.result import Weakening
+from spectrace.experiments.mutants.result import TlaWeakening, Weakening
 
 if TYPE_CHECKING:
     from spectrace.experiments.mutants.trials import MutantOutcome
@@ -53,6 +54,7 @@ def weaken(
     time_limit: float | None = None,
     progress: Callable[[int, int, str], None] | None = None,
     strict: bool = False,
+    **tla: Unpack[TlaKeywords],
 ) -> Weakening:
     """Changes a spec in small ways, and lists the changes that no property notices.
 
@@ -63,7 +65,7 @@ def weaken(
     - all_instances: A change is noticed if any instance is no longer as it expects.
     - counts: With `all_instances`, that includes its declared numbers of states and steps.
     - kinds: Any of "quorum", "durable", "require", "condition", "send", "assignment",
-      "comparison", "reversal" and "extremum".
+      "comparison", "reversal", "extremum", and for TLA+ "negation".
     - max_memory, time_limit: Limits for all changes together, in bytes and seconds.
     - progress: Called with the number of changes tried, their total, and the text of the last.
 
@@ -76,6 +78,9 @@ def weaken(
 
     started = perf_counter()
     kinds = list(kinds)
+    loading = find_tla_options(spec, LoadOptions(instance, sizes, **tla))
+    if loading and all_instances:
+        raise UsageError("--all-instances does not work for TLA+", "choose one with --config")
     if all_instances and (instance or sizes):
         raise UsageError("--all-instances cannot be combined with -i or -D")
     for kind in kinds:
@@ -87,39 +92,30 @@ def weaken(
     arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
     seconds = arguments.validate_seconds(time_limit=time_limit)
     end = None if seconds is None else started + seconds
+    options = JudgeOptions(counts, deadlock, max_states, end)
+    if loading:
+        from spectrace.experiments.mutants.tla_changes import generate_tla_mutants
+        from spectrace.experiments.mutants.tla_trials import TlaMutantRunner
+
+        with limit_loading(seconds):
+            runner = TlaMutantRunner(loading, options)
+        changes = [m for m in generate_tla_mutants(runner.model) if m.edit.kind in kinds]
+        outcomes, stopped = _collect(changes, runner.run(changes), end, max_memory, progress)
+        original = runner.report_original()
+        return TlaWeakening(original, outcomes, len(changes), stopped, perf_counter() - started)
     with limit_loading(seconds):
         model = model_of(spec)
     bound, _ = bind_within(
         model, instance, sizes, Limits(max_memory=max_memory, time_limit=seconds)
     )
-    options = JudgeOptions(counts, deadlock, max_states, end)
     trials = None
     declarations = [find_declaration(model, instance)]
     if all_instances and model.instances:
         trials = InstanceTrials(model, partial(bind, spec if spec != "-" else model), options)
         declarations = trials.declarations
     mutants = [m for m in generate_mutants(model, *declarations) if m.edit.kind in kinds]
-    outcomes: list[MutantOutcome] = []
-    stopped: str | None = None
-    try:
-        with (
-            enforce_limits(end, memory_limit(max_memory)),
-            interruptible(),
-            reporting_unsupported(),
-            closing(
-                trials.run(mutants) if trials else _try_changes(bound, sizes, mutants, options)
-            ) as results,
-        ):
-            for outcome in results:
-                outcomes.append(outcome)
-                if progress:
-                    progress(len(outcomes), len(mutants), outcome.change.edit.text)
-    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
-        stopped = limit.kind
-    except KeyboardInterrupt:
-        stopped = "interrupt"
-    positions = {id(mutant): i for i, mutant in enumerate(mutants)}
-    outcomes.sort(key=lambda outcome: positions[id(outcome.change)])
+    results = trials.run(mutants) if trials else _try_changes(bound, sizes, mutants, options)
+    outcomes, stopped = _collect(mutants, results, end, max_memory, progress)
     result = Weakening(bound, outcomes, len(mutants), stopped, perf_counter() - started)
     result.checks_deadlock = deadlock
     if trials:
@@ -131,6 +127,36 @@ def weaken(
                 "add a small instance, or raise --max-states",
             )
     return result
+
+
+def _collect(
+    mutants: Sequence[object],
+    results: Generator[MutantOutcome, None, None],
+    end: float | None,
+    max_memory: int | None,
+    progress: Callable[[int, int, str], None] | None,
+) -> tuple[list[MutantOutcome], str | None]:
+    """The outcomes in the order of the mutants, and the limit that has stopped them, if any."""
+    outcomes: list[MutantOutcome] = []
+    stopped: str | None = None
+    try:
+        with (
+            enforce_limits(end, memory_limit(max_memory)),
+            interruptible(),
+            reporting_unsupported(),
+            closing(results),
+        ):
+            for outcome in results:
+                outcomes.append(outcome)
+                if progress:
+                    progress(len(outcomes), len(mutants), outcome.change.edit.text)
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+        stopped = limit.kind
+    except KeyboardInterrupt:
+        stopped = "interrupt"
+    positions = {id(mutant): i for i, mutant in enumerate(mutants)}
+    outcomes.sort(key=lambda outcome: positions[id(outcome.change)])
+    return outcomes, stopped
 
 
 def _try_changes(

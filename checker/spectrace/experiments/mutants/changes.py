@@ -26,6 +26,7 @@ KINDS = {  # the important ones first
     "durable": "a crash resets a durable variable",
     "require": "a `require`, or a part of it, is left out",
     "condition": "another condition, or a part of it, is left out",
+    "negation": "a guard of TLA+ is negated",
     "send": "a message is not sent",
     "assignment": "an assignment is left out",
     "comparison": "a comparison is moved: `<` is `<=`",
@@ -62,6 +63,10 @@ class SpecMutant:
     """The spec with the quorum changed everywhere, to check that its quorums still intersect."""
     conditions: bool = False
     """Does an `enabled` refer to a changed action? Then any condition may have changed."""
+
+    @property
+    def file(self) -> str:
+        return self.model.source.name
 
 
 def generate_mutants(model: Model, *instances: InstanceDecl) -> list[SpecMutant]:

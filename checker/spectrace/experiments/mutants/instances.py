@@ -23,6 +23,7 @@ UNKNOWN_SIZE = 20_000  # the number of states to assume if an instance declares 
 class _Survivor:
     """A change that no instance has noticed so far."""
 
+    change: SpecMutant
     outcome: MutantOutcome
     postponed: list[InstanceJudge] = field(default_factory=list)
     """The instances that have yet to check it on its own."""
@@ -60,9 +61,9 @@ class InstanceTrials:
 
     def run(self, mutants: Sequence[SpecMutant]) -> Generator[MutantOutcome, None, None]:
         """Yields the outcome of each change as soon as it is final."""
-        survivors = {id(mutant): _Survivor(MutantOutcome(mutant, "same")) for mutant in mutants}
+        survivors = {id(m): _Survivor(m, MutantOutcome(m, "same")) for m in mutants}
         for declaration in self.declarations:
-            changes = (survivor.outcome.change for survivor in survivors.values())
+            changes = (survivor.change for survivor in survivors.values())
             relevant = [mutant for mutant in changes if self._applies(mutant, declaration)]
             if not relevant:
                 continue
@@ -92,7 +93,7 @@ class InstanceTrials:
         for judge in survivor.postponed:
             if judge.instance.name in self.skipped:
                 continue
-            outcome = judge.check(survivor.outcome.change)
+            outcome = judge.check(survivor.change)
             if outcome.verdict == "noticed":
                 return outcome
             survivor.add(outcome)

@@ -4,17 +4,22 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any
+from itertools import chain
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked, mark_intended
+from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.interface.reports import Text
 from spectrace.core.report import text as report
 from spectrace.core.report.account import NO_DEADLOCK, list_omitted_properties
+from spectrace.core.report.spec import SpecReport
 from spectrace.core.spec.typed.instance import Instance
 
 if TYPE_CHECKING:
+    from spectrace.core.report.search import SearchReport
+    from spectrace.core.report.tla.check import TlaReport
     from spectrace.experiments.mutants.trials import MutantOutcome
 
 VERDICTS = ("noticed", "unnoticed", "same", "undecided")
@@ -22,6 +27,17 @@ COUNTS = ("states", "orbits", "transitions", "depth", "length")
 SURVIVOR_HEADINGS = {"same": "without any effect in any instance:", "undecided": "undecided:"}
 MAX_LISTED = 15  # changes listed in each section of the text
 EXAMPLE_STEPS = 3  # only this many last steps of an example are shown
+
+
+class Subject(NamedTuple):
+    """What the report says about the unchanged spec, in either language."""
+
+    original: SearchReport
+    file: str
+    conditions: str | None
+    properties: list[str]
+    late: list[str]
+    """The properties that are checked only for the changes that nothing else has noticed."""
 
 
 class Weakening(CommandResult):
@@ -53,21 +69,46 @@ class Weakening(CommandResult):
         self.skipped: list[str] = []
         self.checks_deadlock = True
 
-    @property
-    def not_checked(self) -> list[NotChecked]:
+    # what depends on the language
+
+    def _describe(self) -> Subject:
+        instance = self.instance
+        model = instance.model
+        late = [x.name for x in chain(instance.temporal, instance.refinements, instance.scenarios)]
+        if self.instances:
+            late += [x.name for x in chain(model.temporal, model.refinements)]
+        names = [*(x.name for x in instance.properties), *late]
+        return Subject(
+            SpecReport(instance, Result(Verdict.UNKNOWN)),
+            model.source.name,
+            "" if self.instances else report.format_conditions(instance),
+            names,
+            names if self.instances else late,
+        )
+
+    def _list_omissions(self) -> list[NotChecked]:
         entries = [] if self.instances else list_omitted_properties(self.instance)
         for name in self.skipped:
             reason, remedy = "too many states", "raise --max-states"
             if is_slow := self.instance.model.instances[name].slow:
                 reason, remedy = "it is marked slow", "choose it with -i"
             entries.append(NotChecked(Unchecked.CONFIGURATION, name, reason, remedy, None, is_slow))
+        return entries if self.checks_deadlock else [*entries, NO_DEADLOCK]
+
+    # findings
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        entries = self._list_omissions()
         if undecided := self._counts()["undecided"]:
             changes = report.format_count(undecided, "undecided change")
             reason = f"{changes} with too many states, or too large ones"
             entries.append(NotChecked(Unchecked.STATES, "states", reason, "raise --max-states"))
-        if not self.checks_deadlock:
-            entries.append(NO_DEADLOCK)
-        return mark_intended(entries, self.instance.intended, self.instance.declared_in)
+        if not self.changes:
+            reason, remedy = "the spec has no place for such a change", "try other kinds"
+            entries.append(NotChecked(Unchecked.CONFIGURATION, "--kinds", reason, remedy))
+        original = self._describe().original
+        return mark_intended(entries, original.intended, original.declared_in)
 
     @property
     def verdict_exit(self) -> int:
@@ -86,27 +127,28 @@ class Weakening(CommandResult):
     @property
     def properties(self) -> dict[str, tuple[int, int]]:
         """For each property: how many changes it notices, and how many only it notices."""
-        instance = self.instance
-        kinds = (instance.properties, instance.temporal, instance.refinements, instance.scenarios)
-        names = [p.name for kind in kinds for p in kind]
-        if self.instances:
-            model = instance.model
-            names += [p.name for kind in (model.temporal, model.refinements) for p in kind]
+        names = self._describe().properties
         noticed = [trial.by for trial in self.trials if trial.verdict == "noticed"]
         totals = Counter(name for by in noticed for name in by)
         alone = Counter(by[0] for by in noticed if len(by) == 1)
         return {name: (totals[name], alone[name]) for name in dict.fromkeys([*names, *totals])}
 
+    @property
+    def idle_properties(self) -> list[str]:
+        """The properties that have noticed none of the changes that were tried."""
+        return [name for name, (count, _) in self.properties.items() if self.trials and not count]
+
     def _counts(self) -> dict[str, int]:
         return {v: sum(trial.verdict == v for trial in self.trials) for v in VERDICTS}
 
     def data(self) -> dict[str, Any]:
-        source = self.instance.model.source.name
+        subject = self._describe()
+        spec, instance = subject.original.names
         return {
-            "spec": self.instance.model.name,
-            "file": source,
-            "instance": None if self.instances else self.instance.name,
-            "instances": self.instances or [self.instance.name],
+            "spec": spec,
+            "file": subject.file,
+            "instance": None if self.instances else instance,
+            "instances": self.instances or [instance],
             "skipped": self.skipped,
             "verdict": self.verdict,
             "stopped_by": self.stopped_by,
@@ -119,8 +161,9 @@ class Weakening(CommandResult):
                 {"name": name, "notices": noticed, "alone": alone}
                 for name, (noticed, alone) in self.properties.items()
             ],
-            "unnoticed_changes": [_to_json(trial, source) for trial in self.unnoticed],
-            "all_changes": [_to_json(trial, source) for trial in self.trials],
+            "idle_properties": self.idle_properties,
+            "unnoticed_changes": [_to_json(trial) for trial in self.unnoticed],
+            "all_changes": [_to_json(trial) for trial in self.trials],
         }
 
     # text
@@ -143,6 +186,9 @@ class Weakening(CommandResult):
             title = "how many changes each property or count notices first:"
             for verdict, heading in SURVIVOR_HEADINGS.items():
                 sections[heading] = [trial for trial in self.trials if trial.verdict == verdict]
+        else:
+            undecided = [trial for trial in self.trials if trial.verdict == "undecided"]
+            sections["undecided, but no property fails within the limits:"] = undecided
         lines = [self._format_title(verbose), *self._format_summary()]
         lines += [f"  {line}" for line in format_not_checked(self.not_checked, verbose=verbose)]
         for heading, trials in sections.items():
@@ -152,11 +198,10 @@ class Weakening(CommandResult):
         )
 
     def _format_title(self, defaults: bool) -> Text:
-        name = self.instance.model.name
         if self.instances:
+            name = self.instance.model.name
             return report.make_title(name, report.format_count(len(self.instances), "instance"), "")
-        sizes = report.format_sizes(self.instance, defaults)
-        return report.make_title(name, self.instance.name, sizes)
+        return self._describe().original.title(defaults)
 
     def _format_summary(self) -> Iterator[Text | str]:
         counts = self._counts()
@@ -171,8 +216,13 @@ class Weakening(CommandResult):
         if by_counts:
             parts.append(f"{by_counts:,} by declared counts")
         yield f"  {', '.join(parts)}, {counts['same']:,} without any effect, {self.total:.1f} s"
-        if not self.instances and (conditions := report.format_conditions(self.instance)):
-            yield f"  {conditions}"
+        subject = self._describe()
+        if subject.conditions:
+            yield f"  {subject.conditions}"
+        if idle := [name for name in self.idle_properties if name not in subject.late]:
+            yield f"  noticed no change: {', '.join(idle)}"
+        if idle := [name for name in self.idle_properties if name in subject.late]:
+            yield f"  noticed no change that the others missed: {', '.join(idle)}"
         if self.stopped_by:
             yield f"  stopped by {report.STOPS[self.stopped_by]}"
 
@@ -184,7 +234,7 @@ class Weakening(CommandResult):
         lines = ["", title]
         listed = trials[:most]
         for trial in listed:
-            lines += _format_trial(trial, self.instance.model.source.name)
+            lines += _format_trial(trial)
         if len(trials) > len(listed):
             lines.append(f"  and {len(trials) - len(listed):,} more, which -v lists")
         return lines
@@ -198,9 +248,27 @@ class Weakening(CommandResult):
         return lines
 
 
-def _format_trial(trial: MutantOutcome, file: str) -> list[str]:
+class TlaWeakening(Weakening):
+    """The changes of a TLA+ model, which stands in `instance`. original: its own check."""
+
+    def __init__(self, original: TlaReport, *findings: Any) -> None:
+        super().__init__(cast(Instance, original.model), *findings)
+        self.checks_deadlock = original.checks_deadlock
+        self._original = original
+
+    def _describe(self) -> Subject:
+        original = self._original
+        conditions = original.bound and f"within the constraint {original.bound}"
+        names = [formula.name for formula in original.model.properties]
+        return Subject(original, original.model.sources[0].name, conditions, names, [])
+
+    def _list_omissions(self) -> list[NotChecked]:
+        return list(self._original.not_checked)
+
+
+def _format_trial(trial: MutantOutcome) -> list[str]:
     edit = trial.change.edit
-    lines = [f"  {file}:{edit.span.line}  {trial.change.where}: {edit.text}"]
+    lines = [f"  {trial.change.file}:{edit.span.line}  {trial.change.where}: {edit.text}"]
     if trial.instance:
         lines[0] += f" (in {trial.instance})"
     if trial.steps:
@@ -212,10 +280,10 @@ def _format_trial(trial: MutantOutcome, file: str) -> list[str]:
     return lines
 
 
-def _to_json(trial: MutantOutcome, file: str) -> dict[str, Any]:
+def _to_json(trial: MutantOutcome) -> dict[str, Any]:
     edit = trial.change.edit
     return {
-        "file": file,
+        "file": trial.change.file,
         "line": edit.span.line,
         "column": edit.span.column,
         "where": trial.change.where,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING
 
 from spectrace.core.base.deadline import cap_timeout
 from spectrace.core.base.errors import AssumptionFails, BindError, UsageError
@@ -20,12 +21,15 @@ from spectrace.core.spec.typed.instance import Instance
 from spectrace.experiments.mutants.changes import SpecMutant
 from spectrace.experiments.mutants.variants import Variant, VariantFindings, Variants
 
+if TYPE_CHECKING:
+    from spectrace.experiments.mutants.tla_changes import TlaMutant
+
 
 @dataclass
 class MutantOutcome:
     """The outcome of a change."""
 
-    change: SpecMutant
+    change: SpecMutant | TlaMutant
     verdict: str
     """One of "noticed", "unnoticed" (all properties hold, but the behaviour differs), "same" (the
     behaviour is unchanged) and "undecided" (a limit was hit).

@@ -1,0 +1,239 @@
+"""Generates small changes (mutants) of a TLA+ model.
+
+A loaded model has no definitions: each use is expanded into terms that remember where they were
+written. So a change is a function that is applied to all terms from one place in the text. In
+
+    Take(p) == /\\ stock > 0
+               /\\ stock' = stock - 1
+
+the guard is dropped or negated, `>` becomes `>=` or `<`, or `stock` stays unchanged.
+
+Only the protocol changes, which is `Next` and its fairness. A property that shares a definition
+with a guard keeps the original, or it would be weakened along with the guard. But an ENABLED or a
+fairness condition in a property speaks about the protocol, and changes with it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
+from functools import cache, partial
+
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.terms import (
+    TRUE,
+    Kind,
+    Level,
+    Location,
+    Term,
+    make,
+    walk,
+    with_operands,
+)
+from spectrace.experiments.mutants.changes import KINDS
+from spectrace.experiments.mutants.edits import OTHER_COMPARISONS, REVERSED, SIGNS, Edit
+
+ORDERINGS = {f"Naturals!{SIGNS[name]}": name for name in REVERSED}
+ABOUT_PROTOCOL = (Kind.ENABLED, Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS)
+ARITHMETIC = ("Naturals!+", "Naturals!-", "Naturals!*", "Sequences!Len", "FiniteSets!Cardinality")
+
+Rewrite = Callable[[Term], Term]
+
+
+@dataclass(frozen=True)
+class TlaMutant:
+    """A change of a TLA+ model."""
+
+    edit: Edit
+    where: str
+    """The definition or PlusCal label that contains the edit."""
+    file: str
+    target: Term
+    """One of the terms that change. The others have the same kind and location."""
+    rewrite: Rewrite
+
+    def apply(self, model: Model) -> Model:
+        """Returns the changed model."""
+
+        @cache
+        def change(term: Term, in_protocol: bool = True) -> Term:
+            if _is_assertion(term):
+                return term
+            in_protocol = in_protocol or term.kind in ABOUT_PROTOCOL
+            new = with_operands(term, [change(operand, in_protocol) for operand in term.operands])
+            is_target = term.location is self.target.location and term.kind is self.target.kind
+            return self.rewrite(new) if in_protocol and is_target else new
+
+        def change_all(formulas: tuple[Formula, ...], in_protocol: bool) -> tuple[Formula, ...]:
+            return tuple(replace(each, term=change(each.term, in_protocol)) for each in formulas)
+
+        actions = []
+        for action in model.actions:
+            binders = tuple((name, change(domain)) for name, domain in action.binders)
+            term = change(action.term)
+            actions.append(replace(action, binders=binders, arguments=term.operands[1:], term=term))
+        return replace(
+            model,
+            next=model.next and change(model.next),
+            actions=tuple(actions),
+            fairness=change_all(model.fairness, True),
+            invariants=change_all(model.invariants, False),
+            action_properties=change_all(model.action_properties, False),
+            temporal_properties=change_all(model.temporal_properties, False),
+        )
+
+
+def generate_tla_mutants(model: Model) -> list[TlaMutant]:
+    """All changes of a model, the important kinds first, each kind in the order of the text."""
+    assert model.next
+    mutator = _Mutator(model)
+    mutator.visit(model.next, is_required=True)
+    order = list(KINDS)
+    return sorted(
+        mutator.mutants.values(),
+        key=lambda m: (order.index(m.edit.kind), m.file, m.edit.span.line, m.edit.span.column),
+    )
+
+
+class _Mutator:
+    """Collects the changes of the terms of `Next`, once for each place in the text."""
+
+    def __init__(self, model: Model) -> None:
+        self.model = model
+        self.mutants: dict[tuple[Location, str], TlaMutant] = {}
+        self._standard = {x.name for x in model.sources[1:] if x.name.startswith("<")}  # modules
+        self._seen: set[Term] = set()
+        self._numeric = set(_find_numeric(model))
+        self._has_algorithm = any(each.is_checked for each in model.algorithms)
+
+    def visit(self, term: Term, is_required: bool) -> None:
+        """is_required: the term is an action, or a conjunct of the guard of one."""
+        location = term.location
+        if term in self._seen or _is_assertion(term) or self._is_control_flow(term):
+            return
+        self._seen.add(term)
+        if location and location.source.name not in self._standard:
+            self._change(term, location, is_required)
+        operands = term.operands
+        if term.kind is Kind.NOT and operands[0].location is location:  # `a # b` is not a `=`
+            operands = operands[0].operands
+        for operand in operands[:1] if term.kind is Kind.ACTION else operands:
+            self.visit(operand, is_required and (term.kind is Kind.AND or _assigns(operand)))
+
+    def _change(self, term: Term, location: Location, is_required: bool) -> None:
+        def add(kind: str, text: str, rewrite: Rewrite, at: Location = location) -> None:
+            edit = Edit(kind, text.replace("{}", f"`{_quote(at)}`"), at.span)
+            mutant = TlaMutant(edit, at.definition, at.source.name, term, rewrite)
+            self.mutants.setdefault((at, text), mutant)
+
+        if term.kind is Kind.AND:
+            for index, (guard, at) in enumerate(zip(term.operands, location.parts, strict=False)):
+                if self._is_guard(guard):
+                    kind = "require" if is_required else "condition"
+                    add(kind, "without {}", partial(_drop, index), at)
+                    if is_required:
+                        add("negation", "{} negated", partial(_negate, index), at)
+        elif term.kind is Kind.IF and _assigns(term):
+            add("negation", "the condition of {} negated", partial(_negate, 0))
+        elif is_required and _is_assignment(term):
+            old = make(Kind.VARIABLE, data=term.operands[0].data)
+            if term.operands[1] is not old:
+                add("assignment", f"{old.data.name} unchanged by {{}}", partial(self._keep, old))
+        elif name := self._name_comparison(term):
+            for other in OTHER_COMPARISONS[name]:
+                add("comparison", f"{{}} with {SIGNS[other]}", partial(_compare, other))
+            if other := REVERSED.get(name, ""):
+                add("reversal", f"{{}} with {SIGNS[other]}", partial(_compare, other))
+
+    def _is_guard(self, conjunct: Term) -> bool:
+        is_statement = conjunct is TRUE or conjunct.kind is Kind.EFFECT or _is_assertion(conjunct)
+        return not (is_statement or _assigns(conjunct) or self._is_control_flow(conjunct))
+
+    def _is_control_flow(self, term: Term) -> bool:
+        """Has the PlusCal translator added it? No mistake in the algorithm would change that."""
+        if not (self._has_algorithm and term.location):
+            return False
+        if term.location.definition == "Terminating":
+            return True
+        label = self.model.find_label(term.location)
+        if label is None or term.kind is not Kind.EQUAL:
+            return False
+        left, right = term.operands
+        if left.kind is not Kind.NEXT:
+            return _find_root(left) == "pc" and right.data == term.location.definition
+        has_calls = any(x.procedure for a in self.model.algorithms for x in a.labels.values())
+        return left.data.name == "pc" or (has_calls and "stack" in map(_find_root, term.free))
+
+    def _name_comparison(self, term: Term) -> str | None:
+        """A key of SIGNS, if the term compares numbers."""
+        if term.kind is Kind.BUILTIN:
+            return ORDERINGS.get(term.data)
+        if term.kind is not Kind.EQUAL or _is_assignment(term):
+            return None
+        has_number = any(x.kind is Kind.NUMBER or _is_arithmetic(x) for x in term.operands)
+        return "eq" if has_number or self._numeric >= set(map(_find_root, term.operands)) else None
+
+    def _keep(self, old: Term, assignment: Term) -> Term:
+        new = assignment.operands[0]
+        # `Set(v) == v' = 0` may also be used for other variables. But the ENABLED of an
+        # instantiated module has variables of its own, which stand for those of the model.
+        if new.kind is not Kind.NEXT or (new.data in self.model.variables and new.data != old.data):
+            return assignment
+        return make(Kind.EQUAL, new, old, location=assignment.location)
+
+
+def _quote(location: Location) -> str:
+    """The user's text, which for PlusCal is that of the algorithm and not of its translation."""
+    return location.source.snippet(location.span).rstrip(";")
+
+
+def _is_assertion(term: Term) -> bool:
+    """An assertion stands in an action, but it is a property."""
+    return term.kind in (Kind.BUILTIN, Kind.EFFECT) and term.data == "TLC!Assert"
+
+
+def _is_assignment(term: Term) -> bool:
+    return term.kind in (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ) and term.operands[0].kind is Kind.NEXT
+
+
+def _assigns(term: Term) -> bool:
+    """May the formula give a variable its next value? `x' > x` and `x' # x` only test one."""
+    is_test = term.level < Level.ACTION or term.kind is Kind.NOT
+    return not is_test and any(map(_is_assignment, walk([term])))
+
+
+def _is_arithmetic(term: Term) -> bool:
+    return term.kind is Kind.BUILTIN and term.data in ARITHMETIC
+
+
+def _find_numeric(model: Model) -> Iterator[str]:
+    """The variables and fields that are added or ordered somewhere. TLA+ has no types to tell."""
+    for term in walk(model.list_searched_terms()):
+        if _is_arithmetic(term) or (term.kind is Kind.BUILTIN and term.data in ORDERINGS):
+            yield from filter(None, map(_find_root, term.operands))
+
+
+def _find_root(term: Term) -> str | None:
+    """The name that a value is stored under: `term` for `term[i]` and for `message.term`."""
+    if term.kind is Kind.APPLY:
+        function, key = term.operands
+        is_field = key.kind is Kind.STRING and _find_root(function) != "pc"
+        return key.data if is_field else _find_root(function)
+    return term.data.name if term.kind in (Kind.VARIABLE, Kind.NEXT) else None
+
+
+def _drop(index: int, conjunction: Term) -> Term:
+    operands = list(conjunction.operands)
+    operands[index] = TRUE
+    return with_operands(conjunction, operands)
+
+
+def _negate(index: int, term: Term) -> Term:
+    operands = list(term.operands)
+    operands[index] = make(Kind.NOT, operands[index], location=term.location)
+    return with_operands(term, operands)
+
+
+def _compare(name: str, term: Term) -> Term:
+    operator = f"Naturals!{SIGNS[name]}"
+    return make(Kind.BUILTIN, *term.operands, data=operator, location=term.location)
