@@ -125,3 +125,19 @@ def test_pluscal(open_module, is_translated):
     assert [x["range"]["start"]["line"] for x in count.problems()] in ([6], [7])
     count.change(text.replace(":= total * 2", ":= total * 3"))
     assert ["stale" in x["message"] for x in count.problems()] == [True] * is_translated
+
+
+def test_an_error_goes_with_the_unsaved_text_that_caused_it(open_module, editor):
+    base = open_module("Base.tla", BASE.replace("Double", "Twice"))
+    clock = open_module("Clock.tla", MODULE)
+    assert clock.problems()
+    editor.tell("textDocument/didClose", textDocument={"uri": base.uri})
+    assert clock.problems() == []
+
+
+def test_a_save_finds_a_module_that_has_been_created(open_module, editor, tmp_path):
+    clock = open_module("Clock.tla", MODULE.replace("Base", "Late"))
+    assert clock.problems()
+    (tmp_path / "Late.tla").write_text(BASE.replace("Base", "Late"))
+    editor.tell("textDocument/didSave", textDocument={"uri": clock.uri})
+    assert clock.problems() == []

@@ -51,6 +51,7 @@ def test_tools() -> None:
                 "guide",
                 "parse",
                 "simulate",
+                "weaken",
                 "evaluate",
                 "why_not_enabled",
             }

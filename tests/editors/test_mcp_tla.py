@@ -169,3 +169,40 @@ def test_a_cancelled_call_stops_its_processes(tmp_path):
             assert "protocol" in (await agent.ask("guide"))["result"]
 
     asyncio.run(work())
+
+
+PAIRS = """---- MODULE Pairs ----
+EXTENDS Naturals, TLC
+VARIABLE n
+Init == n = 0
+Next == n < 60 /\\ n' = n + 2
+Loud == Next /\\ PrintT(<<"at", n>>)
+NotSeven == n # 7
+====
+"""
+
+
+def test_output_progress_hints_and_weak_properties(tmp_path):
+    config = "INIT Init NEXT Next INVARIANT NotSeven CHECK_DEADLOCK FALSE"
+    reports = []
+
+    async def note(progress, total, message):
+        reports.append(message)
+
+    async def work():
+        async with connect(tmp_path) as agent:
+            tools = (await agent.client.list_tools()).tools
+            assert all(tool.annotations.read_only_hint for tool in tools)
+            loud = {"spec": PAIRS, "config": config.replace("Next", "Loud")}
+            response = await agent.client.call_tool("check", loud, progress_callback=note)
+            printed = response.structured_content["printed"]
+            assert (printed[0], printed[-1]) == ('<<"at", 0>>', "… 10 lines left out")
+            assert reports[0] == "check has run for 0 s"
+            weak = await agent.ask("weaken", spec=PAIRS, config=config, kinds=["comparison"])
+            assert "  noticed no change: NotSeven" in weak["lines"]
+            assert "  Pairs.tla:5  Next: `n < 60` with <=" in weak["lines"]
+            text = "\n".join((await agent.ask("prove", spec=PAIRS, config=config))["lines"])
+            assert "`invariants`; or try `find_lemmas`" in text and "--" not in text
+            assert "n: 5" in text.partition("1  Next")[0]
+
+    asyncio.run(work())

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
-    from spectrace.core.base.command_result import CommandResult, to_lines
+    from spectrace.core.base.command_result import CommandResult, fit_to_page, to_lines
     from spectrace.core.base.escaping import escape_controls, one_line, printable, write_stderr
     from spectrace.core.base.not_checked import (
         Account,

@@ -59,6 +59,7 @@ class SpecServer(LanguageServer):
         self.tla_documents: dict[str, TlaDocument] = {}
         self.uris: dict[str, str] = {}  # of open files, by path
         self.pending_diagnostics: dict[str, asyncio.TimerHandle] = {}
+        self.published: dict[str, list[lsp.Diagnostic]] = {}  # the last ones, by URI
         self.was_shut_down = False
         self.exit_code = 0
 
@@ -139,10 +140,12 @@ class SpecServer(LanguageServer):
             word = re.compile(rf"\b{re.escape(Path(name).stem)}\b")
             importers += [x for x in texts if x not in importers and word.search(texts[x])]
         for name in importers:
-            previous = self.tla_documents.get(name)
-            document = TlaDocument(name, texts, self.specs.encoding, previous)
-            self.tla_documents[name] = document
-            self._publish(self.uri(name), document.diagnostics)
+            self._publish(self.uri(name), self._read_tla(name).diagnostics)
+
+    def _read_tla(self, path: str) -> TlaDocument:
+        previous = self.tla_documents.get(path)
+        self.tla_documents[path] = TlaDocument(path, self.tla_texts, self.specs.encoding, previous)
+        return self.tla_documents[path]
 
     def answer_for_tla(self, method: str, params: Any) -> Any:
         """The other requests have no answer for TLA+."""
@@ -167,6 +170,7 @@ class SpecServer(LanguageServer):
         return lsp.Location(uri, to_range(target, found.span))
 
     def _publish(self, uri: str, diagnostics: list[lsp.Diagnostic]) -> None:
+        self.published[uri] = diagnostics
         with suppress(BrokenPipeError):  # the editor has gone; the server stops when stdin closes
             self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri, diagnostics))
 
@@ -199,6 +203,20 @@ class SpecServer(LanguageServer):
         if handle := self.pending_diagnostics.pop(path, None):
             handle.cancel()
         self._publish(uri, [])
+        self.reread_files()  # its importers now see the text on disk
+
+    def reread_files(self) -> None:
+        """Publishes the diagnostics that have changed, as when a missing module is created."""
+        self.specs.documents.clear()
+        self.specs.models.clear()
+        for name in self.specs.texts:
+            self._publish_change(name, self._list_diagnostics(self.specs.document(name)))
+        for name in self.tla_texts:
+            self._publish_change(name, self._read_tla(name).diagnostics)
+
+    def _publish_change(self, path: str, diagnostics: list[lsp.Diagnostic]) -> None:
+        if diagnostics != self.published.get(self.uri(path)):
+            self._publish(self.uri(path), diagnostics)
 
     def show_verdicts(self) -> None:
         """Asks the editor to refresh the code lenses above instances."""
@@ -264,7 +282,12 @@ def register_handlers(server: SpecServer) -> None:
 
     @feature(lsp.TEXT_DOCUMENT_DID_SAVE)
     def did_save(params: lsp.DidSaveTextDocumentParams) -> None:
+        server.reread_files()
         server.verdicts.recheck(server.path(params.text_document.uri))
+
+    @feature(lsp.WORKSPACE_DID_CHANGE_WATCHED_FILES)
+    def did_change_files(params: lsp.DidChangeWatchedFilesParams) -> None:
+        server.reread_files()
 
     @feature(lsp.TEXT_DOCUMENT_DID_CLOSE)
     def did_close(params: lsp.DidCloseTextDocumentParams) -> None:

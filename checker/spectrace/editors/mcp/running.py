@@ -15,6 +15,7 @@ from typing import Any, cast
 import anyio
 
 from spectrace.core.interface.errors import VERDICTS, Exit, UsageError
+from spectrace.core.interface.reports import fit_to_page
 from spectrace.core.interface.runtime import ProcessTree, python_command
 from spectrace.editors.mcp.inputs import Inputs
 from spectrace.editors.mcp.strict import error_result
@@ -25,8 +26,27 @@ STATES_FILE = "states.pickle"
 STATES = "from spectrace.editors.mcp import states; "
 COMMAND = f"{STATES}states.keep(sys.argv.pop(1)); from spectrace.cli import main; main()"
 QUESTION = f"{STATES}states.answer()"
-DRAFT_HINT = re.compile(r"`spectrace new [^`]+\.tla` drafts one")  # an agent may have no shell
-DRAFT_TOOL = "pass one as `config`; `parse` drafts one"
+MAX_PRINTED = 20  # lines of a spec's own output
+# An agent may have no shell, so hints name the arguments of tools in place of flags. These patterns
+# are applied to JSON text, and so neither they nor their replacements have a quote.
+HINTS = {
+    r"`spectrace new [^`]+\.tla` drafts one": "pass one as `config`; `parse` drafts one",
+    r"--write keeps them": "add them to the spec to keep them",
+    r", so --write does not store them": "",
+    r"(increase|raise) --time(out|-limit)": "choose smaller `sizes`",
+    r" \(see -v\)|, which -v lists": "",
+}
+ARGUMENTS = {
+    "--invariant": "invariants",
+    "--find-lemmas": "find_lemmas",
+    "--unbounded": "unbounded",
+    "--config": "config",
+    "--library": "library",
+    "--faults": "faults",
+    "--binding": "binding",
+    "--kinds": "kinds",
+}
+FLAG = re.compile(rf"(?<=[ (])(`?)({'|'.join(ARGUMENTS)})(?![\w-])\1")
 
 
 class Runner:
@@ -63,14 +83,20 @@ class Runner:
         """The exit code, stdout and stderr of a command."""
         words = [command, *inputs.list_flags(), *flags, "--", inputs.spec, *arguments]
         program = python_command(COMMAND, str(inputs.folder / STATES_FILE), *words)
-        return await self._communicate(program, inputs.stdin, inputs)
+        code, output, errors = await self._communicate(program, inputs.stdin, inputs)
+        # Beside an answer, stderr has the spec's own output, which stays as it is.
+        return code, _reword_hints(output), errors if output else _reword_hints(errors)
 
     async def run_for_json(
         self, command: str, inputs: Inputs, flags: Sequence[str], arguments: Sequence[str] = ()
     ) -> dict[str, Any]:
         """The JSON of a command, with the `trace` by which to ask about a counterexample."""
         code, output, errors = await self.run(command, inputs, [*flags, "--json"], arguments)
-        more = {}
+        more: dict[str, Any] = {}
+        if output and (printed := errors.splitlines()):  # with --json, a spec prints on stderr
+            more["printed"] = fit_to_page(printed[:MAX_PRINTED])
+            if len(printed) > MAX_PRINTED:
+                more["printed"].append(f"… {len(printed) - MAX_PRINTED:,} lines left out")
         if (inputs.folder / STATES_FILE).exists():
             more["trace"] = name = f"trace{inputs.folder.name}"
             self._traces[name] = inputs
@@ -105,8 +131,13 @@ class Runner:
         paths = (inputs.folder, os.path.relpath(inputs.folder))
         folder = re.compile("|".join(re.escape(f"{path}{os.sep}") for path in paths))
         output, errors = (folder.sub("", data.decode(errors="replace")) for data in streams)
-        output, errors = (DRAFT_HINT.sub(DRAFT_TOOL, text) for text in (output, errors))
         return code, output, errors
+
+
+def _reword_hints(text: str) -> str:
+    for pattern, replacement in HINTS.items():
+        text = re.sub(pattern, replacement, text)
+    return FLAG.sub(lambda match: f"`{ARGUMENTS[match[2]]}`", text)
 
 
 def _read_answer(code: int, output: str, errors: str, more: dict[str, Any]) -> dict[str, Any]:

@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any, Literal, cast
 
 from mcp.server.mcpserver import MCPServer
+from mcp.types import ToolAnnotations
 
 from spectrace.core.interface.commands import __version__, docs, parse_duration
 from spectrace.core.interface.commands import guide as language_guide
@@ -24,8 +25,10 @@ Call `guide` before you write one in the latter: it is neither Python nor TLA+.
 - A TLA+ counterexample comes with a `trace`, for `evaluate` and `why_not_enabled`.
 - The verdict `unknown` (exit code 20) means that a limit was hit. It says nothing about the
   protocol. Read the lines that begin with `not checked`.
-- A property that `holds` may be vacuous. Check that a faulty variant violates it, and that what
-  should happen can be reached."""
+- A property that `holds` may be vacuous. `weaken` shows which faults it would miss."""
+
+# No tool passes --write or --allow-writes, so they change only temporary files and the cache.
+READ_ONLY = ToolAnnotations(read_only_hint=True, open_world_hint=False)
 
 Json = dict[str, Any]
 Names = list[str] | None
@@ -44,7 +47,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
     limit = ["--time-limit", time_limit]
     brief = [*limit, "--brief"]
 
-    @server.tool()
+    @server.tool(annotations=READ_ONLY)
     async def parse(
         spec: str, config: str = "", modules: Names = None, library: Names = None
     ) -> Json:
@@ -59,7 +62,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
             outline["draft_config"] = None if code else draft
         return outline
 
-    @server.tool()
+    @server.tool(annotations=READ_ONLY)
     async def check(
         spec: str,
         instance: str = "",
@@ -72,7 +75,8 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         """Explore every reachable state of an instance.
 
         Returns the verdict and, for a counterexample, its steps and the reason. Errors in the spec
-        come with their locations, hints, and `fix`: the replacement text.
+        come with their locations, hints, and `fix`: the replacement text. `printed` has the first
+        lines of `Print` and `PrintT`.
 
         instance: by default the first.
         sizes: overrides sort sizes, parameters or constants, as in {"Node": 4}.
@@ -81,7 +85,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         inputs = runner.open(spec, config, modules, library, instance, sizes, faults)
         return await runner.run_for_json("check", inputs, brief)
 
-    @server.tool()
+    @server.tool(annotations=READ_ONLY)
     async def explain(
         spec: str,
         instance: str = "",
@@ -102,7 +106,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
             return cast(str, error_result(text, {"result": text}))
         return text
 
-    @server.tool()
+    @server.tool(annotations=READ_ONLY)
     async def simulate(
         spec: str,
         instance: str = "",
@@ -120,7 +124,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         flags = [f"--traces={traces}", f"--depth={depth}", f"--seed={seed}"]
         return await runner.run_for_json("simulate", inputs, flags + brief)
 
-    @server.tool()
+    @server.tool(annotations=READ_ONLY)
     async def scenario(
         spec: str,
         steps: list[str],
@@ -139,7 +143,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         inputs = runner.open(spec, config, modules, library, instance, sizes, faults)
         return await runner.run_for_json("scenario", inputs, brief, steps)
 
-    @server.tool()
+    @server.tool(annotations=READ_ONLY)
     async def prove(
         spec: str,
         instance: str = "",
@@ -165,7 +169,32 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         flags += ["--unbounded"] * unbounded + ["--find-lemmas"] * find_lemmas
         return await runner.run_for_json("prove", inputs, flags + brief)
 
-    @server.tool()
+    @server.tool(annotations=READ_ONLY)
+    async def weaken(
+        spec: str,
+        instance: str = "",
+        sizes: Sizes = None,
+        config: str = "",
+        modules: Names = None,
+        library: Names = None,
+        kinds: Names = None,
+        max_states: int | None = None,
+    ) -> Json:
+        """Test the properties of a small model that holds, by changing its actions one at a time.
+
+        Returns the changes that no property notices, and the properties that notice no change.
+
+        kinds: try only these, such as "require" (drop a guard), "negation" (TLA+ only),
+            "assignment" or "comparison". Use it if the answer is cut short.
+        max_states: the limit for each changed model.
+        """
+        inputs = runner.open(spec, config, modules, library, instance, sizes)
+        flags = [f"--kinds={','.join(kinds)}"] if kinds else []
+        if max_states is not None:
+            flags.append(f"--max-states={max_states}")
+        return await runner.run_for_json("weaken", inputs, flags + brief)
+
+    @server.tool(annotations=READ_ONLY)
     async def validate(
         spec: str,
         traces: list[str],
@@ -188,7 +217,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         flags = ["-b", inputs.find_file(binding, "binding.toml")] if binding else []
         return await runner.run_for_json("validate", inputs, flags + brief, logs)
 
-    @server.tool()
+    @server.tool(annotations=READ_ONLY)
     async def evaluate(trace: str, expression: str, step: int = -1) -> Json:
         """Evaluate a TLA+ expression in a state of a counterexample.
 
@@ -198,7 +227,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         """
         return await runner.ask(trace, step=step, expression=expression)
 
-    @server.tool()
+    @server.tool(annotations=READ_ONLY)
     async def why_not_enabled(trace: str, action: str = "", step: int = -1) -> Json:
         """Say which conjunct of a TLA+ action is false in a state of a counterexample.
 
@@ -210,7 +239,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         """
         return await runner.ask(trace, step=step, action=action)
 
-    @server.tool()
+    @server.tool(annotations=READ_ONLY)
     def guide(language: Literal["spec", "tla"] = "spec") -> str:
         """spectrace's own language on one page; or with "tla", the guide to checking TLA+."""
         return (docs("tla") if language == "tla" else language_guide()).text

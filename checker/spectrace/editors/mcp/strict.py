@@ -1,13 +1,21 @@
-"""An MCP server that refuses unaccepted arguments. The package `mcp` would drop them silently."""
+"""An MCP server that refuses unaccepted arguments, and reports progress during every call.
+
+The package `mcp` would drop such arguments silently. A client that hears nothing may give up before
+the server's time limit.
+"""
 
 from __future__ import annotations
 
+import asyncio
+from itertools import count
 from typing import Any
 
-from mcp.server.mcpserver import MCPServer
+from mcp.server.mcpserver import Context, MCPServer
 from mcp.types import CallToolResult, TextContent, Tool
 
 from spectrace.core.interface.errors import UsageError, suggest_name
+
+PROGRESS_SECONDS = 2
 
 
 class StrictServer(MCPServer[Any]):
@@ -20,7 +28,7 @@ class StrictServer(MCPServer[Any]):
         return tools
 
     async def call_tool(
-        self, name: str, arguments: dict[str, Any], *more: Any, **options: Any
+        self, name: str, arguments: dict[str, Any], context: Context[Any, Any] | None = None
     ) -> Any:
         schemas = {tool.name: tool.input_schema for tool in await self.list_tools()}
         if name in schemas:
@@ -30,13 +38,24 @@ class StrictServer(MCPServer[Any]):
                     listed = f"it has {', '.join(accepted) or 'none'}"
                     hint = "; ".join(filter(None, [listed, suggest_name(argument, accepted)]))
                     return error_result(f"`{name}` has no argument `{argument}`; {hint}")
+        reporter = asyncio.create_task(_report_progress(name, context)) if context else None
         try:
-            return await super().call_tool(name, arguments, *more, **options)
+            return await super().call_tool(name, arguments, context)
         except Exception as error:
             if not isinstance(cause := error.__cause__, UsageError):
                 raise
             data = {"error": {"kind": "usage", "message": cause.text, "hint": cause.hint}}
             return error_result("; ".join(filter(None, [cause.text, cause.hint])), data)
+        finally:
+            if reporter:
+                reporter.cancel()
+
+
+async def _report_progress(tool: str, context: Context[Any, Any]) -> None:
+    """Sends the seconds so far, if the client has asked for progress. No search knows its total."""
+    for seconds in count(0, PROGRESS_SECONDS):
+        await context.report_progress(seconds, message=f"{tool} has run for {seconds} s")
+        await asyncio.sleep(PROGRESS_SECONDS)
 
 
 def error_result(text: str, data: dict[str, Any] | None = None) -> CallToolResult:

@@ -97,10 +97,14 @@ class ShownBehaviour:
 
     # ── text and data ──
 
-    def lines(self, head: str = "initially") -> Lines:
+    def lines(self, head: str | None = None) -> Lines:
+        """head: describes a first state that is not initial. Even `--brief` then shows it."""
         display = self.display
         watched = [self._watch(number) for number in range(len(self._shown))]
-        first = [Text(head, BOLD), *text.format_values(display.state(self._shown[0]))]
+        first = [
+            Text(head or "initially", BOLD),
+            *text.format_values(display.state(self._shown[0])),
+        ]
         first += text.format_watched_values(watched[0].items())
         steps = []
         for number, call in enumerate(self.calls):
@@ -108,7 +112,7 @@ class ShownBehaviour:
             effects += text.format_changes(display.changes(*self._shown[number : number + 2]))
             effects += text.format_watched_changes(compare_texts(*watched[number : number + 2]))
             steps.append((call.label, effects))
-        return text.lay_out_trace(first, steps, self.behaviour.loop)
+        return text.lay_out_trace(first, steps, self.behaviour.loop, has_details=not head)
 
     def _format_origin(self, call: Call) -> Lines:
         """`process Worker = 2, label take, line 14`"""
