@@ -67,7 +67,7 @@ def test_options_that_the_method_ignores_get_a_warning(
     assert result.verdict == "holds"
     warnings = result.data()["warnings"]
     assert [warning.split()[0] for warning in warnings] == ignored
-    assert all(f"warning: {warning}" in str(result) for warning in warnings)
+    assert all(f"not checked: configuration {flag}: ignored" in str(result) for flag in ignored)
 
 
 def test_results_keep_the_former_names_of_their_fields(tmp_path: Path) -> None:

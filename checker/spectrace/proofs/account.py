@@ -83,3 +83,10 @@ def list_audit_gaps(audit: ProofAudit | None) -> Iterator[NotChecked]:
         yield NotChecked(
             Unchecked.AUDIT, "audit", "encoding not audited: no step fits", RAISE_AUDIT
         )
+
+
+def describe_ignored(warning: str) -> NotChecked:
+    """The entry for a warning that begins with the flag or the file which the proof has ignored."""
+    subject, _, reason = warning.partition(" is ")
+    remedy = "change the flags, or list it as `not_checked`"
+    return NotChecked(Unchecked.CONFIGURATION, subject, reason, remedy, warning=warning)

@@ -19,16 +19,13 @@ from spectrace.core.interface.search import Result, Verdict
 from spectrace.core.interface.spec import Instance, SpecReport
 
 
-def format_report(
-    report: SpecReport, cost: Sequence[str], warnings: Sequence[str], verbose: bool
-) -> text.Lines:
+def format_report(report: SpecReport, cost: Sequence[str], verbose: bool) -> text.Lines:
     """The report as text. `cost`: the lines about the time and the audit."""
     lines = report.format_heading(with_verdict(report.result, format_claim(report)), verbose)
     lines += [Text(f"  {line}") for line in _list_scope(report)]
     if verbose:
         lines += text.format_witnesses(report.result)
     lines += [Text(f"  {line}") for line in cost]
-    lines += text.format_warnings(warnings)
     return lines + paragraph(report.behaviour()) + report.why() + report.format_footer()
 
 

@@ -50,7 +50,6 @@ GOALS = {p.START: "no spec fault", p.FAULT: "no spec fault", p.DEADLOCK: "no dea
 def format_report(
     proof: Proof,
     cost: Sequence[str],
-    warnings: Sequence[str],
     lemma_report: text.Lines | None,
     verbose: bool,
 ) -> text.Lines:
@@ -61,7 +60,6 @@ def format_report(
     """
     lines = _format_heading(proof, verbose)
     lines += [Text(f"  {line}") for line in (*_list_scope(proof, verbose), *cost)]
-    lines += text.format_warnings(warnings)
     counterexample = proof.counterexample
     if not proof.vacuous and (verbose or not counterexample):
         lines += paragraph(list(_format_table(proof, verbose)))
@@ -310,9 +308,7 @@ def format_reachability(reachability: Reachability) -> str:
 # JSON
 
 
-def to_json(
-    proof: Proof, total: float, warnings: Sequence[str] = (), omitted: Sequence[NotChecked] = ()
-) -> dict[str, Any]:
+def to_json(proof: Proof, total: float, omitted: Sequence[NotChecked] = ()) -> dict[str, Any]:
     """The report as JSON."""
     counterexample = proof.counterexample
     result = counterexample.result if counterexample else None
@@ -336,7 +332,7 @@ def to_json(
         "implied": sorted(proof.implied),
         "not_asked": _reachability_properties(proof),
         "queries": [_query_to_json(proof, answer) for answer in proof.answered],
-        "warnings": [*warnings, *(entry.warning for entry in omitted if entry.warning)],
+        "warnings": [entry.warning for entry in omitted if entry.warning],
         "seconds": {**proof.seconds, "total": total},
         "cti": _cti_to_json(proof),
         "trace_sizes": None,

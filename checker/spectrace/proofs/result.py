@@ -63,7 +63,8 @@ class ProofResult(CommandResult):
 
     @property
     def not_checked(self) -> list[NotChecked]:
-        entries = [*self._list_omissions(), *account.list_audit_gaps(self.audit)]
+        ignored = map(account.describe_ignored, self.options.warnings)
+        entries = [*ignored, *self._list_omissions(), *account.list_audit_gaps(self.audit)]
         return mark_intended(entries, self._instance.intended, self._instance.declared_in)
 
     @property
@@ -167,7 +168,7 @@ class Bounded(ProofResult):
     def _format(self, verbose: bool) -> text.Lines:
         seconds = self.report.result.seconds
         cost = self._format_cost("bounded search", seconds["compile"], seconds["explore"], verbose)
-        return bmc_report.format_report(self.report, cost, self.options.warnings, verbose)
+        return bmc_report.format_report(self.report, cost, verbose)
 
     def data(self) -> dict[str, Any]:
         return {
@@ -245,7 +246,7 @@ class Inductive(ProofResult):
         cost[1:1] = self.confirmation.list_lines(verbose) if self.confirmation else ()
         search = self.lemma_search
         lemmas = lemma_report.format_report(search, verbose) if search else None
-        return report.format_report(proof, cost, self.options.warnings, lemmas, verbose)
+        return report.format_report(proof, cost, lemmas, verbose)
 
     def data(self) -> dict[str, Any]:
         from spectrace.proofs import report
@@ -253,7 +254,7 @@ class Inductive(ProofResult):
 
         return {
             **self._common_data(self.proof.instance),
-            **report.to_json(self.proof, self.total, self.options.warnings, self.not_checked),
+            **report.to_json(self.proof, self.total, self.not_checked),
             "cvc5": self.confirmation and asdict(self.confirmation),
             **(lemma_report.to_json(self.lemma_search) if self.lemma_search else {}),
         }

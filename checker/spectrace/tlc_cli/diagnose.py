@@ -104,7 +104,7 @@ def _list_unknown_in_proofs(module: syntax.Module) -> Iterator[syntax.Unknown]:
         return
     assert module.location
     code = text.Code(module.location.source, module.code)
-    resolver = Resolver(module, lambda _: module, [])
+    resolver = Resolver(module, lambda _: module)
     known = {*module.symbols}
     reported = {symbol.location.span for symbol in module.unknown or () if symbol.location}
     # The theorems of the built-in libraries are not known, so any fact may be one.

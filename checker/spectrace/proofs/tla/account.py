@@ -45,6 +45,13 @@ def list_omissions(opened: OpenModel, bridge: Bridge, theorem: Theorem) -> list[
     return entries
 
 
+def describe_named_set(name: str) -> NotChecked:
+    """The entry for a set that keeps its size, although a proof for any size was asked for."""
+    reason = f"{name} is not arbitrary, since the spec or a fixed constant names an element of it"
+    remedy = f"for a constant C, state `ASSUME C \\in {name}` or the like"
+    return NotChecked(Unchecked.CONFIGURATION, name, reason, remedy, warning=f"{reason}; {remedy}")
+
+
 def _list_unloaded(opened: OpenModel, bridge: Bridge) -> Iterator[NotChecked]:
     """What `check` leaves out too, except for the assumptions that the proof has evaluated."""
     instantiated = list_instantiated_assumptions(opened.module)

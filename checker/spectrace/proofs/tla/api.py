@@ -20,7 +20,7 @@ from spectrace.core.interface.runtime import Meter, Progress, WorkLimitExceeded
 from spectrace.core.interface.search import Budget, Result, Verdict
 from spectrace.core.interface.spec import bind
 from spectrace.core.interface.tla import EvaluationError, Inspector, LoadedSpec, TlaReport, silence
-from spectrace.proofs.account import list_audit_gaps
+from spectrace.proofs.account import describe_ignored, list_audit_gaps
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.export import Wording, build_proof_files, confirm_proof
 from spectrace.proofs.induction import FIRST_TIMEOUT, encoding_in_time
@@ -165,13 +165,13 @@ class Attempt:
         )
         result = TlaProof(configured, self.theorem, translated, restore)
         result.warnings = [*options.warnings, *request.opened.model.warnings]
-        for name in sorted(self.constants.named) if options.unbounded else ():
-            result.warnings.append(
-                f"{name} is not arbitrary, since the spec or a fixed constant names an element of "
-                f"it; for a constant C, state `ASSUME C \\in {name}` or the like"
-            )
         result.lemma_file = str(lemma_module.find_path(request.module)) if request.lemmas else None
         result.omissions = account.list_omissions(request.opened, self.bridge, self.theorem)
+        result.omissions += map(describe_ignored, options.warnings)
+        for name in sorted(self.constants.named) if options.unbounded else ():
+            entry = account.describe_named_set(name)
+            result.omissions.append(entry)
+            result.warnings.append(entry.warning)
         self._replay(result)
         return result
 

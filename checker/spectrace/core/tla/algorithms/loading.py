@@ -63,7 +63,6 @@ class AlgorithmReader:
         warnings = [
             describe_algorithm(each) for each in self.algorithms if each.problem and each.text
         ]
-        warnings += [warning for each in self.algorithms for warning in each.warnings]
         omissions = list(self._list_omissions(loaded.model, is_chosen))
         warnings += [entry.warning for entry in omissions if entry.warning]
         loaded.model = replace(
@@ -76,6 +75,11 @@ class AlgorithmReader:
 
     def _list_omissions(self, model: Model, is_chosen: bool) -> Iterator[NotChecked]:
         for each in self.algorithms:
+            for text in each.warnings:
+                place, _, problem = text.partition(": ")
+                reason, _, remedy = problem.rpartition("; ")
+                line = place.rpartition(":")[0]
+                yield NotChecked(Unchecked.ALGORITHM, "meaning", reason, remedy, line, warning=text)
             warning = ""
             if not each.is_checked:
                 reason = f"the translation is stale ({each.problem})"

@@ -314,7 +314,7 @@ class LoadedSpec:
 
     def check_expression(self, text: str) -> None:
         """Raises SpecErrors unless it is valid in a module that extends the root module."""
-        resolver = Resolver(replace(self._root, symbols=self._public), self._loader.find, [])
+        resolver = Resolver(replace(self._root, symbols=self._public), self._loader.find)
         resolver.resolve_within([], parse_expression(make_source("<expression>", text)))
 
     @with_deep_stack
@@ -329,9 +329,7 @@ class LoadedSpec:
                 expression = replace(let, body=expression)
             texts = [x.data if x.kind is Kind.MODEL_VALUE else x.data.text for x in names]
             symbols = [syntax.Parameter(name, expression.location, ()) for name in texts]
-            _ShadowingResolver(self._scope, self._loader.find, []).resolve_within(
-                symbols, expression
-            )
+            _ShadowingResolver(self._scope, self._loader.find).resolve_within(symbols, expression)
             self._loader.levels.estimate(expression)
             term = self._expander.expand_root(expression, dict(zip(symbols, names, strict=True)))
             return self._finish(term)

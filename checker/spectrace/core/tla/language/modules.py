@@ -9,7 +9,7 @@ from pathlib import Path
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.files import is_file
-from spectrace.core.base.not_checked import NotChecked
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import note_inputs
 from spectrace.core.tla.language import errors, syntax, text
@@ -123,7 +123,10 @@ class ModuleLoader:
             raise errors.error(errors.UNKNOWN_MODULE, message, module.location, hint)
         compiled = Path(source.name).with_name(f"{module.name}.class")
         if os.path.isfile(compiled):
-            self.warnings.append(f"{compiled} is not loaded: the definitions in TLA+ are used")
+            reason = "is not loaded: the definitions in TLA+ are used"
+            remedy = "make sure that they mean the same"
+            entry = NotChecked(Unchecked.CONFIGURATION, compiled.name, f"it {reason}", remedy)
+            self.omit(replace(entry, place=str(compiled), warning=f"{compiled} {reason}"))
         self._open.append(module.name)
         self.resolve(module)
         self._open.pop()
@@ -131,7 +134,7 @@ class ModuleLoader:
         return module
 
     def resolve(self, module: Module) -> None:
-        Resolver(module, self.find, self.warnings, self._overrides_of(module.name)).resolve_module()
+        Resolver(module, self.find, self.omit, self._overrides_of(module.name)).resolve_module()
         self.levels.check_module(module)
 
     def _overrides_of(self, name: str) -> dict[str, Symbol]:

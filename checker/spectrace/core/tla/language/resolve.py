@@ -6,6 +6,7 @@ from collections.abc import Callable, Container, Iterable
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.tla.language import errors, syntax
 from spectrace.core.tla.language.errors import count_arguments
 from spectrace.core.tla.language.operators import PRIMITIVES
@@ -54,12 +55,12 @@ class Resolver:
         self,
         module: Module,
         find_module: Callable[[Reference], Module],
-        warnings: list[str],
+        omit: Callable[[NotChecked], None] = lambda _: None,
         natives: dict[str, Symbol] | None = None,
     ) -> None:
         self.module = module
         self.find_module = find_module
-        self.warnings = warnings
+        self.omit = omit
         self.natives = natives or {}
         """The built-in operators that replace the module's definitions of the same name."""
         self.scope = PRIMITIVE_SYMBOLS | module.symbols
@@ -118,7 +119,7 @@ class Resolver:
                 unit.is_nested = True
                 unit.unknown = self.module.unknown
                 unit.uses_proof_library = self.module.uses_proof_library
-                inner = Resolver(unit, self.lookup_module, self.warnings)
+                inner = Resolver(unit, self.lookup_module, self.omit)
                 inner.scope = dict(self.scope)
                 inner.resolve_module()
                 self.module.instantiated += unit.instantiated
@@ -159,7 +160,9 @@ class Resolver:
             message = f"`{symbol.name}` is defined both {origins}"
             if not _have_same_form(known, symbol, any_arity):
                 raise errors.error(errors.DECLARED_TWICE, message, location, "rename one")
-            self.warnings.append(f"{location}: {message}; the first is used")
+            reason = f"{message}; the first is used"
+            entry = (Unchecked.CONFIGURATION, symbol.name, reason, "rename one", location.place)
+            self.omit(NotChecked(*entry, warning=f"{location}: {reason}"))
         if not is_local:
             self.module.exports[symbol.name] = known
 
