@@ -18,7 +18,7 @@ ABOUT_OTHER_THINGS = [
 ]
 ALGORITHM = """(* --algorithm Lamp { variable lit = TRUE;
 macro Set(k) { with (k \\in {k, FALSE}) { lit := k } }
-{ loop: while (TRUE) { Set(TRUE) } } } *)"""
+{ Toggle: Set(~lit); goto Toggle } } *)"""
 BEHAVIOUR = "VARIABLE lit\nInit == lit = TRUE\nToggle == lit' = ~lit"
 
 
@@ -50,7 +50,7 @@ DOUBTS: dict[str, tuple[str, dict[str, str], str]] = {
         | make_module("Watts == 60", "B"),
         "",
     ),
-    "mistranslation": ("Lamp.tla", make_module(f"{ALGORITHM}\nToggle == Next /\\ TRUE"), ""),
+    "mistranslation": ("Lamp.tla", make_module(ALGORITHM), ""),
     "stale translation": ("Lamp.tla", make_module(f"{ALGORITHM}\n{BEHAVIOUR}"), ""),
     "chance": (
         "Lamp.tla",

@@ -76,7 +76,7 @@ def test_an_infinite_mutant_is_undecided(cli: Command) -> None:
 def test_the_fairness_of_an_instantiated_module_changes_too() -> None:
     write(TANK, name="Tank")
     module = write("VARIABLES a, b\nINSTANCE Tank WITH level <- a, filled <- b\n", "PROPERTY Fills")
-    result = spectrace.weaken(module, kinds=["assignment", "negation"], deadlock=False)
+    result = spectrace.weaken(module, kinds=["assignment", "reversal"], deadlock=False)
     assert summarise(result)["a unchanged by `level' = level + 1`"] == ["Fills"]
     assert summarise(result)["`Room` negated"] == ["Fills"]
     assert {trial.change.file for trial in result.trials} == {"Tank.tla"}
@@ -162,7 +162,7 @@ def change_text(body: str, edit) -> str:
     new = {
         "require": "TRUE",
         "condition": "TRUE",
-        "negation": f"~({old})",
+        "reversal": edit.text.endswith("negated") and f"~({old})",
         "assignment": f"UNCHANGED {old[0]}",
     }.get(edit.kind) or re.sub("[<>=]+", edit.text.split()[-1], old)
     lines[edit.span.line - 3] = line[:start] + new + line[end:]

@@ -184,7 +184,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
 
         Returns the changes that no property notices, and the properties that notice no change.
 
-        kinds: try only these, such as "require" (drop a guard), "negation" (TLA+ only),
+        kinds: try only these, such as "require" (drop a guard), "reversal",
             "assignment" or "comparison". Use it if the answer is cut short.
         max_states: the limit for each changed model.
         """

@@ -26,11 +26,10 @@ KINDS = {  # the important ones first
     "durable": "a crash resets a durable variable",
     "require": "a `require`, or a part of it, is left out",
     "condition": "another condition, or a part of it, is left out",
-    "negation": "a guard of TLA+ is negated",
     "send": "a message is not sent",
     "assignment": "an assignment is left out",
     "comparison": "a comparison is moved: `<` is `<=`",
-    "reversal": "a comparison is reversed: `<` is `>`",
+    "reversal": "a comparison is reversed: `<` is `>`; or a guard of TLA+ is negated",
     "extremum": "`min` and `max` are swapped",
 }
 

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
-from itertools import chain
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from spectrace.core.base.command_result import CommandResult, to_lines
@@ -74,9 +73,10 @@ class Weakening(CommandResult):
     def _describe(self) -> Subject:
         instance = self.instance
         model = instance.model
-        late = [x.name for x in chain(instance.temporal, instance.refinements, instance.scenarios)]
+        groups: list[Sequence[Any]] = [instance.temporal, instance.refinements, instance.scenarios]
         if self.instances:
-            late += [x.name for x in chain(model.temporal, model.refinements)]
+            groups += [model.temporal, model.refinements]
+        late = [each.name for group in groups for each in group]
         names = [*(x.name for x in instance.properties), *late]
         return Subject(
             SpecReport(instance, Result(Verdict.UNKNOWN)),

@@ -132,9 +132,9 @@ class _Mutator:
                     kind = "require" if is_required else "condition"
                     add(kind, "without {}", partial(_drop, index), at)
                     if is_required:
-                        add("negation", "{} negated", partial(_negate, index), at)
+                        add("reversal", "{} negated", partial(_negate, index), at)
         elif term.kind is Kind.IF and _assigns(term):
-            add("negation", "the condition of {} negated", partial(_negate, 0))
+            add("reversal", "the condition of {} negated", partial(_negate, 0))
         elif is_required and _is_assignment(term):
             old = make(Kind.VARIABLE, data=term.operands[0].data)
             if term.operands[1] is not old:
