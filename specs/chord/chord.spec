@@ -203,6 +203,6 @@ instance two_failures: n = 3, r = 3, base = 3, mortal = 3
 # Without failures, the 2001 version also reaches the ideal ring.
 instance original_joins: n = 3, r = 1, original = true
     asks BecomesIdeal
-    not_checked "action"
+    not_checked "StabilizeFromPredecessor, on NoAnswer, on Dead, Fail"
     expect holds
     states 707 by "TLC"

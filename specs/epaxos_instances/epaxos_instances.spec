@@ -359,7 +359,7 @@ def five_recover_bound() =
 # Replicas 0 and 2 recover an instance with different dependencies, and a third recovery finds both votes.
 instance two_accepted: rows = 1, rounds = 2, Command = 1
     bound two_accepted_bound()
-    not_checked "action"
+    not_checked "on Commit, Follow, Gather, Execute"
     expect holds
     states 1532 by "TLC"
 

@@ -641,6 +641,9 @@ def starts_alone(p: Server, n: Index, s: seq[Entry, max_index]) =
 reachable Elects: exists a: Server. role[a] == leader
 terminal: exists a: Server. len(log[a]) == max_index     # a new leader has no place for its entry
 
+# All features together have too many states, so each instance leaves many actions out, and says so with
+# `not_checked "action"`. Its declared count guards the others. `spectrace check -v` names the idle ones.
+
 instance election: Server = 2, max_term = 1, max_index = 1
     bound in_flight <= 2 and forall a: Server. len(outbox[a]) <= (1 if role[a] == leader else 2)
     not_checked "action"

@@ -442,6 +442,9 @@ def client_state(a: Server) = (queue[a], requests[a], places[a])
 reachable Committed: exists a: Server. commit[a] >= min(3, max_index)
 terminal: exists a: Server. life[a] == down
 
+# All features together have too many states, so each instance leaves many actions out, and says so with
+# `not_checked "action"`. Its declared count guards the others. `spectrace check -v` names the idle ones.
+
 instance election: Server = 2, Command = 1, max_term = 1, max_index = 3
     bound in_flight <= 2
     not_checked "action", not_checked "CommitsWhatMatches"

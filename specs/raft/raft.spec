@@ -499,7 +499,8 @@ instance one_log: Server = 2, Value = 2, max_term = 2, max_log = 2
 # A server that is a majority by itself waits for no reply.
 instance single: Server = 1, Value = 1, max_term = 2, max_log = 2, pre_votes = true, max_reads = 1
     fault crash(Server) <= 1
-    not_checked "action"
+    not_checked "on AppendEntries, on AppendEntriesReply, on RequestVote, on RequestVoteReply"
+    not_checked "on PreVote, on PreVoteReply, on Confirm, on Confirmed"
     expect holds
     states 24 by "TLC"
 

@@ -273,7 +273,7 @@ instance two_changes: replicas = 3, Op = 1, max_view = 2, max_ops = 1
 
 instance two_ops: replicas = 3, Op = 2, max_view = 2, max_ops = 1
     bound in_flight <= 4
-    not_checked "action"
+    not_checked "on GetState, on NewState, Recover, on Recovery, on RecoveryResponse"
     expect holds
     states 46545 by "TLC"
     orbits 24201 by "TLC with SYMMETRY"
@@ -290,7 +290,8 @@ instance longest: replicas = 3, Op = 2, max_view = 2, max_ops = 1, largest_view 
 # A primary that nobody deposes eventually commits a request.
 instance answers: replicas = 3, Op = 1, max_view = 0, max_ops = 1, fair Replica
     asks Answers
-    not_checked "action"
+    not_checked "Timeout, on StartViewChange, on DoViewChange, on StartView"
+    not_checked "on GetState, on NewState, Recover, on Recovery, on RecoveryResponse"
     expect holds
     states 26 by "TLC"
 
@@ -336,7 +337,8 @@ instance forgotten_view: replicas = 3, Op = 1, max_view = 1, max_ops = 1, recove
 
 # Two requests in one view, whose messages may overtake each other.
 instance two_requests: replicas = 3, Op = 2, max_view = 0, max_ops = 2
-    not_checked "action"
+    not_checked "Timeout, on StartViewChange, on DoViewChange, on StartView"
+    not_checked "on GetState, on NewState, Recover, on Recovery, on RecoveryResponse"
     expect holds
     orbits 351 by "TLC with SYMMETRY"
 
@@ -348,7 +350,9 @@ instance five: replicas = 5, Op = 1, max_view = 1, max_ops = 1
     states 2880 by "TLC"
 
 instance single: replicas = 1, Op = 2, max_view = 0, max_ops = 2, fault crash(Replica) <= 1
-    not_checked "action"
+    not_checked "on Prepare, on PrepareOk, on Commit"
+    not_checked "Timeout, on StartViewChange, on DoViewChange, on StartView"
+    not_checked "on GetState, on NewState, Recover, on Recovery, on RecoveryResponse"
     expect holds
     orbits 8 by "TLC with SYMMETRY"
 
@@ -356,7 +360,8 @@ instance single: replicas = 1, Op = 2, max_view = 0, max_ops = 2, fault crash(Re
 instance recovers_twice: replicas = 3, Op = 1, max_view = 0, max_ops = 1, recovers = true, recoveries = 2
     fault crash(Replica) <= 2, volatile status, volatile lastNormal, volatile log
     bound nonce[0] + nonce[2] == 0
-    not_checked "action"
+    not_checked "Timeout, on StartViewChange, on DoViewChange, on StartView"
+    not_checked "on GetState, on NewState"
     expect holds
     states 4244 by "TLC"
 
@@ -377,6 +382,6 @@ instance four: replicas = 4, Op = 1, max_view = 1, max_ops = 1
 
 # With its disk, a replica continues after a crash in or after a view change.
 instance crash: replicas = 2, Op = 1, max_view = 1, max_ops = 1, fault crash(Replica) <= 1
-    not_checked "action"
+    not_checked "on GetState, on NewState, Recover, on Recovery, on RecoveryResponse"
     expect holds
     states 274 by "TLC"

@@ -727,6 +727,9 @@ step SnapshotIsAtomic:
 reachable Established: exists s: Server. primary(s) or not oracle and role[s] == leading
 terminal: exists s: Server. round[s] == max_round
 
+# All features together have too many states, so each instance leaves many actions out, and says so with
+# `not_checked "action"`. Its declared count guards the others. `spectrace check -v` names the idle ones.
+
 instance once: servers = 2, oracle = true, max_epoch = 1, max_log = 1
     not_checked "action"
     expect holds

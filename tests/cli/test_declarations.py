@@ -1,11 +1,13 @@
 """How reports sum up what is intended, and the declarations that `--strict` offers."""
 
 import random
+import re
 import shlex
 import tomllib
 from pathlib import Path
 
 import pytest
+from called import REPO
 
 import spectrace
 from spectrace.core.base.not_checked import (
@@ -65,3 +67,12 @@ def test_a_spec_without_an_instance_is_offered_one(tmp_path: Path) -> None:
     offered = spectrace.check(file, engine="python", strict=True).lines()[-1]
     file.write_text(f"{text}{offered.strip()}\n")
     assert spectrace.check(file, engine="python", strict=True).exit == 0
+
+
+def test_a_shipped_spec_explains_each_bare_kind_and_wildcard() -> None:
+    kinds = set(Unchecked) - {Unchecked.DEADLOCK}  # which is also the name of its only entry
+    for file in REPO.glob("specs/**/*.spec"):
+        text = file.read_text("utf-8")
+        for name in split_declarations(",".join(re.findall(r'not_checked "(.*?)"', text))):
+            if name in kinds or name.endswith("*"):
+                assert f'`not_checked "{name}"`' in text, f"{file} needs a comment on {name}"
