@@ -67,6 +67,8 @@ class ChosenSpec:
             return SpecValidation(self.source, binding, logs, self.instance)
         from spectrace.logs.tla.validation import TlaValidation  # slow to import
 
+        if binding.request:
+            raise binding.error("[[request]] is only for `.spec` files", binding.request[0].at)
         return TlaValidation(self.source, binding, logs)
 
     def draft_binding(self, log: Log, file: str) -> str:

@@ -83,6 +83,37 @@ class Receives:
 
 
 @dataclass
+class RequestSection:
+    """The lines at which a node gets one of the requests that the spec's settings declare."""
+
+    name: str = ""
+    when: str = "true"
+    id: str | None = None  # pairs it with its reply; without one, a node has one open request
+    args: Texts = field(default_factory=dict)  # by default, the fields with their names
+    at: int = 0  # the line of this table in the binding; 0 if unknown
+
+    @property
+    def title(self) -> str:
+        return f"request {self.name}"
+
+
+@dataclass
+class ReplySection:
+    """The lines at which a node replies to requests."""
+
+    when: str = "true"
+    each: str | None = None  # a list of replies; `id` and `value` call one of them `it`
+    id: str | None = None
+    value: str | None = None
+    status: str = "ok"  # or "refused" or "unknown"; it is no expression
+    at: int = 0  # the line of this table in the binding; 0 if unknown
+
+    @property
+    def title(self) -> str:
+        return f"reply {self.status}"
+
+
+@dataclass
 class OrderSection:
     """The order of events.
 
@@ -158,6 +189,8 @@ class Binding(TomlFile):
     group: GroupSection = field(default_factory=GroupSection)
     event: list[EventSection] = field(default_factory=list)
     silent: list[SilentSteps] = field(default_factory=list)
+    request: list[RequestSection] = field(default_factory=list)
+    reply: list[ReplySection] = field(default_factory=list)
     agree: list[AgreeSection] = field(default_factory=list)
     unlogged: UnloggedSteps = field(default_factory=UnloggedSteps)
     skip: list[str] = field(default_factory=list)
@@ -186,10 +219,22 @@ def parse_binding(text: str, file: str = "<binding>") -> Binding:
     for rule in binding.agree:
         if "missing" in (rule.of, rule.field):
             raise binding.error("[[agree]] needs both `of` and `field`", rule.at)
+    if bool(binding.request) != bool(binding.reply):
+        first = (binding.request or binding.reply)[0]
+        raise binding.error("[[request]] and [[reply]] need each other", first.at)
+    for request in binding.request:
+        if not all(isinstance(text, str) for text in request.args.values()):
+            raise binding.error("`args` of [[request]] should map names to strings", request.at)
     return binding
 
 
-TABLE_LISTS: dict[str, type] = {"event": EventSection, "silent": SilentSteps, "agree": AgreeSection}
+TABLE_LISTS: dict[str, type] = {
+    "event": EventSection,
+    "silent": SilentSteps,
+    "agree": AgreeSection,
+    "request": RequestSection,
+    "reply": ReplySection,
+}
 KEYS = {"as_": "as", "sender": "from"}  # of the attributes that are called differently
 TOML_TYPES: dict[str, tuple[type, ...]] = {  # by the annotation of an attribute
     "str": (str,),

@@ -72,7 +72,7 @@ class SpecRules(BindingRules):
         super().__init__(SpecPlanParser(binding, machine, reader, expressions))
         self.has_message_ids = self.messages.paired
         self.unknown_messages = self.messages.unknown
-        if not self.kinds:
+        if not (self.kinds or binding.request):
             raise UsageError(
                 f"{binding.file}: it has no [[event]], so it describes no line",
                 "see `spectrace docs validate`",

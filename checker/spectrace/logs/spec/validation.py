@@ -7,6 +7,7 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import list_other_requests
 from spectrace.core.interface.reports import NotChecked, Unchecked, list_dropped_properties
 from spectrace.core.interface.spec import (
     Instance,
@@ -29,6 +30,7 @@ from spectrace.logs.spec.duplicates import Duplicates
 from spectrace.logs.spec.in_flight import MessagesInFlight
 from spectrace.logs.spec.instance import instance_for
 from spectrace.logs.spec.reasons import SpecReasons
+from spectrace.logs.spec.requests import RequestRules, RequestSearch, read_calls
 from spectrace.logs.spec.rules import SpecRules
 from spectrace.logs.spec.search import SpecSearch
 from spectrace.logs.validation.configs import Config
@@ -40,6 +42,7 @@ if TYPE_CHECKING:
 
 class SpecValidation(Validation):
     instance: Instance
+    _wrong_reply: tuple[int, str] | None = None  # see `RequestSearch`
 
     def __init__(
         self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None
@@ -57,6 +60,23 @@ class SpecValidation(Validation):
         self.phrases = Phrases(self.instance.model)  # slow to create, so all searches share it
         self._check_skipped([p.name for p in self.instance.properties])
 
+    def run(self, follow: bool = False) -> LogResult:
+        """Validates the logs, and then the history of their requests."""
+        self._wrong_reply = None
+        result = super().run(follow)
+        if result.verdict != "accept" or not isinstance(result.rules, RequestRules):
+            return result
+        calls = read_calls(result.search.frontier[0].state)
+        self._wrong_reply = result.rules.service.check_history(calls)
+        if self._wrong_reply is None:
+            return result
+        # A second pass stops at that reply, so that it is reported like any other line.
+        result = super().run()
+        if result.search.reorders:  # the clients may have seen another order than the search took
+            result.verdict = "inconclusive"
+            result.why = "the history is not linearizable in one of the orders that the log allows"
+        return result
+
     def search(self, thorough: bool) -> SpecSearch:
         search = super().search(thorough)
         assert isinstance(search, SpecSearch)
@@ -65,7 +85,9 @@ class SpecValidation(Validation):
     def _make_search(self, order: Ordering, thorough: bool) -> SpecSearch:
         machine = CompiledMachine(self.instance, skip=self.binding.skip)
         machine.phrases = self.phrases
-        rules = SpecRules(machine, self.binding, self.reader)
+        rules = (RequestRules if self.binding.request else SpecRules)(
+            machine, self.binding, self.reader
+        )
         called = {call.action.kind for call in rules.calls()}
         duplications = [a for a in machine.actions if a.kind == "duplication"]
         outside = self.outside and rules.messages.paired and self.instance.network != "fifo"
@@ -78,7 +100,9 @@ class SpecValidation(Validation):
         machine.network_outside = outside and not (
             network_is_read or duplications or "loss" in called
         )
-        search = SpecSearch(rules, order, thorough)
+        search = (RequestSearch if self.binding.request else SpecSearch)(rules, order, thorough)
+        if isinstance(search, RequestSearch):
+            search.wrong_reply = self._wrong_reply
         if infers_duplicates and not network_is_read:
             search.delivery.inferred = Duplicates(machine, [a.origin for a in duplications])
         return search
@@ -137,6 +161,12 @@ class SpecValidation(Validation):
         others = [p.name for p in instance.temporal] + [p.name for p in instance.refinements]
         yield from self._list_properties([*safety, *others], {*safety} - {*self.binding.skip})
         yield from list_dropped_properties(instance)
+        if not self.compares_states:  # a file of states has no place for requests
+            followed = [section.name for section in self.binding.request]
+            how = "add [[request]] and [[reply]] to the binding"
+            yield from list_other_requests(instance.model.source.name, followed, how)
+        if isinstance(search, RequestSearch) and search.is_finished:
+            yield from search.rules.list_omissions()
         for name, fault in search.machine.checker.overflowed.items():
             place = instance.model.place(fault.node)
             reason = f"not checked in every state: {fault.text}"

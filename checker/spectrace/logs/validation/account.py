@@ -169,7 +169,8 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
         if n not in result.search.order.agreement.applied:
             supply(rule.field, "no line has both fields of this [[agree]]", rule.at)
     for decoded, _, _ in result.survey.samples:
-        if not (any(decoded.kind.plans) or decoded.before or decoded.after or decoded.sets):
+        compares = decoded.before or decoded.after or decoded.calls
+        if not (any(decoded.kind.plans) or compares or decoded.sets):
             account.supply(_describe_idle_event(result, decoded.kind.title, decoded.event.place))
     yield from account.list_unused()
 

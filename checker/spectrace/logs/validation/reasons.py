@@ -18,8 +18,8 @@ from spectrace.logs.validation.rules import EventRule, StateComparison
 from spectrace.logs.validation.search import LogSearch
 
 # The kinds of notes, in the order in which their reasons are shown.
-RANK: tuple[str, ...] = ("foreign", "property", "after", "sent", "twice", "fault", "blocked")
-RANK += ("astray", "received", "before", "late", "early")
+RANK: tuple[str, ...] = ("foreign", "property", "after", "sent", "twice", "fault", "call")
+RANK += ("blocked", "astray", "received", "before", "late", "early")
 MAX_LINES = 14
 
 
@@ -102,6 +102,8 @@ class Reasons(ABC):
                 yield f"{self._label(n.call, n.what.arguments)}: {n.what.error.describe()}"
             case "property":
                 yield self._describe_violation(n)
+            case "call":
+                yield n.what
             case "early":
                 yield self.event.clock_error or self.event.conflict
             case "foreign":

@@ -131,6 +131,7 @@ class DecodedEvent:
     received: Any  # `ReceivedLine`, or None
     sent: Any  # a list of `SentLine`, or None if the event does not say
     sets: list[tuple[InitialSetting, Value]]
+    calls: tuple[Any, ...] = ()  # its request and its replies: see spec/requests.py
     # a cache: call → its arguments in each round
     args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)
     # message → how many lines may report it

@@ -68,6 +68,8 @@ def _refusal(binding: Binding, why: str, near: Any, hint: str | None = None) -> 
 def _check_sections(binding: Binding, sort: str) -> None:
     if binding.unlogged.do:
         raise _refusal(binding, f"the last step of a process may be of any {sort}", "[unlogged]")
+    if binding.request:
+        raise _refusal(binding, "all keys share the open requests of a node", binding.request[0].at)
     for silent in binding.silent:
         if silent.limit < SilentSteps.limit:
             raise _refusal(binding, "all keys share the `limit` of these steps", silent.at)

@@ -1,0 +1,326 @@
+"""Compares the requests and replies of a log with the settings of its spec.
+
+    {"ev": "call", "id": 7, "v": 3}     [[request]]  the call waits
+    {"ev": "write"}                     [[event]]    it causes the step `Write(3)`
+    {"ev": "acked"}                     [[event]]    the settings make its reply due
+    {"ev": "done", "id": 7}             [[reply]]    one line earlier, this would be rejected
+
+The open calls are one more variable of the search's states. So silent steps, kept messages and
+other orders of events affect them like any variable, and need no case of their own.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterable, Iterator
+from functools import partial
+from typing import Any, NamedTuple
+
+from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.machine import (
+    STATUSES,
+    Action,
+    Call,
+    Ending,
+    OpenCalls,
+    Service,
+    Step,
+    UnreadableValue,
+    WrongCall,
+    read_run_table,
+)
+from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.runtime import replace
+from spectrace.core.interface.spec import Env, State, Transition
+from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.events.binding import Binding, EventSection, ReplySection, RequestSection
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
+from spectrace.logs.files.lines import json_text
+from spectrace.logs.spec.footprints import Argument, SpecFootprints
+from spectrace.logs.spec.rules import SpecRules
+from spectrace.logs.spec.search import SpecSearch
+from spectrace.logs.validation.configs import Attempt, Config, EventProgress, TriedCall
+from spectrace.logs.validation.footprints import ANY, Access, Flow, Footprint, Footprints, Mode
+from spectrace.logs.validation.plans import ActionCall
+from spectrace.logs.validation.rules import DecodedEvent, EventRule
+
+CALLS = "#calls"  # the variable with the `OpenCalls`; no spec can have this name
+NO_CALLS = OpenCalls()
+
+
+class LoggedReply(NamedTuple):
+    """A reply in a line. Its value is MISSING if the binding does not read one."""
+
+    id: Hashable
+    status: str
+    value: Any
+
+
+def read_calls(state: State) -> OpenCalls:
+    calls: OpenCalls = state.get(CALLS, NO_CALLS)
+    return calls
+
+
+class RequestRules(SpecRules):
+    """The rules of a binding that has a [[request]]."""
+
+    def __init__(self, machine: CompiledMachine, binding: Binding, reader: FieldCompiler) -> None:
+        super().__init__(machine, binding, reader)
+        declared = read_run_table(self.instance.model.source.name, "requests")
+        for section in binding.request:
+            if section.name not in declared:
+                what = f"the `.run.toml` of {machine.name} has no request `{section.name}`"
+                raise binding.error(what, section.at, suggest_name(section.name, declared))
+        names = dict.fromkeys(section.name for section in binding.request)
+        self.service: Service = load_hook("FollowedService")(self.instance, names)
+        self._requests = [(x, self._list_arguments(x)) for x in binding.request]
+        sections: list[RequestSection | ReplySection] = [*binding.request, *binding.reply]
+        texts = [text for x in sections for text in (x.when, x.id) if text]
+        texts += [text for _, arguments in self._requests for text in arguments.values()]
+        for reply in binding.reply:
+            if reply.status not in STATUSES:
+                raise binding.error(f"`status` is one of {', '.join(STATUSES)}", reply.status)
+            texts += filter(None, (reply.each, reply.value))
+        self._getters = {text: reader.read(text) for text in texts}
+        # A line that is only a request or a reply takes no step.
+        self._stepless = [self._kind(EventSection(x.title, x.when, at=x.at)) for x in sections]
+        for kind in (*self.kinds, *self._stepless):
+            kind.branches = [self._getters[section.when] for section in sections]
+        self._unmatched = {id(section): section for section in sections}
+        self.supplied: dict[Action, set[str]] = {}  # the parameters that all calls have given
+        self.has_unread_value = False
+
+    def _list_arguments(self, section: RequestSection) -> dict[str, str]:
+        """The field for each argument of a request; for `self`, only if `args` has it."""
+        request = self.service.requests[section.name]
+        for name in section.args:
+            allowed = [*request.arguments, *(["self"] if request.identity else [])]
+            self.binding.check_key(name, allowed, f"`args` of the request `{section.name}`")
+        needs_name = request.identity and "self" not in section.args
+        if needs_name and not self.phrase_reader.applies("self", request.identity):
+            what = f"which {request.process} gets the request `{section.name}`?"
+            raise self.binding.error(what, section.at, "give `self` in [names] or in `args`")
+        return {name: name for name in request.arguments} | section.args
+
+    def _find_other_rule(self, e: LogEvent) -> EventRule:
+        for kind in self._stepless:
+            if kind.when(e.data):
+                return kind
+        return super()._find_other_rule(e)
+
+    def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
+        decoded = super().decode(e, kind)
+        for section, item in self._read_line(e, decoded.env):
+            self._unmatched.pop(id(section), None)
+            decoded.calls += (item,)
+        return decoded
+
+    def _read_line(self, e: LogEvent, env: Env) -> Iterator[tuple[object, Call | LoggedReply]]:
+        """The request and the replies of an event, each by the first section that matches."""
+        getters = self._getters
+        for section, arguments in self._requests:
+            if getters[section.when](e.data):
+                yield section, self._read_request(e, env, section, arguments)
+                break
+        for reply in self.binding.reply:
+            if getters[reply.when](e.data):
+                for data in self._list_items(e, reply):
+                    yield reply, self._read_reply(LogEvent(e.lines, data), env, reply)
+                break
+
+    def _read_request(
+        self, e: LogEvent, env: Env, section: RequestSection, arguments: dict[str, str]
+    ) -> Call:
+        request = self.service.requests[section.name]
+        types = {"self": request.identity, **request.arguments}
+        values = {
+            name: self.read(e, types[name], self._getters[text](e.data), text)
+            for name, text in arguments.items()
+        }
+        if request.identity and "self" not in values:
+            self.require_names(e, frozenset(["self"]), env)
+            values["self"] = env["self"]
+        me = values.pop("self", None)
+        return Call(section.name, me, tuple(values.items()), self._read_id(e, env, section.id))
+
+    def _list_items(self, e: LogEvent, section: ReplySection) -> list[Fields]:
+        if section.each is None:
+            return [e.data]
+        items = self._getters[section.each](e.data)
+        if items is MISSING or items is None:
+            return []
+        if not isinstance(items, list | tuple):
+            raise UsageError(f"{e.place}: `{section.each}` is not a list of replies")
+        return [{**e.data, "it": item} for item in items]
+
+    def _read_reply(self, e: LogEvent, env: Env, section: ReplySection) -> LoggedReply:
+        value = MISSING
+        if section.value and section.status == "ok":
+            logged = self._getters[section.value](e.data)
+            value = None if logged is MISSING else logged
+        return LoggedReply(self._read_id(e, env, section.id), section.status, value)
+
+    def _read_id(self, e: LogEvent, env: Env, text: str | None) -> Hashable:
+        """The id of a call, with its node, since each node may count for itself."""
+        logged = self._getters[text](e.data) if text else None
+        if logged is MISSING:
+            raise UsageError(f"{e.place}: this line has no `{text}`", "the binding needs it")
+        name = key_of(logged)
+        return env.get("self"), json_text(logged) if name is MISSING else name
+
+    def has_value(self, logged: Any, ending: Ending) -> bool:
+        """Is this value of the log the one that a reply should have?"""
+        if logged is MISSING:
+            self.has_unread_value |= ending.type is not None
+            return True
+        if ending.type is None:
+            return logged is None
+        try:
+            return bool(self.decoder.read(ending.type, logged) == ending.value)
+        except UnreadableValue:
+            return False
+
+    # ── what was used ──
+
+    def note_taken(self, call: ActionCall, arguments: Iterable[str], e: LogEvent) -> None:
+        super().note_taken(call, [*arguments, *sorted(self.supplied.get(call.action, ()))], e)
+
+    def list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
+        yield from super().list_uses(decoded)
+
+        def read(data: Fields) -> list[Any]:
+            e = LogEvent(decoded.event.lines, data)
+            return [item for _, item in self._read_line(e, decoded.env)]
+
+        yield read
+        if decoded.calls and "self" in decoded.env:
+            yield self.phrase_reader.names["self"].want
+
+    def list_omissions(self) -> Iterator[NotChecked]:
+        yield from self.service.list_omissions()
+        for section in self._unmatched.values():
+            place = f"{self.binding.file}:{section.at}"
+            remedy = "correct it, or list it in `not_checked`"
+            yield NotChecked(Unchecked.RULE, section.title, "no line matches it", remedy, place)
+        if self.has_unread_value:
+            reason = "the settings give it a value, which is not compared"
+            yield NotChecked(Unchecked.RESULT, "reply", reason, "give `value` in [[reply]]")
+
+
+class RequestSearch(SpecSearch):
+    """The search for a binding that has a [[request]]."""
+
+    rules: RequestRules
+    wrong_reply: tuple[int, str] | None = None  # what `check_history` has found in an earlier pass
+    is_finished = False  # it has explained the whole log
+
+    def finish(self, frontier: list[Config]) -> list[Config]:
+        ends = super().finish(frontier)
+        self.is_finished = bool(ends)
+        return ends
+
+    def make_footprints(self, exact: bool) -> Footprints:
+        plain = super().make_footprints(exact)
+        is_analysed = isinstance(plain, SpecFootprints)
+        return RequestFootprints(self.rules, exact, self.refusals) if is_analysed else plain
+
+    def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
+        return None  # that shortcut would not tell the calls of its step
+
+    def _key(self, config: Config) -> Hashable:
+        return super()._key(config), read_calls(config.state)
+
+    def explain(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
+        """The request of a line comes before its steps, and its replies after them."""
+        arrived = self._apply(config, decoded, Call)
+        for after in super().explain(arrived, decoded) if arrived else ():
+            if answered := self._apply(after, decoded, LoggedReply):
+                yield answered
+
+    def _apply(self, config: Config, decoded: DecodedEvent, kind: type) -> Config | None:
+        """The configuration after the request or the replies of an event; None if one is wrong."""
+        service = self.rules.service
+        position = decoded.event.seq
+        calls = read_calls(config.state)
+        try:
+            for item in (item for item in decoded.calls if type(item) is kind):
+                if kind is Call:
+                    calls = service.arrive(calls, item, config.state)
+                    continue
+                if self.wrong_reply and self.wrong_reply[0] == position:
+                    raise WrongCall(self.wrong_reply[1])
+                fits = partial(self.rules.has_value, item.value)
+                shown = "no value" if item.value is MISSING else self.rules.decoder.show(item.value)
+                calls = service.reply(calls, item.id, item.status, fits, shown, position)
+        except WrongCall as why:
+            self._note("call", config, str(why))
+            return None
+        return replace(config, state={**config.state, CALLS: calls}) if decoded.calls else config
+
+    def _run_call(
+        self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: Env
+    ) -> Iterator[EventProgress]:
+        """The action of a request gets the arguments that its line lacks from a waiting call."""
+        service = self.rules.service
+        action = call.action
+        if (action.process, action.name) not in service.called:
+            yield from super()._run_call(attempt, progress, call, args)
+            return
+        tried = []
+        for waiting in read_calls(progress.state).waiting:
+            request = service.requests[waiting.name]
+            is_its_action = (request.process, request.action) == (action.process, action.name)
+            if not is_its_action or args.get("self", waiting.me) != waiting.me:
+                continue
+            known = service.find_parameters(waiting, progress.state)
+            if known is None:
+                continue
+            known |= {"self": waiting.me} if request.identity else {}
+            self.rules.supplied.setdefault(action, set(known)).intersection_update(known)
+            if known | args not in tried:
+                tried.append(known | args)
+                yield from super()._run_call(attempt, progress, call, tried[-1])
+        if not tried:
+            self._note("call", attempt.config, f"no open request asks for {action.name}")
+
+    def _take(
+        self,
+        config: Config,
+        run: EventProgress,
+        call: ActionCall,
+        steps: Iterator[Step],
+        tried: TriedCall,
+    ) -> Iterator[EventProgress]:
+        followed = (after for step in steps for after in self._follow(config, run.state, step))
+        return super()._take(config, run, call, followed, tried)
+
+    def _follow(self, config: Config, before: State, step: Step) -> list[Step]:
+        """A step with each effect that it can have on the open calls."""
+        if step.state is None:
+            return [step]
+        outcomes = self.rules.service.follow(read_calls(before), before, step)
+        if not outcomes:
+            why = "each has other arguments, or is not `concurrent` while its node is busy"
+            self._note("call", config, f"no open request allows this {step.action.name}: {why}")
+        return [replace(step, state={**step.state, CALLS: calls}) for calls in outcomes]
+
+
+class RequestFootprints(SpecFootprints):
+    """Adds the calls of a node, which each of its steps, requests and replies can change."""
+
+    def list_flows(self) -> Iterator[Flow]:
+        yield from super().list_flows()
+        # The settings may read any variable of a node.
+        yield from (Flow(name) for name, x in self.instance.vars.items() if not x.ghost)
+
+    def of_event(self, decoded: DecodedEvent) -> Footprint:
+        footprint = super().of_event(decoded)
+        if not decoded.calls:
+            return footprint
+        names_node = any("self" in section.args for section in self.rules.binding.request)
+        node = ANY if names_node else decoded.env.get("self", ANY)
+        return footprint | {Access(CALLS, node, Mode.WRITE)}
+
+    def _action_template(self, action: Transition) -> Footprint:
+        return super()._action_template(action) | {Access(CALLS, Argument("self"), Mode.WRITE)}

@@ -1,0 +1,142 @@
+"""Bindings with [[request]] and [[reply]]."""
+
+import json
+import random
+from pathlib import Path
+
+import pytest
+
+import spectrace
+
+SPEC = Path(__file__).parents[1] / "support" / "mirror" / "mirror.spec"
+HEAD = 'sizes = { Value = ["a", "b"], most = 99, waits = true }\n'
+STEPS = {"stored": "Write", "looked": "Read", "copied": "on Copy", "acked": "on Copied"}
+EVENTS = "".join(f"[[event]]\nwhen = \"e == '{e}'\"\ndo = '{do}'\n" for e, do in STEPS.items())
+SILENT = f"[[silent]]\ndo = '{' | '.join(STEPS.values())}'\nrun = 30\n"
+REQUESTS = "".join(
+    f"[[request]]\nname = '{name}'\nwhen = \"e == '{name}'\"\nid = 'id'\n"
+    for name in ("write", "read", "get")
+)
+REPLIES = "".join(
+    f"[[reply]]\nwhen = \"e == '{status}'\"\nstatus = '{status}'\nid = 'id'\nvalue = 'v'\n"
+    for status in ("ok", "refused", "unknown")
+)
+BINDING = HEAD + EVENTS + REQUESTS + REPLIES
+RIGHT = (
+    "write 1 a, stored, read 2, write 3 b, refused 3, get 3, copied, ok 3, acked, ok 1, looked, "
+    "ok 2 a, write 4 b, unknown 4, stored"
+)
+INVERSION = "write 1 a, stored, read 2, looked, ok 2 a, get 3, ok 3"
+
+
+def parse(text):
+    return [dict(zip(("e", "id", "v"), line.split())) for line in text.split(", ")]
+
+
+@pytest.fixture
+def validate(tmp_path):
+    def validate(lines, binding=BINDING, **options):
+        lines = parse(lines) if isinstance(lines, str) else lines
+        (tmp_path / "log.ndjson").write_text("".join(json.dumps(x) + "\n" for x in lines))
+        (tmp_path / "binding.toml").write_text(binding)
+        return spectrace.validate(SPEC, tmp_path / "log.ndjson", **options)
+
+    return validate
+
+
+def test_a_right_log_leaves_nothing_unchecked(validate):
+    result = validate(RIGHT, strict=True)
+    assert result.exit == 0, str(result)
+
+
+@pytest.mark.mostly_slow(every=3)
+@pytest.mark.parametrize(
+    ("log", "reason"),
+    [
+        ("write 1 a, stored, copied, ok 1", "due only after on Copied"),
+        ("write 1 a, stored, read 2, ok 2 a", "has not taken its action Read"),
+        ("read 1, looked, ok 1 a", "should be none"),
+        ("write 1 a, stored, copied, get 2, ok 2", "should be a"),
+        ("write 1 a, stored, refused 1", "is refused, but"),
+        ("write 1 a, refused 1, stored", "no open request asks for Write"),
+        ("get 1, ok 1, ok 1", "not open"),
+        ("get 1, get 1", "the same id"),
+    ],
+)
+def test_the_wrong_line_is_rejected(validate, log, reason):
+    result = validate(log)
+    assert result.verdict == "reject" and reason in str(result), str(result)
+    assert f"log.ndjson:{len(parse(log))}" in str(result) and result.html()
+
+
+def test_the_history_is_checked_against_the_object(validate):
+    binding = BINDING.replace("waits = true", "waits = false")
+    result = validate(INVERSION, binding)
+    assert result.verdict == "reject" and "no linearization" in str(result)
+    lines = [x | {"node": x.get("id") == "3", "ts": n} for n, x in enumerate(parse(INVERSION))]
+    loose = validate(lines, binding + "[order]\nby = 'time'\nuncertainty = 9\n")
+    assert loose.verdict == "inconclusive" and "one of the orders" in str(loose)
+
+
+def test_what_a_binding_leaves_out_is_listed(validate):
+    def list_subjects(log, binding):
+        result = validate(log, binding)
+        assert result.verdict == "accept"
+        return {entry.subject for entry in result.not_checked}
+
+    assert list_subjects("stored", HEAD + EVENTS) >= {"request write", "request get"}
+    assert list_subjects(RIGHT, BINDING.replace("value = 'v'\n", "")) == {"reply", "v"}
+    only_reads = BINDING.replace("name = 'write'", "name = 'get'")
+    left_out = {"request write", "Linearizable", "reply refused"}
+    assert list_subjects("stored, get 1, ok 1", only_reads) >= left_out
+
+
+def test_a_line_can_have_a_request_a_step_and_replies(validate):
+    events = EVENTS.replace("looked", "read")
+    binding = HEAD + events + REQUESTS + "[[reply]]\neach = 'out'\nid = 'it.to'\nvalue = 'it.v'\n"
+    for value, verdict in ((None, "accept"), ("a", "reject")):
+        line = {"e": "read", "id": 2, "out": [{"to": 2}, {"to": 1, "v": value}]}
+        assert validate([{"e": "get", "id": 1}, line], binding).verdict == verdict
+
+
+@pytest.mark.parametrize(
+    ("binding", "text"),
+    [
+        (BINDING.replace("name = 'get'", "name = 'got'"), "no request `got`"),
+        (BINDING.replace("status = 'ok'", "status = 'fine'"), "`status` is one of"),
+        (BINDING.replace("name = 'get'", "name = 'get'\nargs = { k = 'k' }"), "`k`"),
+        (BINDING.replace("id = 'id'", "id = 'call'"), "has no `call`"),
+        (HEAD + EVENTS + REQUESTS, "need each other"),
+    ],
+    ids=["name", "status", "argument", "id", "alone"],
+)
+def test_mistakes(validate, binding, text):
+    with pytest.raises(spectrace.UsageError, match=text):
+        validate(RIGHT, binding)
+
+
+@pytest.mark.slow
+def test_with_silent_steps_exactly_the_linearizable_histories_pass(validate, tmp_path):
+    """The spec is an atomic register, so `linearizable` is an independent judge of its clients."""
+    verdicts = []
+    for seed in range(40):
+        rng = random.Random(seed)
+        calls = [(rng.choice(["write", "read", "get"]), rng.choice("ab")) for _ in range(3)]
+        order = rng.sample([0, 1, 2] * 2, 6)
+        lines, history = [], {}
+        for time, n in enumerate(order):
+            name, value = calls[n]
+            is_reply = n in history
+            logged = {"v": value} if is_reply != (name == "write") else {}
+            lines.append({"e": "ok" if is_reply else name, "id": n, **logged})
+            operation = {"op": "write", "value": value}
+            if name != "write":
+                operation = {"op": "read", "result": value}
+            history.setdefault(n, {"process": n, "start": time, **operation})["end"] = time
+        file = tmp_path / "history.ndjson"
+        file.write_text("".join(json.dumps(x) + "\n" for x in history.values()))
+        result = validate(lines, HEAD + SILENT + REQUESTS + REPLIES)
+        assert result.verdict == spectrace.linearizable(file, "register").verdict, lines
+        assert "no linearization" not in str(result)  # the search itself has decided
+        verdicts.append(result.verdict)
+    assert set(verdicts) == {"accept", "reject"}
