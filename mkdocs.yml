@@ -53,6 +53,8 @@ nav:
           - how-to/validate-tla.md
       - I have code or logs:
           - how-to/drive.md
+          - how-to/drive-requests.md
+          - how-to/test-cases.md
           - how-to/drive-async.md
           - how-to/drive-threads.md
           - how-to/drive-web.md

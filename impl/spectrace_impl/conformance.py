@@ -24,7 +24,14 @@ from spectrace.core.interface.machine import (
     WrongCall,
 )
 from spectrace.core.interface.reports import NotChecked, Unchecked
-from spectrace.core.interface.spec import Binder, EvaluationError, Instance, SpecFaultError, Value
+from spectrace.core.interface.spec import (
+    Binder,
+    EvaluationError,
+    Instance,
+    SpecFaultError,
+    Value,
+    types,
+)
 from spectrace_impl.requests.history import History, check_object, omit
 from spectrace_impl.requests.interface import Status
 from spectrace_impl.requests.pending import Key, Outcome, Pending, PendingRequests, name_values
@@ -48,8 +55,9 @@ class FollowedService:
         interface = read_interface(parse_run_file(model, read_run_file(model)), instance)
         assert interface
         check_object(interface, model)
-        # Here the identities of a `data` sort have names, like those of any other.
-        self.interface = replace(interface, values=ValueConverter(instance, ()))
+        # The identities of a `data` sort have names like any others, except at the sizes of a run.
+        data = [x for x in interface.values.data if instance.sorts[x] > types.MAX_DENSE_KEYS]
+        self.interface = replace(interface, values=ValueConverter(instance, data))
         self.display = self.interface.values.display
         self.requests: dict[str, RequestType] = {}
         for name in names:
@@ -69,8 +77,8 @@ class FollowedService:
         self._omissions: dict[NotChecked, None] = {}
 
     def describe(self, call: Call) -> str:
-        types = self.requests[call.name].arguments
-        values = ", ".join(self.display.value(x, types[name]) for name, x in call.arguments)
+        type_of = self.requests[call.name].arguments
+        values = ", ".join(self.display.value(x, type_of[name]) for name, x in call.arguments)
         return f"{self._name_node(call)}: {call.name}({values})"
 
     def _name_node(self, call: Call) -> str:

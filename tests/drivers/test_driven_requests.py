@@ -10,6 +10,7 @@ import pytest
 from mirror_code import Ignored, Mirror
 
 import spectrace
+from spectrace.drivers.outline import write_outline
 from spectrace.testing import Driver, DriverError, action, on, request
 
 SPEC = Path(__file__).parents[1] / "support" / "mirror" / "mirror.spec"
@@ -99,6 +100,12 @@ def test_a_bug_is_found_and_shrunk(bug, length, text):
 
 
 @pytest.mark.slow
+def test_guided_walks_make_requests():
+    result = spectrace.drive(Served, max_transitions=0, **FAST)
+    assert result.verdict == "accept" and result.phases["guided"]
+
+
+@pytest.mark.slow
 def test_a_held_request_is_explained_saved_and_can_be_skipped(tmp_path):
     driver = vary(bug="dirty_read")
     options = FAST | {"saved": tmp_path}
@@ -111,7 +118,7 @@ def test_a_held_request_is_explained_saved_and_can_be_skipped(tmp_path):
 @pytest.mark.slow
 def test_a_bound_holds_requests_back_unless_the_settings_lift_it(tmp_path):
     spec = copy_spec(tmp_path, 'most = "unbounded"', "")
-    result = spectrace.drive(vary(spec=spec, early="refuse"), **FAST)
+    result = spectrace.drive(vary(spec=spec, early="refuse"), shrink=False, **FAST)
     assert result.verdict == "reject" and "writes < most" in result.failure.remark
 
 
@@ -179,6 +186,22 @@ def test_a_replay_makes_the_requests_of_its_steps():
     assert spectrace.drive(vary(bug="early_reply"), replay=steps).verdict == "reject"
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["run.ndjson", "run.itf.json"])
+def test_the_replay_of_a_record_makes_its_requests(tmp_path, name):
+    record = tmp_path / name
+    spectrace.run(SPEC, clients=3, duration=0.3, record=record)
+    result = spectrace.drive(Served, replay=record)
+    assert result.verdict == "accept" and result.result_count > 5, str(result)
+    for wrong in (vary(bug="early_reply"), vary(get=lambda self, reply: reply())):
+        assert spectrace.drive(wrong, replay=record).verdict == "reject"
+
+
+def test_the_outline_of_a_driver_has_the_requests(tmp_path):
+    text = write_outline(SPEC, None, tmp_path)
+    assert "@request\n    def write(self, v, reply):" in text and "def Write" not in text
+
+
 @pytest.mark.parametrize(
     ("members", "options", "text"),
     [
@@ -197,4 +220,4 @@ def test_mistakes(members, options, text):
 @pytest.mark.parametrize(("bug", "exit"), [("none", 0), ("dirty_read", 14), ("early_reply", 14)])
 def test_a_program_takes_requests(bug, exit):
     command = [sys.executable, mirror_code.__file__, bug]
-    assert spectrace.drive(SPEC, command=command, strict=True, **FAST).exit == exit
+    assert spectrace.drive(SPEC, command=command, strict=True, shrink=False, **FAST).exit == exit

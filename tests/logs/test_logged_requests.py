@@ -9,6 +9,7 @@ import pytest
 import spectrace
 
 SPEC = Path(__file__).parents[1] / "support" / "mirror" / "mirror.spec"
+TALLY = Path(__file__).parents[1] / "impl" / "own" / "tally.spec"
 HEAD = 'sizes = { Value = ["a", "b"], most = 99, waits = true }\n'
 STEPS = {"stored": "Write", "looked": "Read", "copied": "on Copy", "acked": "on Copied"}
 EVENTS = "".join(f"[[event]]\nwhen = \"e == '{e}'\"\ndo = '{do}'\n" for e, do in STEPS.items())
@@ -35,11 +36,11 @@ def parse(text):
 
 @pytest.fixture
 def validate(tmp_path):
-    def validate(lines, binding=BINDING, **options):
+    def validate(lines, binding=BINDING, spec=SPEC, **options):
         lines = parse(lines) if isinstance(lines, str) else lines
         (tmp_path / "log.ndjson").write_text("".join(json.dumps(x) + "\n" for x in lines))
         (tmp_path / "binding.toml").write_text(binding)
-        return spectrace.validate(SPEC, tmp_path / "log.ndjson", **options)
+        return spectrace.validate(spec, tmp_path / "log.ndjson", **options)
 
     return validate
 
@@ -97,6 +98,26 @@ def test_a_line_can_have_a_request_a_step_and_replies(validate):
     for value, verdict in ((None, "accept"), ("a", "reject")):
         line = {"e": "read", "id": 2, "out": [{"to": 2}, {"to": 1, "v": value}]}
         assert validate([{"e": "get", "id": 1}, line], binding).verdict == verdict
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("total", "verdict"), [(0, "accept"), (2, "accept"), (1, "reject")])
+def test_nodes_count_their_own_ids_and_their_lines_may_be_reordered(validate, total, verdict):
+    binding = """
+        sizes = { Replica = ["p", "q"], most = 9 }
+        names = { self = "Replica = node" }
+        order = { by = "time", uncertainty = 9 }
+        silent = [{ do = "Add | Gossip | on Counts", run = 4 }]
+        request = [{ name = "add", when = "e == 'add'" }, { name = "read", when = "e == 'read'" }]
+        reply = [{ when = "e == 'ok'", value = "total" }]
+    """
+    lines = [
+        {"ts": 0, "node": "p", "e": "read"},
+        {"ts": 1, "node": "p", "e": "ok", "total": total},
+        {"ts": 2, "node": "q", "e": "add", "n": 2},
+        {"ts": 3, "node": "q", "e": "ok"},
+    ]
+    assert validate(lines, binding, TALLY).verdict == verdict
 
 
 @pytest.mark.parametrize(

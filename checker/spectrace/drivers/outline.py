@@ -5,13 +5,17 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
+from spectrace.core.interface.errors import Error
+from spectrace.core.interface.machine import read_run_table
 from spectrace.drivers.driver import Driver
 from spectrace.drivers.methods import RESULT, format_definition, python_name
 from spectrace.drivers.models.machine import DrivenModel, Signature
 from spectrace.drivers.models.opening import open_driven
+from spectrace.drivers.models.requests import DrivenRequests
 
 UNWRITTEN = "    raise NotImplementedError"
 
@@ -31,23 +35,35 @@ def write_outline(file: str | Path, instance: str | None, folder: Path) -> str:
         is_file = keyword != "instance" and os.path.isfile(value)
         keywords.append(f"{keyword}={_quote(_relate(value, folder) if is_file else value)}")
     signatures = [signature for signature in spec.actions if not signature.is_switched_off]
+    requests = _list_requests(spec)
+    signatures = [signature for signature in signatures if signature not in requests.values()]
     methods = [
         _write_setup(spec),
+        *map(_write_action, requests),
         *(_write_action(s) for s in signatures if s.kind == "action"),
         *_write_handlers(spec, signatures),
         *_write_restart(signatures),
         _write_observe(spec),
     ]
     has_handlers = any(signature.kind == "handler" for signature in signatures)
-    return _write_file(spec.name, ", ".join(keywords), methods, has_handlers)
+    imports = "Driver, action" + ", on" * has_handlers + ", request" * bool(requests)
+    return _write_file(spec.name, ", ".join(keywords), methods, imports)
 
 
-def _write_file(spec: str, keywords: str, methods: list[list[str]], has_handlers: bool) -> str:
+def _list_requests(spec: DrivenModel) -> dict[Signature, Signature | None]:
+    """The declared requests with their actions. Faulty settings are left to `drive` to report."""
+    with suppress(Error):
+        if names := read_run_table(spec.source, "requests"):
+            return DrivenRequests(spec, names).actions
+    return {}
+
+
+def _write_file(spec: str, keywords: str, methods: list[list[str]], imports: str) -> str:
     name = "".join(part.capitalize() for part in python_name(spec).split("_")) + "Driver"
     body = "\n\n".join("\n".join(f"    {line}" for line in method) for method in methods)
     return (
         f'"""Tests the code with the spec {spec}. `spectrace docs drive` is the guide."""\n\n'
-        f"from spectrace.testing import Driver, action{', on' if has_handlers else ''}\n\n\n"
+        f"from spectrace.testing import {imports}\n\n\n"
         f"class {name}(Driver, {keywords}):\n"
         "    outputs = []  # actions that the code takes by itself, and reports with self.did\n"
         "    not_checked = []  # what the test leaves out on purpose, such as a variable\n\n"
@@ -77,9 +93,13 @@ def _write_action(signature: Signature) -> list[str]:
     method = python_name(signature.name)
     if hasattr(Driver, method):
         method += "_"
-    decorator = "@action" if method == signature.name else f"@action({_quote(signature.name)})"
+    decorator = f"@{signature.kind}"
+    if method != signature.name:
+        decorator += f"({_quote(signature.name)})"
     given = tuple(name for name in signature.parameters if name != RESULT)
     lines = [decorator, f"{format_definition(replace(signature, parameters=given), method)}:"]
+    if signature.kind == "request":
+        lines.append("    # The code calls reply(value) or reply.refused(), now or later.")
     if RESULT in signature.parameters:
         lines.append("    # Return the code's answer. It is compared with `result`.")
     if signature.choices:

@@ -9,7 +9,7 @@ import asyncio
 import inspect
 import random
 import sys
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
@@ -308,8 +308,6 @@ class _Run:
                 self.waiting = self.player.calls.follow(self.waiting, at_rest)
         self.player.has_time_passed |= runtime.now != began
         self._finish()
-        if self.serving:
-            self._await_replies(self.serving)
         for task, label in self.given_results.items():
             if task.done() and not task.cancelled() and not task.exception():
                 self._note_ignored(label, task.result())
@@ -385,14 +383,14 @@ class _Run:
         else:
             self.runtime.step(self.driver.perform, step)
 
-    def _await_replies(self, serving: ServingCandidates) -> None:
-        """Lets time pass after the last step, for the due replies that only a timer can bring."""
+    def _await_replies(self, serving: ServingCandidates, owed: set[Hashable]) -> None:
+        """Lets time pass after the last step, until the calls with these ids have their replies."""
         for _ in range(MAX_TIMERS):
-            serving.follow_late_replies(self.session)
-            if self.runtime.idle or not serving.list_unanswered():
+            serving.follow_late_replies(self.session, owed)
+            if self.runtime.idle or not owed & serving.list_unanswered():
                 break
             self.runtime.fire_next_timer()
-        if serving.list_unanswered():
+        if owed & serving.list_unanswered():
             serving.require_replies("none comes, even if time passes")
 
     def _perform_with_result(self, step: Input) -> None:
@@ -448,13 +446,19 @@ class _Run:
         return situation
 
     def _finish(self) -> None:
-        """Lets the loop come to rest, and waits for the outputs that only a timer can bring."""
+        """Lets the loop come to rest, and waits for what is due and only a timer can bring."""
+        if not self.runtime.at_rest:
+            self.candidates.forget_sent()
+            self.runtime.settle()
+            self._compare()
+        owed = self.serving.list_unanswered() if self.serving else set()
+        self._await_outputs()
+        if self.serving and owed:
+            self._await_replies(self.serving, owed)
+
+    def _await_outputs(self) -> None:
         runtime = self.runtime
         candidates = self.candidates
-        if not runtime.at_rest:
-            candidates.forget_sent()
-            runtime.settle()
-            self._compare()
         due = candidates.list_due()
         for _ in range(MAX_TIMERS):
             if not due:

@@ -17,7 +17,7 @@ from spectrace.core.interface.machine import Key, State, list_violations
 from spectrace.core.interface.runtime import Limits
 from spectrace.core.interface.search import Result, Step, Trace
 from spectrace.core.interface.spec import Instance
-from spectrace.drivers.graph import TURN, AbstractInput, Plan, Situation
+from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Plan, Situation
 from spectrace.drivers.methods import DriverMethods
 from spectrace.drivers.models.machine import DrivenModel, KeyPath
 from spectrace.drivers.models.recorded import DrivenRecord
@@ -164,30 +164,49 @@ def _list_keys(path: KeyPath) -> list[Key]:
     return [first, *(key for _, key in edges)]
 
 
+def _list_recorded_reads(graph: InputGraph) -> dict[int, list[AbstractInput]]:
+    """The requests without an action that a record has before each of its steps."""
+    requests = graph.methods.requests
+    if not (requests and isinstance(graph.spec, DrivenRecord)):
+        return {}
+    return {
+        position: [graph.calls[requests.labels[x]] for x in calls if x in requests.labels]
+        for position, calls in graph.spec.run.reads.items()
+    }
+
+
 def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
     """Plays the steps that are the test's. Also returns whether the code has reached the end."""
     graph = player.graph
     first, edges = script.path
-    inputs = []
-    for source, (number, _) in zip(_list_keys(script.path), edges, strict=False):
+    inputs: list[AbstractInput] = []
+    reads = _list_recorded_reads(graph)
+    keys = _list_keys(script.path)
+    for position, (number, _) in enumerate(edges):
+        inputs += reads.get(position, [])
         label, input = graph.classify(number)
         if label.signature in graph.methods.requested:
-            input = graph.find_input(source, label)
+            input = graph.find_input(keys[position], label)
         if input:
             inputs.append(input)
         elif label.signature not in graph.methods.outputs:
             step = graph.spec.describe(label, ())
             raise UsageError(f"the trace has the step `{step}`, which the driver skips")
+    inputs += reads.get(len(edges), [])
     remaining = inputs[::-1]
+    optional = {read for own in reads.values() for read in own}
     turns = iter(range(MAX_TURNS))
 
     def choose(situation: Situation, is_busy: bool) -> AbstractInput | None:
         if is_busy and next(turns, None) is not None:
             return TURN
+        # A read that the node has held back changes nothing, so the replay can go on without it.
+        while remaining and remaining[-1] in optional and remaining[-1] not in situation.inputs:
+            remaining.pop()
         return remaining.pop() if remaining and remaining[-1] in situation.inputs else None
 
     behaviour = player.play(Plan(graph.starts.index(first), 0), choose)
-    last = _list_keys(script.path)[-1]
+    last = keys[-1]
     # The code may have gone on by itself, and what it does then is not part of the trace.
     has_arrived = any(last in _list_keys(link.path()) for link in behaviour.links)
     return behaviour, has_arrived and not remaining and behaviour.error is None

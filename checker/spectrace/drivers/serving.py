@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterator, Sequence
 from functools import partial
 
-from spectrace.core.interface.machine import OpenCalls, WrongCall, show_plain
+from spectrace.core.interface.machine import Call, OpenCalls, WrongCall, show_plain
 from spectrace.drivers.driver import Session
 from spectrace.drivers.errors import Mismatch, WrongHistory
 from spectrace.drivers.graph import AbstractInput, Edge, Node, Receipt, Situation
@@ -65,8 +65,8 @@ class ServingCandidates(Candidates):
 
     def _list_waiting(self, link: Link) -> list[AbstractInput]:
         assert link.calls
-        labels = (self.requests.labels[x.name, x.me, x.arguments] for x in link.calls.waiting)
-        return [self.graph.calls[label] for label in dict.fromkeys(labels)]
+        calls = dict.fromkeys(Call(x.name, x.me, x.arguments) for x in link.calls.waiting)
+        return [self.graph.calls[self.requests.labels[call]] for call in calls]
 
     def _take_call(self, link: Link, input: AbstractInput) -> Iterator[Link]:
         assert input.label
@@ -138,13 +138,12 @@ class ServingCandidates(Candidates):
             self.links = kept
             self.evidence.results += status == "ok"
 
-    def follow_late_replies(self, session: Session) -> None:
+    def follow_late_replies(self, session: Session, due: set[Hashable]) -> None:
         """Compares the due replies that timers have brought after the last step.
 
         Timers may take steps that the test does not see, so other replies cannot be judged. And a
         time-out is no substitute for a reply that was due.
         """
-        due = self.list_unanswered()
         session.replies[:] = [x for x in session.replies if x[0] in due and x[1] != "unknown"]
         self._compare_replies(session)
 

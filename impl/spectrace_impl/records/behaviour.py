@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from spectrace.core.interface.machine import Call
 from spectrace.core.interface.spec import Model, State
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace_impl.records.follower import TakenStep
@@ -20,6 +21,10 @@ class RecordedBehaviour:
         self.states: list[State] = []
         self.steps: list[TakenStep] = []
         self.lines: list[LogLine] = []  # one for each step
+        # By the number of a step: the request that has caused it, and those that read before it.
+        self.causes: dict[int, Call] = {}
+        self.reads: dict[int, list[Call]] = {}
+        self._invoked: dict[tuple[str, str], Call] = {}  # by node, and the `cause` of its step
         self.result = validate_record(model, [log], observe=self._observe)
 
     def _observe(self, replay: Replay, line: LogLine) -> None:
@@ -36,6 +41,17 @@ class RecordedBehaviour:
                         value = state[var.name].set(node.identity, value[node.identity])
                     self.states[n] = {**state, var.name: value}
         elif follower.recent and not (self.steps and self.steps[-1] is follower.recent[-1]):
+            if call := self._invoked.pop((line.data["node"], str(line.data.get("cause"))), None):
+                self.causes[len(self.steps)] = call
             self.steps.append(follower.recent[-1])
             self.states.append(follower.state)
             self.lines.append(line)
+        elif line.data.get("event") == "invoke" and replay.own_requests:
+            data = line.data
+            interface = replay.own_requests.interface
+            request, arguments = interface.read_call(data["op"], data["args"], {})
+            call = Call(request.name, replay.nodes[data["node"]].identity, tuple(arguments.items()))
+            if request.action:
+                self._invoked[data["node"], str([data["client"], data["number"]])] = call
+            else:
+                self.reads.setdefault(len(self.steps), []).append(call)

@@ -16,11 +16,11 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
-from itertools import islice
+from itertools import chain, islice
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.loading import locating_errors
-from spectrace.core.interface.machine import Action, Step, TooManyOpenValues
+from spectrace.core.interface.machine import Action, Call, Step, TooManyOpenValues
 from spectrace.core.interface.spec import (
     MESSAGE_FAULTS,
     Id,
@@ -73,6 +73,9 @@ class RecordedMachine(CompiledMachine):
 
     def __init__(self, behaviour: RecordedBehaviour) -> None:
         self.recorded = steps = behaviour.steps
+        self.causes = behaviour.causes
+        self.reads = behaviour.reads
+        self._different_reads = list(dict.fromkeys(chain(*self.reads.values())))
         self.rejection = behaviour.result.rejected  # the violation with which the run has ended
         self.outputs: Collection[Action] = ()  # the actions that the code takes by itself
         self.dictated: Mapping[Action, Collection[str]] = {}  # the arguments that it is given
@@ -106,6 +109,11 @@ class RecordedMachine(CompiledMachine):
                 yield value
             elif isinstance(value, tuple | frozenset | Mapping):
                 values.extend(value.items() if isinstance(value, Mapping) else value)
+
+    def list_calls(self, state: State | None = None) -> list[Call]:
+        """The recorded requests; in a state, only the reads and those that cause a next step."""
+        steps = self.causes if state is None else state[PROGRESS]
+        return [*self._different_reads, *(self.causes[n] for n in steps if n in self.causes)]
 
     def is_recorded(self, step: Step, number: int) -> bool:
         """Is a step the one with this number in the record, with all its choices?"""

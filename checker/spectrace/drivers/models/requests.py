@@ -18,6 +18,7 @@ from spectrace.core.interface.spec import types
 from spectrace.drivers.models.bounds import ModelBounds
 from spectrace.drivers.models.machine import Argument, DrivenModel, Label, Signature
 from spectrace.drivers.models.receivers import Receivers
+from spectrace.drivers.models.recorded import DrivenRecord
 from spectrace.drivers.models.spec import DrivenSpec
 
 MAX_CALLS = 10_000  # of one request: its nodes times the values of its arguments
@@ -39,22 +40,31 @@ class DrivenRequests:
         for name, (process, identity, action, arguments) in self.service.requests.items():
             signature = Signature("request", name, process, identity is not None, tuple(arguments))
             self.actions[signature] = actions[process, action] if action else None
-            self.calls.update(self._list_calls(signature))
-        self.labels = {(x.name, x.me, x.arguments): label for label, x in self.calls.items()}
+            for call in self._list_calls(name):
+                self.calls[self._make_label(signature, call)] = call
+        self.labels = {call: label for label, call in self.calls.items()}
 
-    def _list_calls(self, signature: Signature) -> Iterator[tuple[Label, Call]]:
-        request = self.service.requests[signature.name]
-        domains = ({"self": request.identity} if request.identity else {}) | {**request.arguments}
-        if prod(map(types.card, domains.values())) > MAX_CALLS:
-            text = f"the request `{signature.name}` can be made in more than {MAX_CALLS:,} ways"
+    def _list_calls(self, name: str) -> list[Call]:
+        """All ways to make a request; in the replay of a record, those that it has."""
+        if isinstance(self.spec, DrivenRecord):
+            return [call for call in dict.fromkeys(self.spec.run.list_calls()) if call.name == name]
+        _, identity, _, arguments = self.service.requests[name]
+        nodes = list(types.values(identity)) if identity else [None]
+        if len(nodes) * prod(map(types.card, arguments.values())) > MAX_CALLS:
+            text = f"the request `{name}` can be made in more than {MAX_CALLS:,} ways"
             raise UnsupportedError(text, "drive a smaller instance")
-        for values in product(*map(types.values, domains.values())):
-            named = dict(zip(domains, values, strict=True))
-            arguments = {n: Argument(x, self.spec.find_shape(domains[n])) for n, x in named.items()}
-            me = named.pop("self", None)
-            actor = request.process if me is None else arguments["self"].shape.to_plain(me)
-            label = Label(-1, signature, arguments, signature, actor)
-            yield label, Call(signature.name, me, tuple(named.items()))
+        ways = product(nodes, *map(types.values, arguments.values()))
+        return [Call(name, me, tuple(zip(arguments, values))) for me, *values in ways]
+
+    def _make_label(self, signature: Signature, call: Call) -> Label:
+        request = self.service.requests[call.name]
+        shape = self.spec.find_shape
+        values = {name: Argument(x, shape(request.arguments[name])) for name, x in call.arguments}
+        actor = request.process
+        if request.identity:
+            values["self"] = Argument(call.me, shape(request.identity))
+            actor = shape(request.identity).to_plain(call.me)
+        return Label(-1, signature, values, signature, actor)
 
     def assign_steps(
         self, key: Key, edges: Sequence[tuple[Label, Key]]
@@ -64,7 +74,11 @@ class DrivenRequests:
         A read causes no step, so it gets an edge with its own label that stays in the state.
         """
         state = self.spec.table.state(key)
-        for label, call in self.calls.items():
+        calls = (
+            self.spec.run.list_calls(state) if isinstance(self.spec, DrivenRecord) else self.labels
+        )
+        for call in filter(self.labels.__contains__, calls):
+            label = self.labels[call]
             action = self.actions[label.signature]
             own = [e for e in edges if e[0].signature is action and e[0].actor == label.actor]
             if action is None and self._receivers.is_running(label, key):

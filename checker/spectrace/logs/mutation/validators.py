@@ -168,4 +168,5 @@ def _contents(rules: BindingRules, decoded: DecodedEvent) -> Any:
     before = [(id(comparison), value) for comparison, value in decoded.before]
     after = [(id(comparison), value) for comparison, value in decoded.after]
     assigned = [(id(target), value) for target, value in decoded.sets]
-    return decoded.env, before, after, decoded.received, decoded.sent, assigned, steps
+    messages = decoded.received, decoded.sent, decoded.calls
+    return decoded.env, before, after, messages, assigned, steps

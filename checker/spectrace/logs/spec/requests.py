@@ -85,8 +85,6 @@ class RequestRules(SpecRules):
         self._getters = {text: reader.read(text) for text in texts}
         # A line that is only a request or a reply takes no step.
         self._stepless = [self._kind(EventSection(x.title, x.when, at=x.at)) for x in sections]
-        for kind in (*self.kinds, *self._stepless):
-            kind.branches = [self._getters[section.when] for section in sections]
         self._unmatched = {id(section): section for section in sections}
         self.supplied: dict[Action, set[str]] = {}  # the parameters that all calls have given
         self.has_unread_value = False
