@@ -91,10 +91,10 @@ def run_spectrace(test: RaceTest) -> Outcome:
     return Outcome(verdict, result.schedules, str(result))
 
 
-def run_frontrun(test: RaceTest, mode: str, packages: list[str]) -> Outcome:
+def run_frontrun(test: RaceTest, mode: str, packages: list[str], **overrides: Any) -> Outcome:
     import frontrun
 
-    options = dict(FRONTRUN_MODES[mode])
+    options = FRONTRUN_MODES[mode] | overrides
     if test.is_async:
         options.pop("search", None)  # coroutines have only the depth-first order
     if not (test.is_async and mode == "random"):
@@ -113,6 +113,8 @@ def run_frontrun(test: RaceTest, mode: str, packages: list[str]) -> Outcome:
         result = asyncio.run(result)
     verdict = {False: "race", True: "pass", None: "inconclusive"}[result.property_holds]
     report = result.explanation or result.inconclusive_reason or ""
+    if verdict == "inconclusive" and "max_ops" in report and not overrides:
+        return run_frontrun(test, mode, packages, max_ops=100_000)  # as its report advises
     return Outcome(verdict, result.num_explored, report)
 
 
