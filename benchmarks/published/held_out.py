@@ -193,12 +193,14 @@ def make_synchronicity_test() -> RaceTest:
         blocking = synchronizer.create(work)[Interface.BLOCKING]
         return SimpleNamespace(synchronizer=synchronizer, work=blocking, loops=loops)
 
-    return RaceTest(
-        set_up,
-        [lambda state: state.work()] * 2,
-        observe=lambda state: len(state.loops),
-        teardown=lambda state: state.synchronizer._close_loop(),
-    )
+    def stop(state: SimpleNamespace) -> None:
+        # The package's own cleanup also joins a thread, which after the race may be the wrong one.
+        loop = state.synchronizer._loop
+        if loop and not loop.is_closed():
+            loop.call_soon_threadsafe(state.synchronizer._stopping.set)
+
+    calls = [lambda state: state.work()] * 2
+    return RaceTest(set_up, calls, observe=lambda state: len(state.loops), teardown=stop)
 
 
 def make_urllib3_test() -> RaceTest:
