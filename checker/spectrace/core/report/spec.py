@@ -14,6 +14,7 @@ from spectrace.core.base.source import LINES_PER_MODULE
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
+from spectrace.core.engines.vacuity import NO_PROPERTY
 from spectrace.core.report import text
 from spectrace.core.report.account import list_spec_omissions
 from spectrace.core.report.advice import suggest_next_step
@@ -205,7 +206,11 @@ class SpecReport(SearchReport):
             yield from verdicts.describe_expectation(instance.expect, self.problems, result)
 
     def list_omissions(self) -> Iterator[NotChecked]:
-        return list_spec_omissions(self.instance, self.result, self.walked)
+        instance = self.instance
+        claims = instance.properties, instance.temporal, instance.refinements, instance.scenarios
+        if not (any(claims) or self.checks_deadlock or self.walked):
+            yield NO_PROPERTY
+        yield from list_spec_omissions(instance, self.result, self.walked)
 
     def list_counts(self) -> list[str]:
         result = self.result

@@ -174,14 +174,15 @@ class _SmallSearch(ReferenceSearch):
         return not level
 
     def _needs_warning(self, result: Result) -> bool:
-        """Is an action dead, or does an invariant hold vacuously?"""
+        """Is an action dead, or does a property hold vacuously?"""
         if unused := [name for name, count in result.fired.items() if count == 0]:
             from spectrace.core.spec.instantiate.switches import find_disabled_actions
 
             result.switched_off = find_disabled_actions(self.instance, unused)
         if any(name not in result.switched_off for name in unused):
             return True
-        return not all(self._is_ever_true(e) for _, e in list_antecedents(self.instance))
+        antecedents = list_antecedents(self.instance)
+        return not all(self._is_ever_true(each.condition) for _, each in antecedents)
 
     def _is_ever_true(self, condition: Expr) -> bool:
         for _, _, state in reversed(self.states.values()):

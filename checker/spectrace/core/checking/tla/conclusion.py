@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.checking.interface import Conclusion
 from spectrace.core.engines.results import Verdict
 from spectrace.core.report.tla.trace_specs import Deepest
@@ -21,6 +22,10 @@ class TlaConclusion(Conclusion):
     """Why a lasso meets each fairness condition."""
     deepest: Deepest = ()
     """The last states of a complete search, if the model may be a trace spec."""
+    untaken: list[NotChecked] | None = None
+    """The parts of `Next` that never happen, if they have been looked for."""
+    unfair: tuple[NotChecked, ...] = ()
+    """The temporal properties that no fair behaviour triggers."""
 
     @property
     def holds(self) -> bool:

@@ -54,6 +54,7 @@ def check_liveness(
     conclusion.failure = outcome.failure
     conclusion.caveats = outcome.caveats
     conclusion.fairness = outcome.reasons
+    conclusion.unfair = outcome.unfair
     if outcome.failure and conclusion.result.stopped_by == "exit":
         conclusion.result.stopped_by = "event"
     if outcome.stopped_by:
@@ -88,12 +89,17 @@ def check_and_audit_liveness(
     """
 
     def audit(is_alone: bool) -> None:
-        if options.audit and conclusion.holds and evaluator.model.temporal_properties:
+        if options.audit and conclusion.holds:
             with recording_bugs(conclusion.result.internal_errors, "audit"):
                 _audit_cycles(evaluator, searched, conclusion, options, end, is_alone)
 
+    model = evaluator.model
+    if not model.temporal_properties:
+        return
+    from spectrace.core.tla.vacuity.fairness import is_machine_closed
+
     is_audited = False
-    if options.tries_interpreter and not evaluator.model.symmetry:
+    if options.tries_interpreter and not model.symmetry and is_machine_closed(model):
         with suppress(AuditError):  # it is violated, and machine code finds a short lasso
             audit(is_alone=True)
             is_audited = True

@@ -103,6 +103,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
             caveats=conclusion.caveats,
             fairness=conclusion.fairness,
             deepest=conclusion.deepest,
+            untaken=conclusion.untaken,
         )
         warnings = [*model.warnings, *conclusion.result.warnings]
         result = conclusion.result.with_(

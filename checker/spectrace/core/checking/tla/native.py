@@ -13,6 +13,7 @@ from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.audit import audit_model
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.liveness import check_liveness
+from spectrace.core.checking.tla.vacuity import check_vacuity_natively
 from spectrace.core.engines.native.searching.checkpoint import SearchFolder
 from spectrace.core.engines.native.tla.heap import TOO_MANY_ATOMS
 from spectrace.core.engines.native.tla.run import NotCompilable as NotCompilable
@@ -77,6 +78,7 @@ class NativeModelSearch:
                 errors = conclusion.result.internal_errors
                 with recording_bugs(errors, "profile"), rehearse(self.evaluator):
                     conclusion.result.profile = measure_profile(exploration, conclusion.result)
+            check_vacuity_natively(exploration, conclusion)
         except STOPS as stop:  # while compiling
             conclusion.stop(name_stop(stop))
         except EvaluationError as error:  # in the SYMMETRY

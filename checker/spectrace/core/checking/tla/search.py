@@ -24,10 +24,11 @@ from spectrace.core.checking.paging import repeat_with_paging
 from spectrace.core.checking.saving import join_settings, open_folders
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.liveness import check_and_audit_liveness, check_liveness
+from spectrace.core.checking.tla.vacuity import check_vacuity
 from spectrace.core.engines.python import tla as reference
 from spectrace.core.engines.results import Limits, Result, Verdict
 from spectrace.core.models.loading.tla import OpenModel
-from spectrace.core.report.tla.account import list_narrowed_properties
+from spectrace.core.report.tla.account import format_never_enabled, list_narrowed_properties
 from spectrace.core.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.tla.effects import (
@@ -245,6 +246,7 @@ class ModelSearch:
             conclusion.deepest = found.list_deepest(MAX_DEEPEST)
         if conclusion.holds:
             check_and_audit_liveness(self.evaluator, found, conclusion, self.options, self.end)
+            check_vacuity(self.evaluator, found.states, conclusion, self.end)
         elif conclusion.result.stopped_by == "exit" and not self.model.symmetry:
             # A trace spec that stops itself may still reject its log by a temporal property.
             expanded = found.keep_expanded()
@@ -318,8 +320,8 @@ def complete_search(
         reason = "there is no initial state within the constraints, so nothing was explored"
         remedy = "weaken them, or correct the initial predicate"
         result.omit(NotChecked(Unchecked.STATES, "states", reason, remedy, warning=reason))
-    elif is_whole and (unused := [name for name, times in result.fired.items() if not times]):
-        result.warnings.append(f"never enabled: {', '.join(unused)}")
+    elif is_whole and (warning := format_never_enabled(result)):
+        result.warnings.append(warning)
     has_passed = conclusion.failure is None and result.stopped_by in (None, "exit")
     if has_passed and model.postconditions:
         with conclusion.catch_limits(), enforce_limits(end, memory_limit(limits.max_memory)):
@@ -327,6 +329,9 @@ def complete_search(
     if conclusion.holds and model.temporal_properties and EffectRule(model).obstacles:
         conclusion.stop("effects")
     if conclusion.holds:
+        # A premise that is never true is also not true in a fair behaviour.
+        listed = {entry.subject for entry in result.omissions}
+        result.omit(*(entry for entry in conclusion.unfair if entry.subject not in listed))
         result.omit(*list_narrowed_properties(model, result))
 
 

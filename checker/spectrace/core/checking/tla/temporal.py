@@ -24,8 +24,10 @@ from spectrace.core.base.deadline import (
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.meter import active_meter
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.temporal.evaluation import holds_on_lasso
 from spectrace.core.base.temporal.formulas import (
+    FALSE,
     And,
     Atom,
     Fair,
@@ -42,6 +44,7 @@ from spectrace.core.checking.tla.formulas import Translator
 from spectrace.core.checking.tla.prefixes import find_decisive_prefix, measure_nesting
 from spectrace.core.checking.tla.recorded import RecordedStates
 from spectrace.core.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
+from spectrace.core.report.tla.vacuity import UNFINISHED, describe_unfair
 from spectrace.core.tla.effects import DRAWS, EffectRule
 from spectrace.core.tla.replay import Behaviour, Failure, Inspector, ReplayError
 from spectrace.core.tla.semantics.errors import EvaluationError
@@ -49,6 +52,7 @@ from spectrace.core.tla.semantics.evaluator import Evaluator, Step
 from spectrace.core.tla.semantics.model import Formula as Property
 from spectrace.core.tla.semantics.symmetry import Canonicalizer
 from spectrace.core.tla.semantics.values import State
+from spectrace.core.tla.vacuity.fairness import drop_goal, is_machine_closed
 
 if TYPE_CHECKING:  # `confirm_temporal` needs neither NumPy nor LLVM
     from spectrace.core.checking.tla.graphs import ModelGraph, PartialGraph
@@ -80,6 +84,8 @@ class TemporalOutcome:
     """Sentences on the scope of the verdict."""
     reasons: tuple[str, ...] = ()
     """For a violation, why its behaviour satisfies each fairness condition."""
+    unfair: tuple[NotChecked, ...] = ()
+    """The properties that hold because no fair behaviour triggers them."""
 
 
 def check_temporal(
@@ -151,6 +157,7 @@ class TemporalCheck:
         self, evaluator: Evaluator, limits: Limits, threads: int, has_queue: bool = False
     ) -> None:
         self.has_symmetry = evaluator.model.symmetry is not None
+        self._all_properties = evaluator.model.properties
         self.max_orbit = 1 + len(Canonicalizer(evaluator).permutations)
         self.rule = rule = EffectRule(evaluator.model)
         refutable = rule.list_refutable(has_queue)
@@ -263,7 +270,29 @@ class TemporalCheck:
                 continue
             if outcome is not None:
                 return outcome
-        return TemporalOutcome(None, "view" if unconfirmed else None, tuple(unconfirmed))
+        if unconfirmed:
+            return TemporalOutcome(None, "view", tuple(unconfirmed))
+        return TemporalOutcome(unfair=tuple(self._list_unfair(formula_search, properties)))
+
+    def _list_unfair(
+        self, finder: FormulaSearch, properties: list[tuple[Property, Formula]]
+    ) -> Iterator[NotChecked]:
+        """The properties that would also hold with FALSE as their goal."""
+        from spectrace.core.checking.tla.graphs import UndefinedAtom
+
+        is_exact = not (self.accepted_stops or self.rule.obstacles or self.model.view)
+        if not is_exact or is_machine_closed(self.model):
+            return
+        is_violated = cache(lambda formula: finder.find_counterexample(formula) is not None)
+        names = [each.name for each in self._all_properties]
+        try:
+            with suppress(UndefinedAtom, FormulaTooLarge), self._within_limits():
+                for each, formula in properties:
+                    if list(atoms_of(formula)) and not is_violated(drop_goal(formula)):
+                        is_whole = names.count(each.name) == 1
+                        yield describe_unfair(each, is_whole, is_violated(FALSE), self.model)
+        except (TimeLimitExceeded, MemoryLimitExceeded, MemoryError):
+            yield UNFINISHED
 
     def _check(
         self, graph: PartialGraph, finder: FormulaSearch, fairness: Formula, formula: Formula

@@ -28,6 +28,7 @@ from spectrace.core.spec.lower.layout import TooWide
 from spectrace.core.spec.lower.packing import StateLayout, state_layout
 from spectrace.core.spec.lower.program import Program, StepCheck
 from spectrace.core.spec.semantics.bounds import describes_overflow
+from spectrace.core.spec.typed.antecedents import Antecedent
 from spectrace.core.spec.typed.instance import ADDRESS_SUFFIX, Instance
 from spectrace.core.spec.typed.ir import Expr, If, Read
 from spectrace.core.spec.typed.operators.table import TRUE, apply
@@ -85,8 +86,8 @@ class NativeInstance(SearchRunner):
         return lower(self.instance, self.shortcuts.certain)
 
     @cached_property
-    def antecedents(self) -> list[tuple[str, Expr]]:
-        """The name and the condition A of each invariant `A implies B`."""
+    def antecedents(self) -> list[tuple[str, Antecedent]]:
+        """Such as A in `A implies B`, each with the name of its property."""
         if self._cached:
             return self._cached.antecedents
         return list(vacuous.find_antecedents(self.instance))
@@ -123,7 +124,7 @@ class NativeInstance(SearchRunner):
 
         conditions = {}  # further functions, each of which evaluates a list of conditions
         for i, word in enumerate(split_into_words(self.antecedents)):
-            conditions[f"antecedents{i}"] = [antecedent for _, antecedent in word]
+            conditions[f"antecedents{i}"] = [antecedent.condition for _, antecedent in word]
         if self.inexact_deadlocks:
             conditions["terminal"] = [self.program.terminal]
         if self.forgetting and not self.forgetting.exact and self.program.steps:

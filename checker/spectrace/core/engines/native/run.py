@@ -290,7 +290,7 @@ class Exploration(NativeInstance):
         return reporter.report(result, events)
 
     def _add_warnings(self, result: Result) -> None:
-        """Warns about actions that never happened and invariants that hold vacuously."""
+        """Warns about actions that never happened and properties that hold vacuously."""
         unused = [name for name, count in result.fired.items() if count == 0]
         if unused:
             from spectrace.core.spec.instantiate.switches import find_disabled_actions
@@ -300,8 +300,8 @@ class Exploration(NativeInstance):
         result.omit(*vacuous.describe_dead(result, self.instance, dead, self.true_somewhere))
         if self.antecedents:
             mask = self.true_antecedents()
-            names = [name for i, (name, _) in enumerate(self.antecedents) if not mask >> i & 1]
-            result.omit(*vacuous.describe_vacuous(result, self.instance, names))
+            if false := [pair for i, pair in enumerate(self.antecedents) if not mask >> i & 1]:
+                result.omit(*vacuous.list_vacuous(result, self.instance, false))
 
     # traces
 

@@ -23,8 +23,8 @@ from spectrace.core.spec.lower.layout import WORD, layout
 from spectrace.core.spec.lower.lowering import lower
 from spectrace.core.spec.lower.packing import StateLayout, state_layout
 from spectrace.core.spec.lower.program import Program
+from spectrace.core.spec.typed.antecedents import Antecedent
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Expr
 from spectrace.core.spec.typed.types import MapOf, Type, is_member
 from spectrace.core.spec.typed.types import values as values_of
 from spectrace.core.spec.typed.values import Map, Value
@@ -56,7 +56,7 @@ class _LabelledCode(NativeInstance):
         return replace(lower(without_start), vars={name: v.type for name, v in variables.items()})
 
     @cached_property
-    def antecedents(self) -> list[tuple[str, Expr]]:
+    def antecedents(self) -> list[tuple[str, Antecedent]]:
         return []
 
     def _make_layout(self) -> StateLayout:

@@ -1,7 +1,7 @@
 """Warns when an instance may have passed only because little was checked.
 
-There are two warnings: an action that never happened, with the guard that prevents it; and an
-invariant `A implies B` whose antecedent A is never true.
+There are two warnings: an action that never happened, with the guard that prevents it; and a
+property with an antecedent that is never true, such as A in `A implies B`.
 
 The lowering passes are imported on demand, since a cached check without warnings needs none.
 """
@@ -10,16 +10,17 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.source import line_name
 from spectrace.core.engines.native.codegen.property_bits import split_into_words
 from spectrace.core.engines.native.programs import strip_program
 from spectrace.core.engines.native.searching.states import StateStore
 from spectrace.core.engines.results import Result
+from spectrace.core.engines.vacuity import describe_scope, describe_vacuous
 from spectrace.core.spec.lower.packing import StateLayout
 from spectrace.core.spec.lower.program import Program
-from spectrace.core.spec.typed.antecedents import list_antecedents
+from spectrace.core.spec.typed.antecedents import Antecedent, list_antecedents
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import Expr, Quant, Require
 from spectrace.core.spec.typed.operators.table import apply
@@ -40,40 +41,46 @@ class ActionGuard:
     """The condition that it holds for some values of the action's parameters."""
 
 
-def find_antecedents(instance: Instance) -> Iterator[tuple[str, Expr]]:
-    """The antecedents whose evaluation cannot fail, with the names of their invariants."""
+def find_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
+    """The antecedents whose evaluation cannot fail, with the names of their properties."""
     from spectrace.core.spec.lower.lowering import Lowering
 
     lowering = Lowering(instance)
     for name, antecedent in list_antecedents(instance):
-        if not lowering.checks(antecedent):
-            yield name, lowering.total(antecedent)
+        if not lowering.checks(antecedent.condition):
+            yield name, antecedent._replace(condition=lowering.total(antecedent.condition))
 
 
-def describe_vacuous(result: Result, instance: Instance, names: Sequence[str]) -> list[NotChecked]:
-    """The entries for these invariants, whose antecedents were true in no stored state."""
-    scope = _describe_scope(result)
-    truth = f"not true in any state {scope}" if scope else "never true"
-    reason = f"holds vacuously: the left side of its `implies` is {truth}"
-    return [
-        NotChecked(
-            Unchecked.PROPERTY,
-            prop.name,
-            reason,
-            "correct it, or choose sizes that make it true",
-            instance.model.source.locate(prop.span),
-            warning=f"invariant {prop.name} {reason}",
-        )
-        for prop in instance.model.properties
-        if prop.name in names
-    ]
+def list_vacuous(
+    result: Result, instance: Instance, false: Sequence[tuple[str, Antecedent]]
+) -> Iterator[NotChecked]:
+    """The entries for the outermost of these antecedents, which were true in no stored state."""
+    from spectrace.core.spec.instantiate.switches import find_premise_params
+
+    known = {(name, each.operator, each.span) for name, each in false}
+    model = instance.model
+    spans = {prop.name: prop.span for group in (model.properties, model.temporal) for prop in group}
+    invariants = {prop.name for prop in model.properties if prop.kind != "step"}
+    for name, each in false:
+        if name not in spans or any((name, *outer) in known for outer in each.outer):
+            continue
+        is_set = each.operator == "forall"
+        words = f"the {'set' if is_set else 'left side'} of its `{each.operator}`"
+        place = model.source.locate(spans[name] if each.is_whole else each.span or spans[name])
+        entry = describe_vacuous(name, place, result, words, is_set=is_set, is_whole=each.is_whole)
+        if params := find_premise_params(instance, each, result.switched_off):
+            reason = f"{words} is switched off by {', '.join(params)}"
+            yield replace(entry, reason=reason, intended=True)
+        else:
+            kind = "invariant" if name in invariants else "property"
+            yield replace(entry, warning=f"{kind} {name} {entry.reason}")
 
 
 def describe_dead(
     result: Result, instance: Instance, names: Sequence[str], sweep: Sweep
 ) -> Iterator[NotChecked]:
     """The entries for these actions, which never happened."""
-    scope = _describe_scope(result)
+    scope = describe_scope(result)
     false_guards = _find_false_guards(instance, names, sweep)
     places = {each.name: instance.model.source.locate(each.span) for each in instance.actions}
     truth = "not true in any state there" if scope else "never true"
@@ -84,13 +91,6 @@ def describe_dead(
             reason += f": its guard{line} is {truth}"
         warning = f"action {name} {reason}"
         yield NotChecked(Unchecked.ACTION, name, reason, ENABLE, places[name], warning=warning)
-
-
-def _describe_scope(result: Result) -> str:
-    """What kept the search from some states; empty if nothing did."""
-    if result.exhaustive:
-        return ""
-    return "under the view" if result.viewed else "within the bound"
 
 
 def _find_false_guards(

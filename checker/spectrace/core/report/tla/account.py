@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterator
-from contextlib import suppress
 from functools import partial
 
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.engines.results import Result
 from spectrace.core.report.account import (
@@ -18,13 +15,11 @@ from spectrace.core.report.account import (
     describe_untaken,
     intend,
 )
-from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Action, Formula, Model
-from spectrace.core.tla.semantics.terms import Kind, Level
-from spectrace.core.tla.semantics.values import FALSE
+from spectrace.core.tla.semantics.terms import walk
 
-GUARD_UNITS = 2_000  # of work, for a constant guard
+ASSERTIONS = ("TLC!Assert", "TLCExt!AssertEq", "TLCExt!AssertError")
 
 
 def list_omitted_formulas(model: Model, used: Collection[Formula | None]) -> Iterator[NotChecked]:
@@ -70,32 +65,36 @@ def list_narrowed_properties(model: Model, result: Result) -> Iterator[NotChecke
             yield entry(reason, "remove the VIEW", intended=True, warning=warning)
 
 
+def format_never_enabled(result: Result) -> str:
+    """The warning about the actions without steps; empty if there are none."""
+    unused = [name for name, times in result.fired.items() if not times]
+    return f"never enabled: {', '.join(unused)}" if unused else ""
+
+
 def list_untaken(
     model: Model, evaluator: Evaluator, result: Result, walked: bool
 ) -> Iterator[NotChecked]:
+    """The whole actions without steps. After a search that passes, vacuity.py finds more."""
     untaken: dict[str, list[Action]] = {}
     for action in model.actions:
         if not result.fired.get(action.name):
             untaken.setdefault(action.name, []).append(action)
-    warning = "" if walked else f"never enabled: {', '.join(untaken)}"
+    if not untaken:
+        return
+    from spectrace.core.tla.vacuity.switches import Switches
+
+    switches = Switches(evaluator, walk(action.term for action in model.actions))
+    warning = "" if walked else format_never_enabled(result)
     for name, actions in untaken.items():
         entry = describe_untaken(name, actions[0].location.place, result, walked)
-        guards = [_find_switch(model, evaluator, action) for action in actions]
+        guards = [switches.find(action.term) for action in actions]
         if all(guards):
             entry = describe_switched_off(name, f"`{guards[0]}`")
         yield replace(entry, warning=warning)
 
 
-def _find_switch(model: Model, evaluator: Evaluator, action: Action) -> str | None:
-    """The text of a conjunct that names a constant, and is false in every state."""
-    body = action.term.operands[0]
-    if body.kind is not Kind.AND or body.location is None:
-        return None
-    constants = {constant.name for constant in model.constants}
-    for conjunct, location in zip(body.operands, body.location.parts, strict=False):
-        is_closed = conjunct.level is Level.CONSTANT and not conjunct.free
-        if is_closed and constants.intersection(re.findall(r"\w+", location.text)):
-            with suppress(EvaluationError, WorkLimitExceeded), Meter(GUARD_UNITS).running():
-                if evaluator.evaluate(conjunct) is FALSE:
-                    return location.text
-    return None
+def checks_nothing(model: Model) -> bool:
+    """An `Assert` counts as a property."""
+    if model.properties or model.check_deadlock:
+        return False
+    return not any(term.data in ASSERTIONS for term in walk(model.list_searched_terms()))

@@ -15,6 +15,7 @@ from spectrace.core.base.not_checked import DeclaredIn, NotChecked
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
+from spectrace.core.engines.vacuity import NO_PROPERTY
 from spectrace.core.report import text
 from spectrace.core.report.explanations.reasons import BlockedAction, Reason
 from spectrace.core.report.search import SearchReport, blocked_data, reason_data
@@ -70,6 +71,8 @@ class TlaReport(SearchReport):
     fairness: tuple[str, ...] = ()
     """Why a lasso meets each fairness condition."""
     deepest: Deepest = ()
+    untaken: Sequence[NotChecked] | None = None
+    """The parts of `Next` that never happen, if they have been looked for."""
 
     @property
     def verdict_exit(self) -> int:
@@ -261,7 +264,11 @@ class TlaReport(SearchReport):
         result = self.result
         yield from account.list_omitted_formulas(model, self._list_used_formulas())
         yield from account.list_cut_states(model, result)
-        if self.walked or (result.stopped_by is None and result.distinct_states):
+        if result.distinct_states and not self.walked and account.checks_nothing(model):
+            yield NO_PROPERTY
+        if self.untaken is not None:
+            yield from self.untaken
+        elif self.walked or (result.stopped_by is None and result.distinct_states):
             yield from account.list_untaken(model, self.evaluator, result, self.walked)
 
     def _list_used_formulas(self) -> list[Formula | None]:

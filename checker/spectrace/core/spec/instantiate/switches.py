@@ -6,8 +6,20 @@ from collections.abc import Collection, Iterator, Mapping
 
 from spectrace.core.base.source import Span
 from spectrace.core.spec.lower.check_elimination import KnownFacts
+from spectrace.core.spec.typed.antecedents import Antecedent
 from spectrace.core.spec.typed.instance import Instance, Transition
-from spectrace.core.spec.typed.ir import Expr, ForAll, IfStmt, Param, Require, Send, Stmt
+from spectrace.core.spec.typed.ir import (
+    Assign,
+    Expr,
+    ForAll,
+    If,
+    IfStmt,
+    Param,
+    Read,
+    Require,
+    Send,
+    Stmt,
+)
 from spectrace.core.spec.typed.operators.table import apply
 from spectrace.core.spec.typed.traversal import conjuncts, parts, statements
 
@@ -53,6 +65,38 @@ def find_disabled_actions(instance: Instance, never: Collection[str]) -> dict[st
         for name, cause in disabled.items():
             off[name] = tuple(dict.fromkeys(param for params in cause for param in params))
     return {a.name: off[a.name] for a in actions if a.name in off}
+
+
+def find_premise_params(
+    instance: Instance, antecedent: Antecedent, off: Mapping[str, tuple[str, ...]]
+) -> tuple[str, ...]:
+    """The parameters that explain why an antecedent is never true, if any.
+
+    They make its premise false in all states, or they disable every action that assigns a variable
+    which it reads. off: the disabled actions.
+    """
+    premises = [
+        {e.span: e.cond for p in owner.properties for e in _walk(p.expr) if isinstance(e, If)}
+        for owner in (instance, instance.model)
+    ]
+    bound, written = (each.get(antecedent.span) for each in premises)
+    if antecedent.span and bound and (params := _falsifying_params(bound, written)):
+        return params
+    writers: dict[str, list[tuple[str, ...]]] = {}
+    for action in instance.actions:
+        for s in statements(action.body):
+            if isinstance(s, Assign):
+                writers.setdefault(s.var, []).append(off.get(action.name, ()))
+    for e in _walk(antecedent.condition):
+        if isinstance(e, Read) and e.var in writers and all(writers[e.var]):
+            return writers[e.var][0]
+    return ()
+
+
+def _walk(e: Expr) -> Iterator[Expr]:
+    yield e
+    for part in parts(e):
+        yield from _walk(part)
 
 
 def _disabling_params(action: Transition, conditions: Conditions) -> tuple[str, ...]:

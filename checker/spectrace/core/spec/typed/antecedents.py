@@ -1,36 +1,117 @@
-"""The conditions under which invariants say something."""
+"""The conditions under which properties say something.
+
+`forall n in S. A implies B` says something only if `exists n in S. true` is true in some state, and
+so is `exists n in S. A`. Every `implies`, `leads_to` and `forall` has such an antecedent, unless it
+is negated or is a part of another antecedent.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import reduce
+from typing import NamedTuple
 
+from spectrace.core.base.source import Span
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Expr, If, Let, Quant
-from spectrace.core.spec.typed.operators.table import TRUE
-from spectrace.core.spec.typed.traversal import free_names
+from spectrace.core.spec.typed.ir import Expr, If, Let, Quant, Read
+from spectrace.core.spec.typed.model import Temporal
+from spectrace.core.spec.typed.operators.table import FALSE, TRUE
+from spectrace.core.spec.typed.temporal import TemporalExpr, TemporalOp, TemporalQuant
+from spectrace.core.spec.typed.traversal import conjuncts, free_names, parts
 from spectrace.core.spec.typed.types import BOOL
 
 
-def list_antecedents(instance: Instance) -> Iterator[tuple[str, Expr]]:
-    """For each invariant or lemma `forall … . A implies B`: its name, and `exists … . A`.
+class Antecedent(NamedTuple):
+    operator: str
+    """"implies", "leads_to" or "forall"."""
+    span: Span | None
+    condition: Expr
+    is_whole: bool = True
+    """Does the property claim nothing else?"""
+    outer: tuple[tuple[str, Span | None], ...] = ()
+    """The operator and the span of each antecedent around it."""
 
-    An A that is constant is left out.
-    """
-    for prop in instance.properties:
-        if prop.kind in ("invariant", "lemma"):
-            antecedent = _extract_antecedent(prop.expr)
-            if antecedent is not None and free_names(antecedent):
-                yield prop.name, antecedent
+
+def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
+    """Those that depend on the state, with the names of their properties."""
+    formulas: dict[str, TemporalExpr] = {
+        prop.name: prop.expr for prop in instance.properties if prop.kind != "reachable"
+    }
+    formulas |= {prop.name: _as_formula(prop) for prop in instance.temporal}
+    for name, formula in formulas.items():
+        # An inlined definition need not say something for each of its callers.
+        uses: dict[tuple[str, Span | None], list[Antecedent]] = {}
+        for found in _extract(formula):
+            uses.setdefault((found.operator, found.span), []).append(found)
+        for same in uses.values():
+            conditions = [each.condition for each in same]
+            if all(map(free_names, conditions)):
+                either = reduce(lambda left, right: If(BOOL, left, TRUE, right), conditions)
+                yield name, same[0]._replace(condition=either)
 
 
-def _extract_antecedent(e: Expr) -> Expr | None:
+def _as_formula(prop: Temporal) -> TemporalExpr:
+    """Its structure, without `always` and `eventually`, which do not matter here."""
+    formula = prop.formula or prop.first
+    if prop.then is not None:
+        formula = TemporalOp("leads_to", (prop.first, prop.then), span=prop.span)
+    for name, domain in reversed(prop.binders):
+        formula = TemporalQuant("forall", name, domain, formula)
+    return formula
+
+
+def _extract(e: TemporalExpr) -> Iterator[Antecedent]:
     match e:
-        case Quant(kind="forall"):
-            inner = _extract_antecedent(e.body)
-            return None if inner is None else Quant(BOOL, "exists", e.name, e.domain, inner)
+        case Quant(kind="forall") | TemporalQuant(kind="forall") if not _is_primed(e.domain):
+            has_more_names = isinstance(e.body, Quant) and e.body.span == e.span
+            for each in _extract(e.body) if has_more_names else _enter("forall", e.span, e.body):
+                yield each._replace(
+                    condition=Quant(BOOL, "exists", e.name, e.domain, each.condition)
+                )
         case Let():
-            inner = _extract_antecedent(e.body)
-            return None if inner is None else Let(BOOL, e.name, e.value, inner)
+            for each in _extract(e.body):
+                if e.name not in free_names(each.condition):
+                    yield each
+                elif _is_primed(e.value):
+                    yield each._replace(condition=TRUE)
+                else:
+                    yield each._replace(condition=Let(BOOL, e.name, e.value, each.condition))
         case If() if e.orelse == TRUE:
-            return e.cond
-    return None
+            for each in _enter("implies", e.span, e.then):
+                yield each._replace(condition=_require(e.cond, each.condition))
+        case If() if e.orelse == FALSE:
+            yield from _extract_from_each(*conjuncts(e))
+        case If():
+            yield from _extract_from_each(e.then, e.orelse)
+        case TemporalOp(op="implies" | "leads_to", operands=(Expr() as trigger, goal)):
+            for each in _enter(e.op, e.span, goal):  # the goal is about other states
+                yield each if each.outer else each._replace(condition=trigger)
+        case TemporalOp(op="always" | "eventually" | "implies" | "leads_to"):
+            yield from _extract(e.operands[-1])
+        case TemporalOp(op="and" | "or"):
+            yield from _extract_from_each(*e.operands)
+
+
+def _enter(operator: str, span: Span | None, claim: TemporalExpr) -> Iterator[Antecedent]:
+    """An operator's own antecedent, still without its condition, and those within its claim."""
+    if claim != FALSE:  # `A implies false` says that A is never true
+        yield Antecedent(operator, span, TRUE)
+    for each in _extract(claim):
+        yield each._replace(outer=((operator, span), *each.outer))
+
+
+def _extract_from_each(*claims: TemporalExpr) -> Iterator[Antecedent]:
+    return (each._replace(is_whole=False) for claim in claims for each in _extract(claim))
+
+
+def _require(premise: Expr, rest: Expr) -> Expr:
+    """Their conjunction. Only states are stored, so conjuncts about a step are left out."""
+    if not _is_primed(premise):
+        return premise if rest == TRUE else If(BOOL, premise, rest, FALSE)
+    for conjunct in reversed([part for part in conjuncts(premise) if not _is_primed(part)]):
+        rest = _require(conjunct, rest)
+    return rest
+
+
+def _is_primed(e: Expr) -> bool:
+    return e.primed if isinstance(e, Read) else any(map(_is_primed, parts(e)))

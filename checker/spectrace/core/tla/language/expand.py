@@ -124,6 +124,8 @@ class Expander:
         if reference.name in _JUNCTIONS and not reference.selectors:
             parts = _flatten_junction(reference)
             return self.expand_junction(_JUNCTIONS[reference.name], reference, parts, frame)
+        if reference.name in ("=>", "~>"):
+            reference.location.arms = tuple(each.location for each in reference.arguments)
         arguments = tuple(
             self.expand_argument(argument, arity, frame)
             for argument, arity in zip(reference.arguments, symbol.arities, strict=True)
@@ -157,6 +159,8 @@ class Expander:
             self.require_names(operands[1], Level.STATE)
         elif kind in (Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS):
             return make_fairness(kind, operands, frame.context, construct.location)
+        elif kind is Kind.IF:
+            construct.location.arms = tuple(each.location for each in construct.operands)
         return make(kind, *operands, data=construct.data, location=construct.location)
 
     def expand_let(self, let: syntax.Let, outer: Frame) -> Term:
@@ -178,6 +182,9 @@ class Expander:
     def expand_case(self, case: syntax.Case, frame: Frame) -> Term:
         message = "no condition of this CASE is true, and it has no OTHER"
         result = make(Kind.FAIL, data=message, location=case.location)
+        arms = [each.location for arm in case.arms for each in arm if each]
+        has_other = case.arms[-1][0] is None
+        case.location.arms = tuple(arms if has_other else [*arms, arms[-1]])
         for condition, value in reversed(case.arms):
             term = self.expand(value, frame)
             if condition is not None:

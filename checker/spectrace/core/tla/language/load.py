@@ -5,15 +5,16 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from copy import copy
 from functools import cache
 from pathlib import Path
 
 from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
+from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.files import exists, is_dir
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import find_configs, note_inputs, probe_input
@@ -40,6 +41,8 @@ from spectrace.core.tla.language.primes import StateView
 from spectrace.core.tla.language.resolve import Resolver
 from spectrace.core.tla.language.text import locate_offset, make_source, read_source
 from spectrace.core.tla.language.tlc_order import order_strings, order_variables
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Action, Formula, Model
 from spectrace.core.tla.semantics.terms import (
     FALSE,
@@ -55,6 +58,7 @@ from spectrace.core.tla.semantics.terms import (
 
 PathName = str | os.PathLike[str]
 _LIBRARY_PART = re.compile(r"^(?=(?:RECURSIVE )?\w+(?:\(| ==))", re.MULTILINE)
+ASSUMPTION_UNITS = 50_000  # of work, for an assumption that TLC does not evaluate
 _DEFAULT_VALUE = "defaultInitValue"  # of a PlusCal variable without an initial value
 
 
@@ -440,6 +444,35 @@ class LoadedSpec:
             constants.append(constant)
         return tuple(constants)
 
+    def _name_constants(self) -> Iterator[str]:
+        for module in self._loader.modules.values():
+            yield from (each.name for each in module.declarations if not each.is_variable)
+        for symbol, estimate in self._loader.levels.estimates.items():
+            is_value = isinstance(symbol, syntax.Definition) and not symbol.arities
+            if is_value and estimate.level is Level.CONSTANT:
+                yield symbol.name
+
+    def _decide_assumption(self, symbol: syntax.Symbol) -> bool | None:
+        """The value of an assumption in an instance, if that is quick to find and has no effect.
+
+        It has an expander and an evaluator of its own, so that it cannot change the search.
+        """
+        location = self._root.location
+        if location is None or any(symbol.arities):
+            return None
+        unknown = syntax.Literal(location, new_bound("parameter"))  # of the instance
+        reference = syntax.Reference(location, symbol.name, [unknown for _ in symbol.arities])
+        reference.symbol = symbol
+        variables = {key: x for key, x in self._expander.root.values.items() if isinstance(x, Term)}
+        expander = Expander(variables, self._expander.overrides, lambda body: body)
+        evaluator = Evaluator(Model(self._root.name, (*self._loader.sources,), (), self._strings))
+        with suppress(SpecErrors, EvaluationError, WorkLimitExceeded):
+            term = self._finish(expander.expand_root(reference))
+            if not (term.free or term.has_effects):
+                with Meter(ASSUMPTION_UNITS).running():
+                    return evaluator.holds(term)
+        return None
+
     def _read_specification(self) -> formulas.Specification:
         specifications = self._expand_section("SPECIFICATION", Level.TEMPORAL)
         if not specifications:
@@ -512,7 +545,9 @@ class LoadedSpec:
         config = self._config
         constants = self._read_constants()
         assumptions = [self._expand_symbol(a, a.body.location) for a in self._root.assumptions]
-        skipped = list(list_skipped_assumptions(self._loader.modules.values(), self._expander.used))
+        skipped = list_skipped_assumptions(
+            self._root, self._loader.modules.values(), self._expander.used, self._decide_assumption
+        )
         invariants = self._section("INVARIANT", Level.STATE)
         spec = self._read_specification()
         self._relation: Formula | None = spec.next
@@ -541,6 +576,7 @@ class LoadedSpec:
             comparison_order=tuple(positions[name] for name in order),
             model_values=tuple(dict.fromkeys(model_values)),
             constants=constants,
+            constant_names=frozenset(self._name_constants()),
             assumptions=self._finish_all(assumptions),
             constant_conditions=tuple(f for f in required if f.term.level is Level.CONSTANT),
             init=init,

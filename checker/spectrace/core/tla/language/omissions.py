@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.tla.language import syntax
@@ -12,9 +12,42 @@ from spectrace.core.tla.semantics.terms import Kind, make
 
 
 def list_skipped_assumptions(
+    root: syntax.Module,
+    modules: Iterable[syntax.Module],
+    used: Collection[syntax.Symbol],
+    decide: Callable[[syntax.Symbol], bool | None],
+) -> list[NotChecked]:
+    """TLC evaluates neither an AXIOM nor the ASSUME of an instantiated module.
+
+    The latter is listed unless `decide` finds it true in every instance. A false one does not end
+    the check, so that the verdict stays that of TLC.
+    """
+    entries = []
+    for module, assumption in _list_unused_assumptions(modules, used):
+        truths = {decide(view) for view in _list_views(root, assumption)}
+        reason = "not evaluated, as in TLC"
+        remedy = "name it, and ASSUME that name in the root module"
+        if False in truths:
+            reason = "it is false in an instance, which TLC does not notice"
+            remedy = "correct it, or the values of the constants"
+        if truths != {True}:
+            subject = f"{module.name}!{assumption.name or 'ASSUME'}"
+            place = assumption.body.location.place
+            entries.append(NotChecked(Unchecked.ASSUMPTION, subject, reason, remedy, place))
+    return entries
+
+
+def _list_views(module: syntax.Module, assumption: syntax.Definition) -> Iterator[syntax.Symbol]:
+    """An assumption as a module sees it through each chain of instances."""
+    for instance in module.instances:
+        if assumption in instance.module.assumptions:
+            yield instance.member(assumption)
+        yield from map(instance.member, _list_views(instance.module, assumption))
+
+
+def _list_unused_assumptions(
     modules: Iterable[syntax.Module], used: Collection[syntax.Symbol]
-) -> Iterator[NotChecked]:
-    """TLC evaluates neither an AXIOM nor the ASSUME of an instantiated module."""
+) -> Iterator[tuple[syntax.Module, syntax.Definition]]:
     modules = list(modules)
     for module in modules:
         modules += [unit for unit in module.units if isinstance(unit, syntax.Module)]
@@ -29,13 +62,7 @@ def list_skipped_assumptions(
                 if unit.definition in each.module.assumptions and _changes_constants(each, module)
             ]
             if any(symbol not in used for symbol in (unit.definition, *views)):
-                yield NotChecked(
-                    Unchecked.ASSUMPTION,
-                    f"{module.name}!{unit.definition.name or 'ASSUME'}",
-                    "not evaluated, as in TLC",
-                    "name it, and ASSUME that name in the root module",
-                    unit.definition.body.location.place,
-                )
+                yield module, unit.definition
 
 
 def _changes_constants(instance: syntax.Instance, module: syntax.Module) -> bool:

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.source import Source
 from spectrace.core.tla.pluscal.labels import add_labels
 from spectrace.core.tla.pluscal.layout import stack
@@ -27,6 +28,8 @@ class ActionLabel:
     line: int
     column: int
     is_added: bool
+    lines: tuple[tuple[str, int | None], ...] = field(default=(), compare=False, repr=False)
+    """Each line of its action in the translation, with the line of the algorithm behind it."""
 
 
 @dataclass(frozen=True)
@@ -68,7 +71,13 @@ def _translate_algorithm(source: Source, start: int, options: Options) -> Transl
     add_labels(algorithm, options)
     comments = rename_clashes(algorithm)
     writer = SpecificationWriter(algorithm, options)
-    lines = stack(*comments, *(stack(text, "") for text in writer.write_paragraphs()))
+    paragraphs = list(writer.write_paragraphs())
+    lines = stack(*comments, *(stack(text, "") for text in paragraphs))
+    definitions = {
+        re.split(r"\W", text[0].text)[0]: tuple((line.text, line.origin) for line in text)
+        for text in map(stack, paragraphs)
+        if text
+    }
     labels = {
         writer.name_action(routine, step): ActionLabel(
             step.label.name,
@@ -77,6 +86,7 @@ def _translate_algorithm(source: Source, start: int, options: Options) -> Transl
             step.label.token.line,
             step.label.token.column,
             step.label.is_added,
+            definitions.get(writer.name_action(routine, step), ()),
         )
         for routine, steps in writer.steps
         for step in steps

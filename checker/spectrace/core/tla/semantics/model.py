@@ -100,6 +100,8 @@ class Model:
     """In the order of the configuration."""
     constants: tuple[Formula, ...] = ()
     """The values of the declared constants that have no parameters."""
+    constant_names: frozenset[str] = frozenset()
+    """The declared constants of all modules, and their constant definitions without parameters."""
     assumptions: tuple[Formula, ...] = ()
     """The name of an unnamed one is empty."""
     constant_conditions: tuple[Formula, ...] = ()

@@ -128,6 +128,8 @@ class Location:
     """For AND and OR: where each operand stands, before definitions were expanded."""
     generated: Location | None = None
     """If `span` is in a PlusCal algorithm: the term in its translation, which is in no file."""
+    arms: tuple[Location, ...] = ()
+    """Like `parts`, for IF, `=>` and `~>`. A CASE has each condition and value, and then OTHER."""
 
     @property
     def text(self) -> str:

@@ -15,16 +15,16 @@ from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.engines.native.jit.compiled import Recipe
 from spectrace.core.engines.native.jit.machine import machine_key
 from spectrace.core.spec.lower.program import Program
+from spectrace.core.spec.typed.antecedents import Antecedent
 from spectrace.core.spec.typed.cache_keys import code_version, get_cache_key
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Expr
 from spectrace.core.spec.typed.relocation import pickle_movable, unpickle_moved
 
 
 @dataclass
 class CachedProgram:
     program: Program
-    antecedents: list[tuple[str, Expr]]
+    antecedents: list[tuple[str, Antecedent]]
     recipe: Recipe
 
 

@@ -187,7 +187,13 @@ class MemorySearch(MemoryLevels):
         if (cap := max(worker.cap for worker in self._workers)) > self.partition.cap:
             self.partition.make_buffers(cap)  # later queries expand any state with these
         stored = self.partition.used_bytes - self.partition.buffer_bytes
+        # If a limit has ended the loading of a saved search, the counts stay those of its folder.
+        unloaded = self._checkpoint.saved if self._checkpoint and not self._ends else None
+        if unloaded:
+            self._continue_counting(unloaded)
         outcome = self._make_outcome(stopped, stored)
+        if unloaded:
+            outcome.distinct, outcome.depth = unloaded.ends[-1], len(unloaded.ends) - 1
         self._durations = outcome.seconds, outcome.cpu_seconds
         return outcome
 

@@ -18,6 +18,7 @@ compile, and whatever looks like an error, it leaves to the reference evaluator.
 - registers.py, chance.py: `TLCSet` and random values. walker.py, simulator.py: random walks.
 - machine.py: all of these for one model.
 - search.py, saving.py, run.py: the search. graph.py: its graph, for temporal properties.
+- witnesses.py: finds the predicates that no stored state satisfies.
 - sequential.py: the search that goes depth first, or gives the spec exact statistics.
 - disk.py, levels.py, serialiser.py: the search from disk in which values leave memory too.
 

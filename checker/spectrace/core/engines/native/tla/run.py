@@ -379,11 +379,12 @@ class TlaExploration(SearchRunner):
         peak = max(self._peak_bytes, searched.peak_memory_bytes + uncounted)
         heap_bytes = 0 if self._serialised else machine.heap.used_bytes + machine.heap.atom_bytes
         per_state = searched.bytes_per_state + heap_bytes / max(1, searched.distinct)
+        levels = self.search.level_sizes
         outcome = TlaOutcome(
             replace(searched, peak_memory_bytes=peak, bytes_per_state=per_state),
             generated=initial + searched.transitions + int(searched.stats[0]),
             initial_generated=initial,
-            levels=self.search.level_sizes,
+            levels=levels if sum(levels) >= searched.distinct else [],  # else not all were loaded
             fired=searched.stats[1:].tolist(),
             compile_seconds=self._compile_seconds,
             threads=threads,

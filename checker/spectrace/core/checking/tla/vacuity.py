@@ -1,0 +1,172 @@
+"""After a search that passes, lists the branches of `Next` and the premises that it has not used.
+
+Parts are examined from the outside in, so nothing within an unused part is evaluated or listed.
+The counts of the search decide for whole actions. For other parts, the reference evaluator looks
+for a witness in a few states, and only the rest is compiled. See tla/vacuity/ for the terms.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import contextmanager
+from functools import cache
+from random import Random
+from typing import TYPE_CHECKING
+
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.base.stops import recording_bugs
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.checking.tla.conclusion import TlaConclusion
+from spectrace.core.report.tla.vacuity import UNFINISHED, VacuityReport
+from spectrace.core.tla.replay import rehearse
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Formula
+from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, Level, Term, make
+from spectrace.core.tla.semantics.values import State
+from spectrace.core.tla.vacuity.conditions import Conditions
+from spectrace.core.tla.vacuity.parts import Branches, Part, Parts, Premises, list_actions
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.native.tla.run import TlaExploration
+
+SAMPLE = 24  # states for the reference evaluator
+SAMPLE_UNITS = 2_000  # of work for one predicate, which is about what compiling it costs
+
+Sweep = Callable[[Collection[Term]], set[Term]]
+"""Gives those of some predicates that are false in all stored states."""
+
+
+def check_vacuity(
+    evaluator: Evaluator, states: Sequence[State], conclusion: TlaConclusion, end: float | None
+) -> None:
+    """Adds entries to the conclusion of a reference search."""
+    shuffled = Random(0).sample(states, len(states))
+
+    def sweep(predicates: Collection[Term]) -> set[Term]:
+        return {term for term in predicates if not _has_witness(evaluator, term, shuffled)}
+
+    with _keeping_verdict(conclusion), enforce_deadline(end):
+        _list_unused(evaluator, sweep, conclusion)
+
+
+def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusion) -> None:
+    """Adds entries to the conclusion of a search by machine code."""
+    from spectrace.core.engines.native.tla.heap import NotCompilable
+    from spectrace.core.engines.native.tla.witnesses import find_never_true
+
+    evaluator, machine, search = exploration.evaluator, exploration.machine, exploration.search
+    assert search
+
+    @cache
+    def take_sample() -> list[State]:
+        blocks = search.thin_out(1 + conclusion.result.distinct_states // SAMPLE)
+        return [machine.decode_row(row) for block in blocks for row in block][::-1]
+
+    def is_in_sample(predicate: Term) -> bool:
+        states = take_sample()
+        try:
+            with Meter(SAMPLE_UNITS).running():
+                return _has_witness(evaluator, predicate, states)
+        except WorkLimitExceeded:
+            return False
+
+    def sweep(predicates: Collection[Term]) -> set[Term]:
+        rest = [term for term in predicates if not is_in_sample(term)]
+        return find_never_true(machine, search, conclusion.threads, rest) if rest else set()
+
+    with _keeping_verdict(conclusion, NotCompilable):
+        _list_unused(evaluator, sweep, conclusion)
+
+
+@contextmanager
+def _keeping_verdict(conclusion: TlaConclusion, *obstacles: type[Exception]) -> Iterator[None]:
+    """Only Ctrl-C in the block changes the verdict."""
+    limits = (TimeLimitExceeded, MemoryLimitExceeded, MemoryError, *obstacles)
+    with conclusion.catch_limits(), recording_bugs(conclusion.result.internal_errors, "warnings"):
+        try:
+            yield
+        except limits:
+            conclusion.result.omit(UNFINISHED)
+
+
+def _has_witness(evaluator: Evaluator, predicate: Term, states: Sequence[State]) -> bool:
+    """An error counts as one, since the predicate is then not known to be false."""
+    try:
+        return any(evaluator.holds(predicate, state) for state in states)
+    except EvaluationError:
+        return True
+
+
+@with_deep_stack
+def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) -> None:
+    if not (conclusion.holds and conclusion.result.distinct_states):
+        return
+    model = evaluator.model
+    properties: dict[str, list[Formula]] = {}
+    for formula in model.properties:
+        if formula not in model.postconditions:
+            properties.setdefault(formula.name, []).append(formula)
+    with rehearse(evaluator):
+        branches = Branches(model)
+        premises = {name: Premises(model, formulas) for name, formulas in properties.items()}
+        predicates = _Predicates(evaluator, conclusion.result.fired)
+        is_used = _examine([branches, *premises.values()], predicates, sweep)
+        report = VacuityReport(evaluator, conclusion.result, branches, is_used[branches])
+        conclusion.untaken = report.list_untaken()
+        for name, parts in premises.items():
+            conclusion.result.omit(*report.list_vacuous(name, parts, is_used[parts]))
+
+
+def _examine(
+    formulas: Sequence[Parts], predicates: _Predicates, sweep: Sweep
+) -> dict[Parts, dict[Part, bool]]:
+    """For the parts of each formula that are not within unused ones, whether they are used."""
+    is_used: dict[Parts, dict[Part, bool]] = {parts: {} for parts in formulas}
+    pending = {part: parts for parts in formulas for part in parts.list_outermost([parts.root])}
+    while pending:
+        terms = {part: predicates.make(part, parts) for part, parts in pending.items()}
+        undecided = dict.fromkeys(term for term in terms.values() if term not in (TRUE, FALSE))
+        false = {FALSE, *sweep(undecided)}
+        for part, parts in pending.items():
+            is_used[parts][part] = terms[part] not in false
+        pending = {
+            inner: parts
+            for part, parts in pending.items()
+            if is_used[parts][part]
+            for inner in parts.list_outermost(part.uses)
+            if inner not in is_used[parts]
+        }
+    return is_used
+
+
+class _Predicates:
+    """Gives each part the predicate that its witnesses satisfy.
+
+    fired: the number of steps of the actions, by their names.
+    """
+
+    def __init__(self, evaluator: Evaluator, fired: dict[str, int]) -> None:
+        self._model = model = evaluator.model
+        self._conditions = Conditions(evaluator)
+        names = Counter(action.name for action in model.actions)
+        self._taken = {x.term for x in model.actions if fired[x.name] and names[x.name] == 1}
+        self._untaken = {
+            action.term
+            for action in model.actions
+            if not fired[action.name] and self._conditions.is_symmetric(action.term)
+        }
+
+    def make(self, part: Part, parts: Parts) -> Term:
+        route = part.route
+        if isinstance(parts, Branches):
+            uses = [set(list_actions(term)) for term in part.uses]
+            if any(actions & self._taken for actions in uses):
+                return TRUE
+            if all(actions and actions <= self._untaken for actions in uses):
+                return FALSE
+        elif route.level is Level.ACTION and self._model.next:
+            route = make(Kind.AND, self._model.next, route)
+        return self._conditions.make_predicate(route)

@@ -1,0 +1,47 @@
+"""The entries for a check that could not have failed, in both languages."""
+
+from __future__ import annotations
+
+from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.engines.results import Result
+
+NO_PROPERTY = NotChecked(
+    Unchecked.PROPERTY,
+    "property",
+    "there is none, and deadlocks are allowed, so only an evaluation error could fail this check",
+    "add a property, or check for deadlocks",
+)
+
+
+def describe_vacuous(
+    name: str,
+    place: str | None,
+    result: Result,
+    condition: str,
+    *,
+    is_set: bool,
+    is_whole: bool,
+    is_initial: bool = False,
+) -> NotChecked:
+    """The entry for a premise that was never true, or a set that was always empty.
+
+    condition: the words for that premise or set.
+    is_whole: does the property claim nothing else?
+    is_initial: is the condition evaluated only in initial states?
+    """
+    finding = "always empty" if is_set else "never true"
+    if is_initial or not result.exhaustive:
+        states = f"{'initial ' * is_initial}state {describe_scope(result)}".strip()
+        finding = f"empty in every {states}" if is_set else f"not true in any {states}"
+    reason = f"holds vacuously{'' if is_whole else ' in part'}: {condition} is {finding}"
+    remedy = f"correct it, or choose sizes that {'fill it' if is_set else 'make it true'}"
+    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, place)
+
+
+def describe_scope(result: Result) -> str:
+    """What kept the search from some states; empty if nothing did."""
+    if result.exhaustive:
+        return ""
+    if result.viewed:
+        return "under the view"
+    return "within the bound" if result.cut or result.excluded else "that was explored"

@@ -1,0 +1,201 @@
+"""The entries for the branches of `Next` and the premises that a search has not used."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.not_checked import NotChecked, Unchecked, split_declarations
+from spectrace.core.engines.results import Result
+from spectrace.core.engines.vacuity import describe_vacuous
+from spectrace.core.report.account import describe_switched_off, describe_untaken
+from spectrace.core.report.tla.account import format_never_enabled
+from spectrace.core.report.units import truncate
+from spectrace.core.tla.effects import DRAWS, list_effects, name_effect
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.routes import is_definition, list_subactions
+from spectrace.core.tla.semantics.terms import Kind, Level, Location, Term, walk
+from spectrace.core.tla.vacuity.parts import Branches, Part, Premises, list_actions
+from spectrace.core.tla.vacuity.switches import Switches
+
+if TYPE_CHECKING:
+    from spectrace.core.tla.pluscal.translate import ActionLabel
+
+MAX_QUOTE = 60  # characters
+UNFINISHED = NotChecked(
+    Unchecked.PROPERTY,
+    "vacuity",
+    "a limit has ended the search for vacuous properties and for branches that never happen",
+    "allow more time or memory",
+)
+_BRANCH = r"\bTHEN\b|\bELSE\b|\\/"
+
+
+class VacuityReport:
+    """is_taken: for each branch that was examined, whether some step may have taken it."""
+
+    def __init__(
+        self,
+        evaluator: Evaluator,
+        result: Result,
+        branches: Branches,
+        is_taken: Mapping[Part, bool],
+    ) -> None:
+        self._evaluator = evaluator
+        self._model = model = evaluator.model
+        viewed = model.view is not None
+        draws = DRAWS.intersection(map(name_effect, list_effects(model.list_searched_terms())))
+        is_partial = result.cut or result.excluded or viewed or draws or model.constant_draws
+        self._result = result.with_(viewed=viewed, exhaustive=not is_partial)
+        self._branches = branches
+        uses = [term for part in is_taken if is_taken[part] for term in part.uses]
+        self._taken = branches.list_unconditional(uses)
+        self._taken_names = _name_definitions(self._taken)
+        self._untaken = [x for part in is_taken if not is_taken[part] for x in self._divide(part)]
+
+    @cached_property
+    def _switches(self) -> Switches:
+        return Switches(self._evaluator, self._taken)
+
+    def _divide(self, part: Part) -> list[Part]:
+        r"""A group such as `Faults == Crash \/ Lose` is listed by its actions."""
+        names = {action.data for term in part.uses for action in list_actions(term)}
+        if len(names) < 2 or names & self._taken_names:
+            return [part]
+        inner = self._branches.list_outermost(part.uses)
+        return [each for other in inner for each in self._divide(other)] or [part]
+
+    def list_untaken(self) -> list[NotChecked]:
+        """Call it first, since a premise may wait for an action that is switched off."""
+        switches = self._find_switches()
+        declared = [name for text in self._model.intended for name in split_declarations(text)]
+        warning = format_never_enabled(self._result)
+        entries: dict[tuple[str, str], NotChecked] = {}
+        for part in self._untaken:
+            entry, name = self._describe(part)
+            key = entry.subject, entry.reason
+            if part in switches:
+                entry = describe_switched_off(entry.subject, f"`{switches[part]}`")
+            # Lines move, so the name of a definition declares its branches too.
+            elif any(map(replace(entry, subject=name).matches, declared)):
+                entry = replace(entry, intended=True)
+            elif name == "Terminating" and self._model.algorithms:
+                entry = replace(entry, reason="the algorithm never ends", intended=True)
+            if key not in entries or entries[key].intended:
+                entries[key] = replace(entry, warning=warning)
+        return list(entries.values())
+
+    def _find_switches(self) -> dict[Part, str]:
+        found: dict[Part, str] = {}
+        known = -1
+        while known < len(found):  # one branch may wait for another
+            known = len(found)
+            for part in self._untaken:
+                if part not in found and (switch := self._switches.find(part.route)):
+                    found[part] = switch
+                    self._switches.switch_off(part.uses, switch)
+        return found
+
+    def _describe(self, part: Part) -> tuple[NotChecked, str]:
+        """The entry for a branch, and the name of the definition or label that it belongs to."""
+        action = self._find_name(part)
+        name, location = action or (part.location.definition, part.location)
+        line = location.span.line
+        if label := self._model.find_label(location):
+            line = label.line if action else _find_algorithm_line(label, location)
+        subject = name if action else f"{name} at line {line}"
+        entry = describe_untaken(subject, f"{location.source.name}:{line}", self._result, False)
+        if action:
+            return entry, name
+        branch = f"the branch `{truncate(location.text, MAX_QUOTE)}`"
+        if label:
+            is_else = part.parent.kind is Kind.IF and part.parent.operands[2] in part.uses
+            branch = "the case that its condition is false" if is_else else "this branch"
+        verb = " " if self._result.exhaustive else " is "
+        return replace(entry, reason=branch + verb + entry.reason), name
+
+    def _find_name(self, part: Part) -> tuple[str, Location] | None:
+        """The action that a branch consists of, unless that happens somewhere else."""
+        terms = self._branches.list_unconditional(part.uses[:1])
+        actions = {action.data for action in list_actions(part.uses[0])}
+        for term in filter(is_definition, terms):
+            name = term.data.names[0]
+            if term.location and name not in self._taken_names and actions <= {name}:
+                return name, term.location
+        return None
+
+    def list_vacuous(
+        self, name: str, premises: Premises, is_used: Mapping[Part, bool]
+    ) -> Iterator[NotChecked]:
+        for part in (part for part in is_used if not is_used[part]):
+            location = part.location
+            is_set = part.parent.kind is Kind.FORALL
+            text = location.arms[0].text if location.arms else location.text.split(":")[0].strip()
+            condition = f"the {'set of' if is_set else 'premise'} `{truncate(text, MAX_QUOTE)}`"
+            entry = describe_vacuous(
+                name,
+                location.place,
+                self._result,
+                condition,
+                is_set=is_set,
+                is_whole=_is_only_claim(premises, part),
+                is_initial=part in premises.initial,
+            )
+            if switch := self._switches.find(part.route):
+                reason = f"{condition} is switched off by `{switch}`"
+                entry = replace(entry, reason=reason, intended=True)
+            yield entry
+
+
+def describe_unfair(formula: Formula, is_whole: bool, has_fair: bool, model: Model) -> NotChecked:
+    """The entry for a conjunct of a property that holds whatever its goal is.
+
+    has_fair: is any behaviour fair?
+    """
+    scope = " within the constraints" if model.bounds else ""
+    cause = f"no fair behaviour{scope} triggers it" if has_fair else f"no behaviour{scope} is fair"
+    reason = f"holds vacuously{'' if is_whole else ' in part'}: {cause}"
+    remedy = "see that each step of a fair action is a step of the next-state action"
+    return NotChecked(Unchecked.PROPERTY, formula.name, reason, remedy, formula.location.place)
+
+
+def _is_only_claim(premises: Premises, part: Part) -> bool:
+    """Is the whole property true where this premise is false?"""
+
+    def is_covered(term: Term) -> bool:
+        if term.location is part.location:
+            return True
+        inner = [term.operands[position] for position in premises.list_positions(term)]
+        return bool(inner) and term.kind is not Kind.EXISTS and all(map(is_covered, inner))
+
+    return is_covered(premises.root)
+
+
+def _name_definitions(terms: list[Term]) -> set[str]:
+    """The definitions of actions in some formulas, also where no ACTION term marks them."""
+    names = {term.data.names[0] for term in terms if is_definition(term)}
+    unmarked = walk(term for term in terms if not list_subactions(term))
+    actions = [term for term in unmarked if term.level is Level.ACTION]
+    return names | {term.location.definition for term in actions if term.location}
+
+
+def _find_algorithm_line(label: ActionLabel, branch: Location) -> int:
+    """The line of the algorithm for a branch of its translation.
+
+    A translation in the file may have any layout, but it has the same branches as a new one.
+    """
+    if branch.generated:
+        return branch.span.line
+    span = branch.span
+    lines = [
+        *branch.source.lines[: span.line - 1],
+        branch.source.line(span.line)[: span.column - 1],
+    ]
+    before = re.split(rf"\b{branch.definition}(?:\(self\))?\s*==", "\n".join(lines))[-1]
+    origins = [origin for text, origin in label.lines for _ in re.findall(_BRANCH, text)]
+    index = len(re.findall(_BRANCH, before)) - 1
+    return (origins[index] if 0 <= index < len(origins) else None) or label.line

@@ -1,0 +1,108 @@
+r"""Turns a route into a state predicate that is cheap to evaluate, and has no effects.
+
+For an action, that is ENABLED without the assignments that cannot disable it:
+
+    x < 3 /\ x' = x + 1 /\ y' = x        becomes    x < 3
+    x' = x + 1 /\ UNCHANGED <<x, y>>     becomes    ENABLED (x' = x + 1 /\ x' = x)
+
+Invariant: if a route is true in some explored state or step, its predicate is true in a stored
+state. So a part without a witness is never used. To keep this, TRUE replaces every condition that
+
+- has an effect, since its value may depend on the moment at which the search evaluated it;
+- tells symmetric values apart, like `owner = n1`, since only a permuted state may be stored;
+- is temporal, or a composition of actions.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from contextlib import suppress
+from functools import cache
+
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.symmetry import Canonicalizer, permute
+from spectrace.core.tla.semantics.terms import TRUE, Kind, Level, Term, make, walk
+from spectrace.core.tla.semantics.values import LazySet
+
+CONSTANT_UNITS = 20_000  # of work, for the value of a constant
+
+
+class Conditions:
+    def __init__(self, evaluator: Evaluator) -> None:
+        self._evaluator = evaluator
+        self._primed = frozenset(evaluator.primed)
+        self._permutations = Canonicalizer(evaluator).permutations
+        self._relax = cache(self._relax_anew)
+        self.is_symmetric = cache(self._is_symmetric)
+
+    def make_predicate(self, route: Term) -> Term:
+        condition = self._relax(_drop_time(route), frozenset())
+        if condition.level is not Level.ACTION:
+            return condition
+        return make(Kind.ENABLED, condition, data=tuple(self._evaluator.primed))
+
+    def _relax_anew(self, term: Term, shared: frozenset[Term]) -> Term:
+        """A formula that the term implies. shared: the NEXT terms that other conjuncts mention."""
+        kind = term.kind
+        operands = term.operands
+        if term.level <= Level.STATE and kind is not Kind.ACTION and self._is_exact(term):
+            return term
+        if kind is Kind.ACTION:
+            return self._relax(operands[0], shared)
+        if kind is Kind.AND:
+            mentions = Counter(name for part in operands for name in part.free & self._primed)
+            shared |= {name for name, count in mentions.items() if count > 1}
+            parts = [self._relax(part, shared & part.free) for part in operands]
+            parts = [part for part in parts if part is not TRUE]
+            return make(kind, *parts) if parts else TRUE
+        if kind is Kind.OR:
+            parts = [self._relax(part, shared) for part in operands]
+            return TRUE if TRUE in parts else make(kind, *parts)
+        if kind in (Kind.IF, Kind.IMPLIES, Kind.EXISTS) and self._is_exact(operands[0]):
+            shared |= operands[0].free & self._primed
+            parts = [self._relax(part, shared) for part in operands[1:]]
+            if kind is not Kind.EXISTS and set(parts) == {TRUE}:
+                return TRUE
+            return make(kind, operands[0], *parts, data=term.data)
+        if kind is Kind.EQUAL and operands[0] in self._primed - shared:
+            return TRUE
+        return term if self._is_exact(term) else TRUE
+
+    def _is_exact(self, term: Term) -> bool:
+        if term.has_effects or term.level is Level.TEMPORAL or term.kind is Kind.COMPOSE:
+            return False
+        return self.is_symmetric(term)
+
+    def _is_symmetric(self, term: Term) -> bool:
+        """Does the SYMMETRY leave all constants in a term as they are?"""
+        if not self._permutations:
+            return True
+        if not (term.free or term.has_effects):
+            with suppress(EvaluationError, WorkLimitExceeded), Meter(CONSTANT_UNITS).running():
+                value = self._evaluator.evaluate(term)
+                if not isinstance(value, LazySet):
+                    return all(permute(value, each, {}) == value for each in self._permutations)
+        operands = list(term.operands)
+        if term.kind is Kind.CALL:
+            open_terms = [part for part in walk([term.data.body]) if part.free]
+            constants = [x for part in open_terms for x in part.operands if not x.free]
+            operands += [constant for constant in constants if constant.kind is not Kind.CALL]
+        return all(map(self.is_symmetric, operands))
+
+
+def _drop_time(route: Term) -> Term:
+    """A premise such as `[]<>P` needs P in some state. Of several such conjuncts, one is kept."""
+    if route.level is not Level.TEMPORAL:
+        return route
+    operands = route.operands
+    if route.kind is Kind.AND:
+        constants = [part for part in operands if part.level is Level.CONSTANT]
+        temporal = next(part for part in operands if part.level is Level.TEMPORAL)
+        return make(Kind.AND, *constants, _drop_time(temporal))
+    if route.kind in (Kind.ALWAYS, Kind.EVENTUALLY) and operands[0].level is not Level.ACTION:
+        return _drop_time(operands[0])
+    if route.kind in (Kind.OR, Kind.EXISTS):
+        return make(route.kind, *map(_drop_time, operands), data=route.data)
+    return TRUE

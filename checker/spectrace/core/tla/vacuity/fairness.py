@@ -1,0 +1,59 @@
+r"""Tells whether the fairness of a spec may rule out behaviours that `Next` allows.
+
+If it consists of WF and SF for actions of `Next`, every finite behaviour can be continued to a fair
+one: the spec is machine closed (Abadi and Lamport, 1991). Otherwise a temporal property may hold
+only because no fair behaviour is left, and a further search for cycles has to decide that.
+
+The test compares text, so that the usual spec does without this search. Two actions count as the
+same if they are written at one place, and have the same constants, variables and quantified sets.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator
+
+from spectrace.core.base.temporal import formulas
+from spectrace.core.tla.semantics.model import Model
+from spectrace.core.tla.semantics.terms import Kind, Term, location_stripper, walk
+
+
+def is_machine_closed(model: Model) -> bool:
+    strip = location_stripper()
+
+    def list_actions(term: Term, domains: dict[Term, Term]) -> Iterator[Hashable]:
+        if term.kind in (Kind.OR, Kind.ACTION):
+            for operand in term.operands if term.kind is Kind.OR else term.operands[:1]:
+                yield from list_actions(operand, domains)
+        elif term.kind is Kind.EXISTS:
+            yield from list_actions(term.operands[1], domains | {term.data: term.operands[0]})
+        else:
+            sets = [domain for name, domain in domains.items() if name in term.free]
+            leaves = (x for x in walk([term, *sets]) if not x.operands and x.kind is not Kind.BOUND)
+            yield term.location, tuple(each.kind for each in sets), tuple(map(strip, leaves))
+
+    def is_about_next(term: Term, domains: dict[Term, Term]) -> bool:
+        if term.kind is Kind.AND:
+            return all(is_about_next(operand, domains) for operand in term.operands)
+        if term.kind is Kind.FORALL:
+            return is_about_next(term.operands[1], domains | {term.data: term.operands[0]})
+        if term.kind not in (Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS):
+            return False
+        action = term.operands[1].operands[0]
+        # A further conjunct, as in PlusCal's `pc[self] # "idle" /\ P(self)`, only removes steps.
+        weaker = [action, *(action.operands if action.kind is Kind.AND else ())]
+        return any(steps.issuperset(list_actions(each, domains)) for each in weaker)
+
+    steps = set(list_actions(model.next, {})) if model.next and model.fairness else set()
+    return all(is_about_next(each.term, {}) for each in model.fairness)
+
+
+def drop_goal(formula: formulas.Formula) -> formulas.Formula:
+    """`P ~> FALSE` for `P ~> Q`, and FALSE for `<>Q`. If that holds, Q does not matter."""
+    match formula:
+        case formulas.And(operands):
+            return formulas.And(tuple(map(drop_goal, operands)))
+        case formulas.Always(body):
+            return formulas.Always(drop_goal(body))
+        case formulas.Or((formulas.Not(premise), goal)):
+            return formulas.implies(premise, drop_goal(goal))
+    return formulas.FALSE

@@ -1,0 +1,265 @@
+r"""Divides `Next` into branches, and finds the premises of a property.
+
+The *route* to a part is a formula that is true when the part is used:
+
+    formula                               part    route
+    \E n \in S : up[n] /\ (A \/ B)        B       \E n \in S : up[n] /\ B
+    IF full THEN Drop ELSE Put            Put     ~full /\ Put
+    \A n \in S : P(n) => Q(n)             Q(n)    \E n \in S : P(n)
+
+A part is a piece of text. If its definition is used in several places, its route is the disjunction
+of the routes through them, since a helper need not take each of its branches for each caller.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterator, Sequence
+from functools import cache
+
+from spectrace.core.base.fast_dataclass import dataclass, field, replace
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.routes import list_subactions
+from spectrace.core.tla.semantics.terms import (
+    FALSE,
+    TRUE,
+    Kind,
+    Level,
+    Location,
+    Term,
+    conjuncts,
+    make,
+    walk,
+    with_operands,
+)
+
+
+@dataclass(eq=False)
+class Part:
+    location: Location
+    parent: Term
+    """The disjunction, IF, implication or quantifier around it."""
+    uses: list[Term] = field(default_factory=list)
+    """What it stands for in each use of its definition."""
+    route: Term = FALSE
+
+
+class Parts(ABC):
+    """The parts of one formula. A subclass says which operands count as parts."""
+
+    def __init__(self, root: Term) -> None:
+        self.root = root
+        self._by_location: dict[Location, Part] = {}
+        self._routes_within = cache(self._find_routes)
+        for part, route in self._routes_within(root).items():
+            part.route = route
+
+    def list_outermost(self, terms: Sequence[Term]) -> list[Part]:
+        """The parts within some terms that are inside no other part there."""
+        parts = (
+            self._by_location[location]
+            for term in self.list_unconditional(terms)
+            for position in self.list_positions(term)
+            if (location := self._locate(term, position))
+        )
+        return list(dict.fromkeys(parts))
+
+    def list_unconditional(self, terms: Sequence[Term]) -> list[Term]:
+        """Some terms and their subformulas, down to the next parts."""
+        found: dict[Term, None] = {}
+        pending = list(reversed(terms))
+        while pending:
+            if (term := pending.pop()) not in found:
+                found[term] = None
+                positions = reversed(self.list_positions(term))
+                pending += [term.operands[n] for n in positions if not self._locate(term, n)]
+        return list(found)
+
+    def _find_routes(self, term: Term) -> dict[Part, Term]:
+        ways: dict[Part, list[Term]] = {}
+        for position in self.list_positions(term):
+            operand = term.operands[position]
+            routes = dict(self._routes_within(operand))
+            if location := self._locate(term, position):
+                part = self._by_location.setdefault(location, Part(location, term))
+                part.uses.append(operand)
+                routes[part] = self._end_route(operand)
+            for part, route in routes.items():
+                ways.setdefault(part, []).append(self._extend_route(term, position, route))
+        return {part: make(Kind.OR, *own) if own[1:] else own[0] for part, own in ways.items()}
+
+    @abstractmethod
+    def list_positions(self, term: Term) -> Sequence[int]:
+        """Those of the operands that may be parts, or contain some."""
+
+    @abstractmethod
+    def _locate(self, term: Term, position: int) -> Location | None:
+        """Where an operand is written, if it is a part."""
+
+    @abstractmethod
+    def _end_route(self, part: Term) -> Term:
+        """What must be true of a part itself for it to be used."""
+
+    @abstractmethod
+    def _extend_route(self, term: Term, position: int, route: Term) -> Term:
+        """The route from a term, given that from one of its operands."""
+
+
+class Branches(Parts):
+    """The disjuncts of `Next`, and the actions after THEN, ELSE, `->` and `=>`."""
+
+    def __init__(self, model: Model) -> None:
+        relation = model.mark_definitions()
+        # No route leads into these operators, so it is unknown which of their branches are taken.
+        opaque = [
+            term
+            for term in walk([relation])
+            if term.level is Level.ACTION and not self.list_positions(term)
+        ]
+        self._opaque = {x.location for x in walk(opaque) if x.location and x.level is Level.ACTION}
+        location = relation.location or model.actions[0].location
+        whole = replace(location, parts=(location,))
+        super().__init__(make(Kind.OR, relation, location=whole))
+
+    def list_positions(self, term: Term) -> Sequence[int]:
+        if term.level is not Level.ACTION:
+            return []
+        return [1] if term.kind is Kind.FORALL else [n for n, _ in list_subactions(term)]
+
+    def _locate(self, term: Term, position: int) -> Location | None:
+        operand = term.operands[position]
+        if term.kind not in (Kind.OR, Kind.IF, Kind.IMPLIES) or term.location in self._opaque:
+            return None
+        if operand.level is not Level.ACTION and operand.kind is not Kind.ACTION:
+            return None
+        if any(map(_is_failure, conjuncts(operand))):
+            return None
+        is_next_arm = operand.kind is Kind.IF and operand.location is term.location
+        # The syntax demands an ELSE, also where there is nothing to do.
+        if position == 2 and term.kind is Kind.IF and (is_next_arm or _does_nothing(operand)):
+            return None
+        return locate_operands(term)[position]
+
+    def _end_route(self, part: Term) -> Term:
+        return part
+
+    def _extend_route(self, term: Term, position: int, route: Term) -> Term:
+        operands = term.operands
+        if term.kind in (Kind.OR, Kind.ACTION):
+            return route
+        if term.kind in (Kind.IF, Kind.IMPLIES):
+            return _add_condition(term, position, route)
+        if term.kind is Kind.FORALL:
+            return make(Kind.AND, term, _for_some(term, route))
+        return with_operands(term, [*operands[:position], route, *operands[position + 1 :]])
+
+
+class Premises(Parts):
+    r"""The formulas after `=>`, `~>` and `\A` in the conjuncts of one property.
+
+    Those under a negation or in another premise are left out: they make a property stronger.
+    """
+
+    def __init__(self, model: Model, formulas: Sequence[Formula]) -> None:
+        terms = []
+        for formula in formulas:
+            if formula in model.action_properties:
+                terms.append(make(Kind.ALWAYS, _drop_stuttering(formula.term)))
+            elif formula in model.invariants:
+                terms.append(make(Kind.ALWAYS, formula.term))
+            else:
+                terms.append(formula.term)
+        super().__init__(make(Kind.AND, *terms))
+        later = [term for term in walk(terms) if term.kind in (Kind.ALWAYS, Kind.EVENTUALLY)]
+        self.initial = set(self._by_location.values()).difference(*map(self._routes_within, later))
+        """The parts that are about initial states, like Q in the property `P => <>Q`."""
+        self.initial -= {part for part in self.initial if part.route.level is not Level.STATE}
+        for part in self.initial:
+            part.route = make(Kind.AND, part.route, model.init or TRUE)
+
+    def list_positions(self, term: Term) -> Sequence[int]:
+        if term.kind in (Kind.OR, Kind.EXISTS) and term.level is Level.ACTION:
+            return []  # the actions of a refined spec, whose guards claim nothing
+        if term.kind in (Kind.AND, Kind.OR, Kind.ALWAYS, Kind.EVENTUALLY):
+            return range(len(term.operands))
+        if term.kind in (Kind.IMPLIES, Kind.IF, Kind.FORALL, Kind.EXISTS):
+            return range(1, len(term.operands))
+        return []
+
+    def _locate(self, term: Term, position: int) -> Location | None:
+        claim = term.operands[position]
+        if term.kind not in (Kind.IMPLIES, Kind.FORALL) or claim in (TRUE, FALSE):
+            return None  # `P => FALSE` says that P is never true
+        has_more_names = claim.kind is Kind.FORALL and claim.location is term.location
+        return None if has_more_names else term.location
+
+    def _end_route(self, part: Term) -> Term:
+        return TRUE
+
+    def _extend_route(self, term: Term, position: int, route: Term) -> Term:
+        if term.kind in (Kind.FORALL, Kind.EXISTS):
+            return _for_some(term, route)
+        if term.kind not in (Kind.IF, Kind.IMPLIES):
+            return route
+        # In `P => [](Q => R)`, Q may be true in another state than P.
+        is_later = route is not TRUE and term.level is Level.TEMPORAL
+        if is_later and term.operands[0].level is not Level.CONSTANT:
+            return route
+        return _add_condition(term, position, route)
+
+
+def locate_operands(term: Term) -> Sequence[Location | None]:
+    """Where each operand is written, before definitions were expanded, if that is known."""
+    location = term.location
+    places = (location.parts or location.arms) if location else ()
+    if term.kind is Kind.IF:  # a CASE has become nested terms with one location
+        count, rest = 1, term
+        while rest.kind is Kind.IF and rest.location is location:
+            count, rest = count + 2, rest.operands[2]
+        places = places[-count:][:3]
+    return places if len(places) == len(term.operands) else [None] * len(term.operands)
+
+
+def list_actions(term: Term) -> Iterator[Term]:
+    """The leaves of `Model.next` that are within a branch."""
+    if isinstance(term.data, Term) and term.kind is Kind.ACTION:
+        yield term.data
+    elif term.kind in (Kind.OR, Kind.EXISTS, Kind.ACTION):
+        for _, operand in list_subactions(term):
+            yield from list_actions(operand)
+
+
+def is_unchanged(term: Term) -> bool:
+    """Has it the form `x' = x`?"""
+    kinds = [term.kind, *(operand.kind for operand in term.operands)]
+    is_equation = kinds == [Kind.EQUAL, Kind.NEXT, Kind.VARIABLE]
+    return is_equation and term.operands[0].data is term.operands[1].data
+
+
+def _does_nothing(action: Term) -> bool:
+    return all(term is TRUE or is_unchanged(term) for term in conjuncts(action))
+
+
+def _is_failure(term: Term) -> bool:
+    """A branch with `Assert(FALSE, …)` is meant never to be taken."""
+    return term.data == "TLC!Assert" and term.operands[0] is FALSE
+
+
+def _drop_stuttering(step: Term) -> Term:
+    """A for `[A]_v`, also below quantifiers."""
+    if step.kind is Kind.FORALL:
+        return with_operands(step, [step.operands[0], _drop_stuttering(step.operands[1])])
+    return step.operands[0]
+
+
+def _for_some(quantifier: Term, body: Term) -> Term:
+    domain = quantifier.operands[0]
+    return make(Kind.EXISTS, domain, body, data=quantifier.data, location=quantifier.location)
+
+
+def _add_condition(term: Term, position: int, route: Term) -> Term:
+    """The route through a branch of an IF, or through the right side of an implication."""
+    condition = term.operands[0] if position == 1 else make(Kind.NOT, term.operands[0])
+    written = locate_operands(term)[0]
+    location = written and replace(written, parts=(written, written))
+    return make(Kind.AND, condition, route, location=location)

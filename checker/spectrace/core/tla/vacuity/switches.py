@@ -1,0 +1,166 @@
+r"""Finds the constant that switches off a part of a model, which is known to be unused.
+
+A route is switched off if each of its ways has a false condition of one of these kinds:
+
+1. It depends only on constants: `Lossy`, `Mode = "fast"`, `n \in Faulty`, `\E n \in Faulty`.
+2. It tests a budget that is spent from the start: `crashes < MaxCrashes`, or `left > 0` after
+   `left = MaxCrashes` in the initial predicate.
+3. It waits for an action that is switched off: it reads a variable that only such an action
+   changes, as in `~up[n]`, or expects a value that only such an action writes, as in
+   `role[n] = "crashed"`.
+
+A threshold that is never reached, such as `votes >= Quorum`, is no switch. It may be the bug.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.terms import Kind, Level, Location, Term, conjuncts, make, walk
+from spectrace.core.tla.semantics.values import Value, boolean
+from spectrace.core.tla.vacuity.parts import is_unchanged, locate_operands
+
+ROUTE_UNITS = 50_000  # of work, for one route
+_ORDERS = {"Naturals!<": 1, "Naturals!<=": 1, "Naturals!>": 0, "Naturals!>=": 0}  # the greater side
+_LABELS = (Kind.STRING, Kind.MODEL_VALUE)
+
+Values = dict[Term, Value]
+
+
+class Switches:
+    """taken: the conjuncts of `Next` that some step may have satisfied."""
+
+    def __init__(self, evaluator: Evaluator, taken: Iterable[Term]) -> None:
+        self._evaluator = evaluator
+        init = evaluator.model.init
+        assert init
+        self._written = {*_list_written(taken), *(x for x in walk([init]) if x.kind in _LABELS)}
+        self._causes: dict[Term, str] = {}  # the switch for what only unused actions write
+        self._fixed: Values = {}  # the variables that keep their only initial value
+        self._budgets: set[Term] = set()  # those of them that a constant initialises
+        for term in conjuncts(init):
+            if term.kind is Kind.EQUAL and term.operands[0].kind is Kind.VARIABLE:
+                with suppress(WorkLimitExceeded), Meter(ROUTE_UNITS).running():
+                    self._read_initial_value(term)
+
+    def _read_initial_value(self, equation: Term) -> None:
+        variable, term = equation.operands
+        if variable not in self._written and (value := self._evaluate(term, {})) is not None:
+            self._fixed[variable] = value
+            if equation.location and self._names_constant(equation.location.text.split("|->")[-1]):
+                self._budgets.add(variable)
+
+    def find(self, route: Term) -> str | None:
+        """The text of the condition that switches a route off."""
+        with suppress(EvaluationError, WorkLimitExceeded), Meter(ROUTE_UNITS).running():
+            return self._refute(route, True, None, self._fixed)
+        return None
+
+    def switch_off(self, actions: Iterable[Term], switch: str) -> None:
+        """Notes that these are switched off, so that `find` also explains what waits for them."""
+        for name in _list_written(walk(actions)):
+            if name not in self._written:
+                self._causes.setdefault(name, switch)
+
+    def _refute(self, term: Term, wanted: bool, at: Location | None, values: Values) -> str | None:
+        """The switch that keeps a formula from having the wanted value. at: where it is written."""
+        kind = term.kind
+        operands = term.operands
+        if kind in (Kind.NOT, Kind.ACTION, Kind.ENABLED) and (wanted or kind is Kind.NOT):
+            return self._refute(operands[0], wanted != (kind is Kind.NOT), at, values)
+        if kind in (Kind.AND, Kind.OR):
+            pairs = zip(operands, locate_operands(term), strict=True)
+            found = (self._refute(part, wanted, place, values) for part, place in pairs)
+            needs_all = wanted == (kind is Kind.AND)
+            return next(filter(None, found), None) if needs_all else _refute_all(found)
+        if kind is (Kind.EXISTS if wanted else Kind.FORALL):
+            return self._refute_quantifier(term, wanted, values)
+        if kind is Kind.IF and term.free:
+            place = locate_operands(term)[0]
+            return _refute_all(
+                self._refute(operands[0], is_then, place, values)
+                or ("" if branch.data is (not wanted) else self._refute(branch, wanted, at, values))
+                for is_then, branch in ((True, operands[1]), (False, operands[2]))
+            )
+        location = term.location or at
+        return self._refute_atom(term, wanted, location.text if location else "", values)
+
+    def _refute_quantifier(self, term: Term, wanted: bool, values: Values) -> str | None:
+        domain, body = term.operands
+        if switch := self._refute(body, wanted, None, values):
+            return switch
+        if (value := self._evaluate(domain, values)) is None:
+            return self._refute_filter(domain, values)
+        if elements := list(self._evaluator.elements(value)):
+            cases = (values | {term.data: element} for element in elements)
+            return _refute_all(self._refute(body, wanted, None, case) for case in cases)
+        return self._explain(domain, term.location.text.split(":")[0] if term.location else "")
+
+    def _refute_filter(self, domain: Term, values: Values) -> str | None:
+        is_filter = domain.kind is Kind.FILTER
+        return self._refute_quantifier(domain, True, values) if is_filter else None
+
+    def _refute_atom(self, term: Term, wanted: bool, text: str, values: Values) -> str | None:
+        is_refuted = self._evaluate(term, values) is boolean(not wanted)
+        if term.kind is Kind.BUILTIN and term.data in _ORDERS:
+            limit = term.operands[_ORDERS[term.data] == wanted]
+            is_zero = self._evaluate(limit, values) == 0
+            is_setting = limit.level is Level.CONSTANT and self._names_constant(text)
+            is_strict = term.data.endswith("=") != wanted
+            if is_setting and (is_refuted or (is_zero and is_strict)):
+                return text
+            if is_refuted and is_zero and limit.free & self._budgets:
+                return text
+        if is_refuted:
+            return self._explain(term, text)
+        if wanted and term.kind in (Kind.EQUAL, Kind.IN) and term.level < Level.ACTION:
+            records = [side for side in term.operands if side.kind in (Kind.RECORD, Kind.TUPLE)]
+            expected = [*term.operands, *(part for side in records for part in side.operands)]
+            return self._find_cause(part for part in expected if part.kind in _LABELS)
+        return None
+
+    def _explain(self, term: Term, text: str) -> str | None:
+        """The switch for a false condition or an empty set."""
+        if term.level is not Level.CONSTANT:
+            return self._find_cause(name for name in self._fixed if name in term.free)
+        is_flag = term.kind is Kind.BOOLEAN and text not in ("TRUE", "FALSE", "")  # a parameter
+        return text.strip() if is_flag or self._names_constant(text) else None
+
+    def _find_cause(self, names: Iterable[Term]) -> str | None:
+        return next((self._causes[name] for name in names if name in self._causes), None)
+
+    def _names_constant(self, text: str) -> bool:
+        words = re.findall(r'"[^"]*"|\w+', text)
+        return not self._evaluator.model.constant_names.isdisjoint(words)
+
+    def _evaluate(self, term: Term, values: Values) -> Value | None:
+        if term.free <= values.keys() and not term.has_effects and term.level <= Level.STATE:
+            with suppress(EvaluationError):
+                return self._evaluator.evaluate(term, bound=values)
+        return None
+
+
+def _refute_all(switches: Iterable[str | None]) -> str | None:
+    """The first switch, unless a case has None. A case that is plainly false has the empty text."""
+    first = None
+    for switch in switches:
+        if switch is None:
+            return None
+        first = first or switch
+    return first
+
+
+def _list_written(terms: Iterable[Term]) -> Iterator[Term]:
+    """The variables that some formulas change, and the strings and model values that they write."""
+    for term in terms:
+        if term.kind is Kind.EXISTS and term.level is Level.ACTION:
+            yield from (part for part in walk(term.operands[:1]) if part.kind in _LABELS)
+        is_atom = term.kind in (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ, Kind.CALL, Kind.COMPOSE)
+        if is_atom and term.level is Level.ACTION and not is_unchanged(term):
+            yield from (make(Kind.VARIABLE, data=x.data) for x in term.free if x.kind is Kind.NEXT)
+            yield from (part for part in walk([term]) if part.kind in _LABELS)
