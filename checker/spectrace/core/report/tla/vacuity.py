@@ -111,7 +111,7 @@ class VacuityReport:
         entry = describe_untaken(subject, f"{location.source.name}:{line}", self._result, False)
         if action:
             return entry, name
-        branch = f"the branch `{truncate(location.text, MAX_QUOTE)}`"
+        branch = f"the branch `{_quote(location)}`"
         if label:
             is_else = part.parent.kind is Kind.IF and part.parent.operands[2] in part.uses
             branch = "the case that its condition is false" if is_else else "this branch"
@@ -134,8 +134,8 @@ class VacuityReport:
         for part in (part for part in is_used if not is_used[part]):
             location = part.location
             is_set = part.parent.kind is Kind.FORALL
-            text = location.arms[0].text if location.arms else location.text.split(":")[0].strip()
-            condition = f"the {'set of' if is_set else 'premise'} `{truncate(text, MAX_QUOTE)}`"
+            text = _quote(location.arms[0]) if location.arms else _quote(location).split(":")[0]
+            condition = f"the {'set of' if is_set else 'premise'} `{text.strip()}`"
             entry = describe_vacuous(
                 name,
                 location.place,
@@ -146,7 +146,8 @@ class VacuityReport:
                 is_initial=part in premises.initial,
             )
             if switch := self._switches.find(part.route):
-                reason = f"{condition} is switched off by `{switch}`"
+                cause = "a constant" if switch == text.strip() else f"`{switch}`"
+                reason = f"{condition} is switched off by {cause}"
                 entry = replace(entry, reason=reason, intended=True)
             yield entry
 
@@ -161,6 +162,17 @@ def describe_unfair(formula: Formula, is_whole: bool, has_fair: bool, model: Mod
     reason = f"holds vacuously{'' if is_whole else ' in part'}: {cause}"
     remedy = "see that each step of a fair action is a step of the next-state action"
     return NotChecked(Unchecked.PROPERTY, formula.name, reason, remedy, formula.location.place)
+
+
+def _quote(location: Location) -> str:
+    """The start of a formula on one line, without its first bullet and the comments after lines."""
+    location = location.generated or location
+    span = location.span
+    lines = list(location.source.lines[span.line - 1 : span.end_line])
+    lines[-1] = lines[-1][: span.end_column - 1]
+    lines[0] = lines[0][span.column - 1 :]
+    words = [word for line in lines for word in line.partition("\\*")[0].split()]
+    return truncate(" ".join(words).removeprefix("/\\ "), MAX_QUOTE)
 
 
 def _is_only_claim(premises: Premises, part: Part) -> bool:

@@ -9,19 +9,23 @@ from spectrace.core.spec.lower.check_elimination import KnownFacts
 from spectrace.core.spec.typed.antecedents import Antecedent
 from spectrace.core.spec.typed.instance import Instance, Transition
 from spectrace.core.spec.typed.ir import (
-    Assign,
     Expr,
     ForAll,
     If,
     IfStmt,
     Param,
-    Read,
     Require,
     Send,
     Stmt,
 )
 from spectrace.core.spec.typed.operators.table import apply
-from spectrace.core.spec.typed.traversal import conjuncts, parts, statements
+from spectrace.core.spec.typed.traversal import (
+    assigned_variables,
+    conjuncts,
+    parts,
+    reads,
+    statements,
+)
 
 Conditions = Mapping[Span | None, Expr]  # the conditions of a model, by source span
 
@@ -84,12 +88,11 @@ def find_premise_params(
         return params
     writers: dict[str, list[tuple[str, ...]]] = {}
     for action in instance.actions:
-        for s in statements(action.body):
-            if isinstance(s, Assign):
-                writers.setdefault(s.var, []).append(off.get(action.name, ()))
-    for e in _walk(antecedent.condition):
-        if isinstance(e, Read) and e.var in writers and all(writers[e.var]):
-            return writers[e.var][0]
+        for variable in assigned_variables(action.body):
+            writers.setdefault(variable, []).append(off.get(action.name, ()))
+    for variable in sorted(reads(antecedent.condition)):
+        if variable in writers and all(writers[variable]):
+            return writers[variable][0]
     return ()
 
 

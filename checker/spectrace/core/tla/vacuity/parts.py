@@ -190,6 +190,8 @@ class Premises(Parts):
         claim = term.operands[position]
         if term.kind not in (Kind.IMPLIES, Kind.FORALL) or claim in (TRUE, FALSE):
             return None  # `P => FALSE` says that P is never true
+        if term.level is Level.CONSTANT:
+            return None  # it claims nothing about states
         has_more_names = claim.kind is Kind.FORALL and claim.location is term.location
         return None if has_more_names else term.location
 

@@ -108,9 +108,11 @@ class Switches:
     def _refute_atom(self, term: Term, wanted: bool, text: str, values: Values) -> str | None:
         is_refuted = self._evaluate(term, values) is boolean(not wanted)
         if term.kind is Kind.BUILTIN and term.data in _ORDERS:
-            limit = term.operands[_ORDERS[term.data] == wanted]
+            side = -1 if _ORDERS[term.data] == wanted else 0
+            limit = term.operands[side]
+            written = re.split(r"(?<!<)<(?!<)|(?<![->:])>(?!>)|\\[lg]eq|[≤≥]", text)[side]
             is_zero = self._evaluate(limit, values) == 0
-            is_setting = limit.level is Level.CONSTANT and self._names_constant(text)
+            is_setting = limit.level is Level.CONSTANT and self._names_constant(written)
             is_strict = term.data.endswith("=") != wanted
             if is_setting and (is_refuted or (is_zero and is_strict)):
                 return text

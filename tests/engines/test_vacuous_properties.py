@@ -1,0 +1,60 @@
+"""The properties of a `.spec` that could not have failed. tla/test_tla_vacuity.py has TLA+."""
+
+from __future__ import annotations
+
+import pytest
+
+import spectrace
+
+DIAL = """spec Dial
+param spare: int = 0
+var x: 0..7 = 0
+var seen: set[0..7] = {}
+var broken: bool = false
+fair action Turn
+    x := (x + 1) % 3
+    seen -= {x}
+action Break
+    require spare > 0
+    broken := true
+"""
+PROPERTIES = """
+def small(n: int): bool = x == n implies x < 2
+invariant Partly: x < 3 and (x == 1 implies (x == 2 implies broken))
+invariant Empty: forall a in seen. a > x implies broken
+invariant Budget: x < spare implies broken
+invariant Waits: broken implies x == 0
+step Late: x == 6 and x' == 0 implies broken
+liveness Untriggered: forall n in 5..6. x == n leads_to broken
+liveness Nested: always (x == 6 implies always broken)
+
+invariant Helper: small(1) and small(6)
+invariant Denial: x == 6 implies false
+step Wraps: x' < x implies x == 2
+liveness Triggered: forall n in 2..6. x == n leads_to x == 0
+liveness Later: x == 1 leads_to (x == 2 implies not broken)
+"""
+
+
+def test_antecedents(tmp_path):
+    path = tmp_path / "dial.spec"
+    path.write_text(DIAL + PROPERTIES)
+    result = spectrace.check(path)
+    assert result.verdict.value == "holds"
+    assert {x.subject: x.reason for x in result.not_checked if x.kind == "property"} == {
+        "Partly": "holds vacuously in part: the left side of its `implies` is never true",
+        "Empty": "holds vacuously: the set of its `forall` is always empty",
+        "Budget": "the left side of its `implies` is switched off by spare",
+        "Waits": "the left side of its `implies` is switched off by spare",
+        "Late": "holds vacuously: the left side of its `implies` is never true",
+        "Untriggered": "holds vacuously: the left side of its `leads_to` is never true",
+        "Nested": "holds vacuously: the left side of its `implies` is never true",
+    }
+
+
+@pytest.mark.parametrize("deadlock", [False, True])
+def test_a_check_without_properties(tmp_path, deadlock):
+    path = tmp_path / "dial.spec"
+    path.write_text(DIAL)
+    entries = spectrace.check(path, deadlock=deadlock).not_checked
+    assert [x.subject for x in entries if not x.intended] == ([] if deadlock else ["property"])

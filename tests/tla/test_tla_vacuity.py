@@ -1,0 +1,325 @@
+"""The branches of `Next` that never happen, and the properties that could not have failed."""
+
+from __future__ import annotations
+
+import random
+from contextlib import ExitStack
+from unittest import mock
+
+import pytest
+from fuzz.thresholds import THREADS, lowered
+from test_tla_disk import Cramped
+from tiers import chunks
+from tla_text import module_text
+
+import spectrace
+from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.core.base.source import Source
+from spectrace.core.checking.tla import vacuity
+from spectrace.core.engines.native.searching import memory_levels
+from spectrace.core.engines.native.tla import run, witnesses
+from spectrace.core.engines.native.tla.search import TlaMemorySearch
+from spectrace.core.tla.pluscal.translate import translate
+
+DIAL = r"""CONSTANTS Off, Zero, Nobody, Many
+VARIABLES x, y
+vars == <<x, y>>
+ASSUME <<Off, Zero, Nobody, Many>> # <<>>
+Init == x = 0 /\ y = Zero
+Turn == x' = (x + 1) % 3 /\ y' = y
+Jump(n) == x = n /\ x' = 0 /\ y' = y
+"""
+CONSTANTS = "CONSTANTS Off = FALSE Zero = 0 Nobody = {} Many = 9 "
+STEPS = "INIT Init NEXT Next "
+ENGINES = ["python", pytest.param("compiled", marks=pytest.mark.slow)]
+
+
+@pytest.fixture
+def check(tmp_path, monkeypatch):
+    monkeypatch.setattr(vacuity, "SAMPLE_UNITS", 0)  # so that machine code seeks every witness
+
+    def check(body, config, engine="python", **options):
+        (tmp_path / "Test.tla").write_text(module_text(body))
+        (tmp_path / "Test.cfg").write_text(config)
+        result = spectrace.check(tmp_path / "Test.tla", engine=engine, **options)
+        assert not result.internal_errors
+        return result
+
+    return check
+
+
+def list_entries(result):
+    """Their subjects; those that are intended in parentheses."""
+    assert result.verdict.value == "holds"
+    entries = [each for each in result.not_checked if each.kind not in ("states", "deadlock")]
+    return [f"({each.subject})" if each.intended else each.subject for each in entries]
+
+
+BRANCHES = {
+    r"x < 9 /\ (Turn \/ Jump(7))": ["Jump"],
+    r"Turn \/ \E m, n \in 5..6 : m # n /\ Jump(n)": ["Jump"],
+    r"IF x > 5 THEN Jump(x) ELSE Turn": ["Jump"],
+    r"LET Idle == x = 4 /\ UNCHANGED vars IN x < 9 /\ (Idle \/ Turn)": ["Idle"],
+    r"CASE x < 3 -> Turn [] x = 3 -> Jump(3) [] OTHER -> x' = 1": ["Jump", "Next at line 10"],
+    r"Turn \/ Jump(1) \/ Jump(7)": ["Next at line 10"],
+    r"Turn \/ (x' = x + 1 /\ UNCHANGED vars)": ["Next at line 10"],
+    r"(Turn \/ Jump(1)) /\ x' # x - 1": ["Jump"],
+    r"Turn /\ \A n \in 1..2 : IF x = n + 5 THEN x' > n ELSE x' < 9": ["Next at line 10"],
+    r"LET Go(n) == IF x < n THEN Turn ELSE Jump(x) IN Go(9) \/ Go(-1)": [],
+    r"IF x < 9 THEN Turn ELSE UNCHANGED vars": [],
+    r"IF x < 9 THEN Turn ELSE Assert(FALSE, 0) /\ Jump(0)": [],
+    r'x < 9 /\ (Turn \/ (TLCGet("level") = 2 /\ Jump(1)))': [],
+    r"LET Go(n) == Turn \/ Jump(n) IN Go(7) \/ (Turn \cdot Go(1))": [],
+    r"IF Off THEN Jump(1) ELSE Turn": ["(Jump)"],
+    r"Turn \/ \E n \in Nobody : Jump(n)": ["(Jump)"],
+    r"Turn \/ \E n \in 0..2 : n \in Nobody /\ Jump(n)": ["(Jump)"],
+    r"Turn \/ (x < Zero /\ Jump(1))": ["(Jump)"],
+    r"Turn \/ (y + 1 <= Zero /\ Jump(1))": ["(Jump)"],
+    r"Turn \/ (y > 0 /\ Jump(1))": ["(Jump)"],
+    r"Turn \/ (y = 1 /\ Jump(1)) \/ (Off /\ y' = 1 /\ x' = x)": ["(Jump)", "(Next at line 10)"],
+    r"Turn \/ (y >= Many /\ Jump(1))": ["Jump"],
+    r"Turn \/ (Many - x < 0 /\ Jump(1))": ["Jump"],
+    r"Turn \/ ((Off \/ x = 7) /\ Jump(x))": ["Jump"],
+}
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize("relation", BRANCHES)
+def test_branches(check, relation, engine):
+    result = check(f"{DIAL}Next == {relation}", CONSTANTS + STEPS, engine)
+    assert list_entries(result) == BRANCHES[relation]
+
+
+def test_the_name_of_a_definition_declares_its_branches(check):
+    config = CONSTANTS + STEPS + "\n\\* not_checked: Next"
+    result = check(DIAL + r"Next == Turn \/ Jump(1) \/ Jump(7)", config)
+    assert list_entries(result) == ["(Next at line 10)"]
+
+
+CLAIMS = {
+    r"[](x = 7 => y = 1)": "vacuously: the premise `x = 7` is never true",
+    r"[](y = 0 /\ (x = 1 => (x = 2 => y = 1)))": "in part: the premise `x = 2` is never true",
+    r"[](\A m \in 1..2, n \in 1..y : m = n => x = 9)": r"`\A m \in 1..2, n \in 1..y` is always",
+    r"\A n \in 5..6 : x = n ~> y = 1": "`x = n` is never true",
+    r"[][x' = x + 2 => y' = 1]_vars": "`x' = x + 2` is never true",
+    r"x = 1 => <>(y = 1)": "not true in any initial state",
+    r"<>(x = 7) => <>(y = 1)": "is never true",
+    r"[](Off /\ x = 1 => y = 1)": "switched off by `Off`",
+    r"[](\A n \in Nobody : x = n)": "switched off by a constant",
+    r"[][x' = x - 2 => y' = 0]_vars": None,
+    r"\A n \in 2..6 : x = n ~> x = 0": None,
+    r"[](x = 1 => [](x = 2 => y = 0))": None,
+    r"<>(x = 1) /\ <>(x = 2) => <>(y = 0)": None,
+    r"[](x = 7 => FALSE)": None,
+    r"[]((x = 7 => y = 1) => y = 0)": None,
+    r"[](y = 0 \/ (1 \div y = 1 => x = 1))": None,
+}
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize("claim", CLAIMS)
+def test_premises(check, claim, engine):
+    body = rf"{DIAL}Spec == Init /\ [][Turn]_vars /\ WF_vars(Turn) Claim == {claim}"
+    result = check(body, CONSTANTS + "SPECIFICATION Spec PROPERTY Claim", engine)
+    assert len(list_entries(result)) == bool(CLAIMS[claim])
+    assert all(CLAIMS[claim] in entry.reason for entry in result.not_checked)
+
+
+@pytest.mark.parametrize("engine", ["native", ENGINES[1]])
+@pytest.mark.parametrize(
+    ("fairness", "claim", "reason"),
+    [
+        (r"WF_vars(Turn) /\ SF_vars(Jump(1))", "<>(y = 1)", "no behaviour is fair"),
+        (r"WF_vars(Turn) /\ \A n \in 1..2 : SF_vars(Jump(n))", "<>(y = 1)", "no behaviour is fair"),
+        (r"<>[](x = 0) /\ [](x = 1 => <>(y = 1))", "x = 2 ~> y = 2", "no fair behaviour triggers"),
+        (r"WF_vars(Turn) /\ WF_vars(Jump(1))", "<>(x = 2)", None),
+    ],
+)
+def test_fairness_that_excludes_behaviours(check, fairness, claim, reason, engine):
+    body = rf"{DIAL}Spec == Init /\ [][Turn \/ Jump(2)]_vars /\ ({fairness}) Claim == {claim}"
+    result = check(body, CONSTANTS + "SPECIFICATION Spec PROPERTY Claim", engine)
+    assert list_entries(result) == ["Claim"] * bool(reason)
+    assert all(reason in entry.reason for entry in result.not_checked)
+
+
+@pytest.mark.parametrize(("guard", "entries"), [("TRUE", ["property"]), ("Assert(x < 3, 0)", [])])
+def test_a_check_without_properties(check, guard, entries):
+    result = check(rf"{DIAL}Next == {guard} /\ Turn", CONSTANTS + STEPS, deadlock=False)
+    assert list_entries(result) == entries
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_a_part_that_only_a_permuted_state_uses(check, engine):
+    body = r"""CONSTANTS a, b VARIABLE held
+    Init == held = {}
+    FreeA == a \in held /\ held' = {}
+    FreeB == b \in held /\ held' = {}
+    Both == held = {a, b} /\ held' = {}
+    Next == FreeA \/ FreeB \/ Both \/ \E n \in {a, b} : held' = {n}
+    One == (a \in held => b \notin held) /\ (b \in held => a \notin held)
+    Swaps == Permutations({a, b})"""
+    result = check(body, STEPS + "CONSTANTS a = a b = b SYMMETRY Swaps INVARIANT One", engine)
+    assert list_entries(result) == ["Both"]
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_witnesses_have_no_effects(check, engine):
+    body = r"""ASSUME TLCSet(1, 0)
+    Next == PrintT(x) /\ TLCSet(1, TLCGet(1) + 1) /\ (Turn \/ Jump(7))
+    Counted == TLCGet(1) = 3"""
+    result = check(DIAL + body, CONSTANTS + STEPS + "POSTCONDITION Counted", engine)
+    assert (list_entries(result), list(result.printed)) == (["Jump"], ["0", "1", "2"])
+
+
+def test_a_limit_keeps_the_verdict(check):
+    with mock.patch.object(vacuity, "_has_witness", side_effect=TimeLimitExceeded):
+        result = check(DIAL + r"Next == x < 9 /\ (Turn \/ Jump(7))", CONSTANTS + STEPS)
+    assert list_entries(result) == ["vacuity"]
+
+
+ALGORITHM = r"""(* --algorithm Test {
+variable n = 0;
+{ count: while (n < 2 \/ n = 9) {
+    either { n := n + 1 }
+    or { await n = 5; n := 0 } };
+  look: if (n = 7) {
+      n := 1;
+      never: n := 2 } } } *)
+"""
+
+
+@pytest.mark.parametrize("is_in_file", [False, True])
+def test_pluscal_gives_labels_and_lines_of_the_algorithm(check, is_in_file):
+    text = translate(Source("Test.tla", module_text(ALGORITHM))).text
+    body = ALGORITHM + f"\\* BEGIN TRANSLATION\n{text}\\* END TRANSLATION" * is_in_file
+    entries = check(body, "SPECIFICATION Spec").not_checked
+    lines = {entry.subject: entry.place.rpartition(":")[2] for entry in entries}
+    assert lines == {"count at line 7": "7", "look at line 9": "9", "never": "10"}
+
+
+@pytest.mark.parametrize(
+    ("instances", "reason"),
+    [
+        ("I == INSTANCE Outer WITH M <- Many", None),
+        ("I(k) == INSTANCE Inner WITH N <- 1", None),
+        ("I == INSTANCE Inner WITH N <- 1 J == INSTANCE Outer WITH M <- 1", "is false"),
+        ("I(k) == INSTANCE Inner WITH N <- k", "not evaluated"),
+        ("I == INSTANCE Inner WITH N <- Print(1, 1)", "not evaluated"),
+    ],
+)
+def test_assumptions_of_instances(check, tmp_path, instances, reason):
+    modules = {
+        "Inner": "CONSTANT N ASSUME N > 0",
+        "Outer": "CONSTANT M INSTANCE Inner WITH N <- M-1",
+    }
+    for name, body in modules.items():
+        (tmp_path / f"{name}.tla").write_text(module_text(body).replace("Test", name))
+    result = check(DIAL + instances, CONSTANTS + "INIT Init NEXT Turn")
+    assert list_entries(result) == ["Inner!ASSUME"] * bool(reason)
+    assert all(reason in entry.reason for entry in result.not_checked)
+
+
+def test_counts_if_memory_ends_the_loading_of_a_saved_search(check, tmp_path, monkeypatch):
+    model = DIAL + r"Next == x' = x + 1 /\ y' \in 0..1", CONSTANTS + STEPS, "compiled"
+    saved = check(*model, save=tmp_path / "saved", max_depth=20)
+    monkeypatch.setattr(memory_levels, "RESTORE_CHUNK", 8)
+    monkeypatch.setattr(
+        TlaMemorySearch, "_halt_reason", lambda self: "memory" if self.partition.count else None
+    )
+    resumed = check(*model, resume=tmp_path / "saved", disk=False)
+    assert resumed.stopped_by == "memory"
+    for count in ("distinct_states", "generated_states", "depth"):
+        assert getattr(resumed, count) == getattr(saved, count)
+
+
+class RandomModel:
+    """Random actions on `x`, as text and as functions that list steps with the names they use."""
+
+    def __init__(self, rng):
+        self.rng = rng
+        self.definitions = []
+        self.parents = {}
+
+    def draw_condition(self):
+        values = set(self.rng.sample(range(16), self.rng.choice([1, 4, 10])))
+        return rf"x + k \in {values}", lambda x, k: x + k in values
+
+    def draw_action(self, depth, parent):
+        name = f"A{len(self.parents)}"
+        self.parents[name] = parent
+        text, steps = self.draw_body(depth, name)
+        self.definitions.append(f"{name}(k) == {text}")
+        return f"{name}(k)", lambda x, k: [(to, {name, *used}) for to, used in steps(x, k)]
+
+    def draw_body(self, depth, name):
+        guard, test = self.draw_condition()
+        n = self.rng.randrange(12)
+        if not depth:
+            return rf"{guard} /\ x' = {n}", lambda x, k: [(n, ())] * test(x, k)
+        a, first = self.draw_action(depth - 1, name)
+        b, second = self.draw_action(self.rng.randrange(depth), name)
+
+        def either(x, k):
+            return first(x, k) + second(x, k)
+
+        def choose(x, k):
+            return (first if test(x, k) else second)(x, k)
+
+        forms = {
+            rf"{guard} /\ ({a} \/ {b})": lambda x, k: either(x, k) * test(x, k),
+            rf"({a} \/ {b}) /\ x' > x": lambda x, k: [s for s in either(x, k) if s[0] > x],
+            rf"\E j \in 0..x % 3 : {a} \/ {b}".replace("(k)", "(j)"): lambda x, _: [
+                step for j in range(x % 3 + 1) for step in either(x, j)
+            ],
+            f"IF {guard} THEN {a} ELSE {b}": choose,
+            f"LET c == {guard} IN CASE c -> {a} [] ~c -> {b}": choose,
+        }
+        return self.rng.choice(list(forms.items()))
+
+
+MODES = ["python", "native", "threads", "disk", "resume", "depth_first"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(8))
+@pytest.mark.parametrize("mode", MODES)
+def test_random_models_against_brute_force(check, tmp_path, monkeypatch, mode, chunk):
+    monkeypatch.setattr(witnesses, "MIN_SAMPLE", 1)
+    for seed in range(6):
+        rng = random.Random(f"{mode} {chunk} {seed}")
+        model = RandomModel(rng)
+        call, steps = model.draw_action(3, None)
+        premises = {f"P{n}": model.draw_condition() for n in range(4)}
+        bound = rng.choice([8, 99])
+        reached, used = [0, 1, 2], {None}
+        for x in reached:
+            for target, names in steps(x, 0):
+                used |= names
+                if target < bound and target not in reached:
+                    reached.append(target)
+        expected = {name for name, parent in model.parents.items() if parent in used} - used
+        expected |= {p for p, (_, test) in premises.items() if not any(test(x, 1) for x in reached)}
+        lines = [
+            "CONSTANT Node VARIABLES x, load",
+            *model.definitions,
+            *(rf"{p} == \A k \in {{1}} : {text} => x < 12" for p, (text, _) in premises.items()),
+            r"Init == x \in 0..2 /\ load = [n \in Node |-> 0]",
+            r"Work == \E n \in Node : load' = [load EXCEPT ![n] = (@ + 1) % 6] /\ x' = x",
+            rf"Next == Work \/ ({call.replace('k', '0')} /\ UNCHANGED load)",
+            f"Bound == x < {bound} Swaps == Permutations(Node) View == <<x + 1, load>>",
+        ]
+        config = f"{STEPS} CONSTANT Node = {{a, b}} CONSTRAINT Bound INVARIANT {' '.join(premises)}"
+        config += rng.choice(["", " SYMMETRY Swaps"]) + rng.choice(["", " VIEW View"])
+        arguments = "\n".join(lines), config, mode if mode in MODES[:2] else "compiled"
+        options = {"threads": 1, "depth_first": mode == "depth_first"}
+        with ExitStack() as stack:
+            if mode == "threads":
+                stack.enter_context(lowered(THREADS))
+                options["threads"] = 3
+            if mode == "disk":
+                stack.enter_context(mock.patch.object(run, "TlaExploration", Cramped))
+                options["disk"] = tmp_path / str(seed)
+            if mode == "resume":
+                options["resume"] = tmp_path / str(seed)
+                check(*arguments, save=options["resume"], max_depth=8)
+            assert set(list_entries(check(*arguments, **options))) == expected, arguments
