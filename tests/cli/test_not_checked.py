@@ -84,7 +84,11 @@ def test_the_item_of_an_instance_is_formatted(cli: Command, tmp_path: Path) -> N
             [("states", "states", True), ("action", "Back", False)],
         ),
         ("N = 2 _PERIODIC No", "No == FALSE", [("configuration", "No", True)]),
-        ("N = 2 CHECK_DEADLOCK FALSE", "", [("deadlock", "deadlock", True)]),
+        (
+            "N = 2 CHECK_DEADLOCK FALSE",
+            "",
+            [("property", "property", False), ("deadlock", "deadlock", True)],
+        ),
     ],
 )
 def test_a_configuration(config: str, body: str, entries: list) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 import spectrace
 
-DIAL = """spec Dial
+DIAL = """protocol dial
 param spare: int = 0
 var x: 0..7 = 0
 var seen: set[0..7] = {}
@@ -19,7 +19,7 @@ action Break
     broken := true
 """
 PROPERTIES = """
-def small(n: int): bool = x == n implies x < 2
+def small(n: 0..7) = x == n implies x < 2
 invariant Partly: x < 3 and (x == 1 implies (x == 2 implies broken))
 invariant Empty: forall a in seen. a > x implies broken
 invariant Budget: x < spare implies broken

@@ -121,7 +121,7 @@ def test_a_constraint_can_make_a_property_vacuous(tmp_path, engine):
 def test_a_view(tmp_path, engine, claim, exit_code, caveat):
     result = check(tmp_path, counter(1), "WF_vars(Next)", claim, "VIEW Shown", engine=engine)
     assert result.exit == exit_code
-    assert caveat in str(result)
+    assert caveat in "\n".join(result.verbose())
 
 
 SWITCH = r"""

@@ -59,7 +59,8 @@ class OpenModel:
                 *model.postconditions,
                 *map(self.module.import_predicate, options.postconditions),
             ),
-            omissions=self.module.list_omissions(),  # after the formulas above have been read
+            # This comes after the formulas above have been read.
+            omissions=self.module.list_omissions(evaluates_assumptions=True),
         )
         self.printed: list[str] = []  # the first lines of output
         settings = EvaluatorOptions(self.print_line, options.allow_writes, seed)

@@ -121,11 +121,13 @@ class VacuityReport:
     def _find_name(self, part: Part) -> tuple[str, Location] | None:
         """The action that a branch consists of, unless that happens somewhere else."""
         terms = self._branches.list_unconditional(part.uses[:1])
-        actions = {action.data for action in list_actions(part.uses[0])}
-        for term in filter(is_definition, terms):
-            name = term.data.names[0]
-            if term.location and name not in self._taken_names and actions <= {name}:
-                return name, term.location
+        actions = {action.data for action in list_actions(part.uses[0])} - self._taken_names
+        has_guards = False  # outside of the definition, so that the branch is the place to look at
+        for term in terms:
+            has_guards |= term.kind is Kind.AND
+            name = term.data.names[0] if is_definition(term) else None
+            if name and term.location and name not in self._taken_names and actions <= {name}:
+                return name, part.location if has_guards else term.location
         return None
 
     def list_vacuous(

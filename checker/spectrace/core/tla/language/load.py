@@ -34,7 +34,11 @@ from spectrace.core.tla.language.expand import Expander
 from spectrace.core.tla.language.functions import FunctionCloser
 from spectrace.core.tla.language.levels import DESCRIPTIONS
 from spectrace.core.tla.language.modules import ModuleLoader, ModuleReader, read_module
-from spectrace.core.tla.language.omissions import list_skipped_assumptions, list_unused_entries
+from spectrace.core.tla.language.omissions import (
+    decide_assumptions,
+    list_skipped_assumptions,
+    list_unused_entries,
+)
 from spectrace.core.tla.language.overrides import collect_overrides, find_replaced, find_symbol
 from spectrace.core.tla.language.parse import parse_expression
 from spectrace.core.tla.language.primes import StateView
@@ -311,10 +315,18 @@ class LoadedSpec:
         formula = self._expand_symbol(symbol, symbol.location or self._root.location)
         return replace(formula, term=self._finish(formula.term))
 
-    def list_omissions(self) -> tuple[NotChecked, ...]:
-        """Those of the model, without the entries that expressions have read since."""
+    @with_deep_stack
+    def list_omissions(self, evaluates_assumptions: bool = False) -> tuple[NotChecked, ...]:
+        """Those of the model, without the entries that expressions have read since.
+
+        evaluates_assumptions: also without the assumptions of instances that are true for the
+            configured constants. That is not enough for a proof, which is about others too.
+        """
         read = set(self._unused).difference(list_unused_entries(self._expander))
-        return tuple(entry for entry in self.model.omissions if entry not in read)
+        entries = [entry for entry in self.model.omissions if entry not in read]
+        if not evaluates_assumptions:
+            return tuple(entries)
+        return tuple(decide_assumptions(entries, self._root, self._decide_assumption))
 
     def check_expression(self, text: str) -> None:
         """Raises SpecErrors unless it is valid in a module that extends the root module."""
@@ -545,9 +557,7 @@ class LoadedSpec:
         config = self._config
         constants = self._read_constants()
         assumptions = [self._expand_symbol(a, a.body.location) for a in self._root.assumptions]
-        skipped = list_skipped_assumptions(
-            self._root, self._loader.modules.values(), self._expander.used, self._decide_assumption
-        )
+        skipped = list(list_skipped_assumptions(self._loader.modules.values(), self._expander.used))
         invariants = self._section("INVARIANT", Level.STATE)
         spec = self._read_specification()
         self._relation: Formula | None = spec.next

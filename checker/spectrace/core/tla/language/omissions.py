@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.tla.language import syntax
 from spectrace.core.tla.language.config import Word, format_assignment
@@ -12,42 +13,9 @@ from spectrace.core.tla.semantics.terms import Kind, make
 
 
 def list_skipped_assumptions(
-    root: syntax.Module,
-    modules: Iterable[syntax.Module],
-    used: Collection[syntax.Symbol],
-    decide: Callable[[syntax.Symbol], bool | None],
-) -> list[NotChecked]:
-    """TLC evaluates neither an AXIOM nor the ASSUME of an instantiated module.
-
-    The latter is listed unless `decide` finds it true in every instance. A false one does not end
-    the check, so that the verdict stays that of TLC.
-    """
-    entries = []
-    for module, assumption in _list_unused_assumptions(modules, used):
-        truths = {decide(view) for view in _list_views(root, assumption)}
-        reason = "not evaluated, as in TLC"
-        remedy = "name it, and ASSUME that name in the root module"
-        if False in truths:
-            reason = "it is false in an instance, which TLC does not notice"
-            remedy = "correct it, or the values of the constants"
-        if truths != {True}:
-            subject = f"{module.name}!{assumption.name or 'ASSUME'}"
-            place = assumption.body.location.place
-            entries.append(NotChecked(Unchecked.ASSUMPTION, subject, reason, remedy, place))
-    return entries
-
-
-def _list_views(module: syntax.Module, assumption: syntax.Definition) -> Iterator[syntax.Symbol]:
-    """An assumption as a module sees it through each chain of instances."""
-    for instance in module.instances:
-        if assumption in instance.module.assumptions:
-            yield instance.member(assumption)
-        yield from map(instance.member, _list_views(instance.module, assumption))
-
-
-def _list_unused_assumptions(
     modules: Iterable[syntax.Module], used: Collection[syntax.Symbol]
-) -> Iterator[tuple[syntax.Module, syntax.Definition]]:
+) -> Iterator[NotChecked]:
+    """TLC evaluates neither an AXIOM nor the ASSUME of an instantiated module."""
     modules = list(modules)
     for module in modules:
         modules += [unit for unit in module.units if isinstance(unit, syntax.Module)]
@@ -62,7 +30,41 @@ def _list_unused_assumptions(
                 if unit.definition in each.module.assumptions and _changes_constants(each, module)
             ]
             if any(symbol not in used for symbol in (unit.definition, *views)):
-                yield module, unit.definition
+                yield NotChecked(
+                    Unchecked.ASSUMPTION,
+                    f"{module.name}!{unit.definition.name or 'ASSUME'}",
+                    "not evaluated, as in TLC",
+                    "name it, and ASSUME that name in the root module",
+                    unit.definition.body.location.place,
+                )
+
+
+def decide_assumptions(
+    entries: Iterable[NotChecked],
+    root: syntax.Module,
+    decide: Callable[[syntax.Symbol], bool | None],
+) -> Iterator[NotChecked]:
+    """The entries, without the assumptions that `decide` finds true in every instance.
+
+    A false one does not end the check, so that the verdict stays that of TLC.
+    """
+    views = list(_list_instantiated(root))
+    for entry in entries:
+        is_assumption = entry.kind is Unchecked.ASSUMPTION
+        truths = {decide(view) for place, view in views if is_assumption and place == entry.place}
+        if False in truths:
+            reason = "it is false in an instance, which TLC does not notice"
+            yield replace(entry, reason=reason, remedy="correct it, or the values of the constants")
+        elif truths != {True}:
+            yield entry
+
+
+def _list_instantiated(module: syntax.Module) -> Iterator[tuple[str, syntax.Symbol]]:
+    """Each assumption as a module sees it through a chain of instances, after its place."""
+    for instance in module.instances:
+        own = [(each.body.location.place, each) for each in instance.module.assumptions]
+        for place, symbol in (*own, *_list_instantiated(instance.module)):
+            yield place, instance.member(symbol)
 
 
 def _changes_constants(instance: syntax.Instance, module: syntax.Module) -> bool:

@@ -92,7 +92,7 @@ class Switches:
 
     def _refute_quantifier(self, term: Term, wanted: bool, values: Values) -> str | None:
         domain, body = term.operands
-        if switch := self._refute(body, wanted, None, values):
+        if switch := self._refute(body, wanted, term.location, values):
             return switch
         if (value := self._evaluate(domain, values)) is None:
             return self._refute_filter(domain, values)
@@ -116,7 +116,8 @@ class Switches:
             is_strict = term.data.endswith("=") != wanted
             if is_setting and (is_refuted or (is_zero and is_strict)):
                 return text
-            if is_refuted and is_zero and limit.free & self._budgets:
+            is_countdown = limit.free & self._budgets and not self._names_constant(text)
+            if is_countdown and is_refuted and is_zero:
                 return text
         if is_refuted:
             return self._explain(term, text)
