@@ -90,6 +90,7 @@ nav:
       - reference/language.md
       - reference/expressions.md
       - reference/semantics.md
+      - reference/vacuity.md
       - reference/tla-evaluation.md
       - reference/commands.md
       - reference/systems.md

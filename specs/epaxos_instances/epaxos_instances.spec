@@ -298,7 +298,7 @@ instance blind: n = 2, rows = 1, Command = 2, merges = false
 # nothing is executed.
 instance three: rows = 1, rounds = 1, Command = 1
     bound in_flight <= 3 and forall r: Replica. known[r][2] == 0 and ballots[r][0] in {0, 5} and ballots[r][1] == 0 and forall s: Replica. group[r][s] == 0 and reach[r][s] == {t: 0 for t in Replica}
-    not_checked "Execute"
+    not_checked "Execute, InSequence"
     expect holds
     states 3761 by "TLC"
 
@@ -306,14 +306,14 @@ instance three: rows = 1, rounds = 1, Command = 1
 # command, which replica 1 may recover; replica 4 is silent, and nothing is executed.
 instance five: n = 5, rows = 1, rounds = 1, Command = 1
     bound in_flight <= 4 and votes[4][0] == none and ballots[4][0] == 0 and forall r: Replica. ballots[r][0] in {0, 6} and sum(known[r][s] for s in Replica) == known[r][0] and group[r][0] == 0
-    not_checked "Follow", not_checked "Execute"
+    not_checked "Follow", not_checked "Execute, InSequence"
     expect holds
     states 1680 by "TLC"
 
 # A recovery is itself recovered. To save states there is one command, and nothing is executed.
 instance recovers_twice: rows = 1, rounds = 2, Command = 1
     bound in_flight <= 3 and forall r: Replica. ballots[r][0] in {0, 4, 5, 7} and known[r][1] + known[r][2] == 0 and group[r][0] == 0
-    not_checked "Follow", not_checked "Execute"
+    not_checked "Follow", not_checked "Execute, InSequence"
     expect holds
     states 1112 by "TLC"
 
@@ -329,7 +329,7 @@ instance cycle: rows = 1, Command = 1
 # Replicas 1 and 2 know a second command, so the answers to replica 0 differ.
 instance five_differ: n = 5, rows = 1, Command = 1
     bound five_differ_bound()
-    not_checked "Execute"
+    not_checked "Execute, InSequence"
     expect holds
     states 772 by "TLC"
 
@@ -344,7 +344,7 @@ def five_differ_bound() =
 # With two replicas silent there is no fast quorum, but a majority for a recovery.
 instance five_recover: n = 5, rows = 1, rounds = 1, Command = 1
     bound five_recover_bound()
-    not_checked "Follow", not_checked "Execute"
+    not_checked "Follow", not_checked "Execute, InSequence"
     expect holds
     states 129 by "TLC"
 
@@ -359,7 +359,7 @@ def five_recover_bound() =
 # Replicas 0 and 2 recover an instance with different dependencies, and a third recovery finds both votes.
 instance two_accepted: rows = 1, rounds = 2, Command = 1
     bound two_accepted_bound()
-    not_checked "on Commit, Follow, Gather, Execute"
+    not_checked "on Commit, Follow, Gather, Execute, InSequence"
     expect holds
     states 1532 by "TLC"
 
@@ -378,7 +378,7 @@ def two_accepted_bound() =
 # Replica 0 knows the second instance of replica 1 only as a dependency, and recovers it.
 instance no_op: rows = 2, rounds = 1, Command = 1
     bound no_op_bound()
-    not_checked "Execute"
+    not_checked "Execute, InSequence"
     expect holds
     states 27 by "TLC"
 

@@ -38,6 +38,8 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
         prop.name: prop.expr for prop in instance.properties if prop.kind != "reachable"
     }
     formulas |= {prop.name: _as_formula(prop) for prop in instance.temporal}
+    # A lemma is written for a proof, and its parts may be needed only at larger sizes.
+    lemmas = {prop.name for prop in instance.properties if prop.kind == "lemma"}
     for name, formula in formulas.items():
         # An inlined definition need not say something for each of its callers.
         uses: dict[tuple[str, Span | None], list[Antecedent]] = {}
@@ -45,7 +47,7 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
             uses.setdefault((found.operator, found.span), []).append(found)
         for same in uses.values():
             conditions = [each.condition for each in same]
-            if all(map(free_names, conditions)):
+            if all(map(free_names, conditions)) and (same[0].is_whole or name not in lemmas):
                 either = reduce(lambda left, right: If(BOOL, left, TRUE, right), conditions)
                 yield name, same[0]._replace(condition=either)
 
@@ -81,8 +83,8 @@ def _extract(e: TemporalExpr) -> Iterator[Antecedent]:
                 yield each._replace(condition=_require(e.cond, each.condition))
         case If() if e.orelse == FALSE:
             yield from _extract_from_each(*conjuncts(e))
-        case If():
-            yield from _extract_from_each(e.then, e.orelse)
+        case If() if e.then == TRUE:
+            yield from _extract_from_each(e.cond, e.orelse)
         case TemporalOp(op="implies" | "leads_to", operands=(Expr() as trigger, goal)):
             for each in _enter(e.op, e.span, goal):  # the goal is about other states
                 yield each if each.outer else each._replace(condition=trigger)
