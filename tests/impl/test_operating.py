@@ -93,6 +93,13 @@ def test_a_key_under_another_name_is_an_error_of_the_settings(spec):
     assert "`key`" in error.value.hint
 
 
+def test_a_violation_names_an_argument_that_the_object_lacks(spec):
+    edit(spec, "Read(key: Key,", "Read(slot: Key,")
+    edit(spec, "result == table[key]", "result == table[slot]")
+    edit(spec.with_suffix(".run.toml"), '"Key", ', "")
+    assert "`read SLOT` has more arguments" in spectrace.run(spec, clients=2, duration=0.3).message
+
+
 @pytest.mark.parametrize(
     "declaration",
     ["map Key -> Key = {k: k for k in Key}", "map Pair -> bool = {p: true for p in Pair}"],

@@ -134,12 +134,12 @@ class History:
         assert isinstance(result, HistoryResult)
         if result.witness:
             self.culprit = calls[result.witness.operation["call"] - 1]
-            why = self._explain(self.culprit)
+            violation = self._explain(self.culprit)
             for request in self.interface.requests.values():
                 is_made = request.in_history and self.answered.get(request.name)
                 if is_made and (surplus := _describe_surplus(request, spec)):
-                    return f"{why} ({surplus}: {KEY_HINT})", []
-            return why, []
+                    return f"{violation} ({surplus}: {KEY_HINT})", []
+            return violation, []
         if result.verdict != "accept":
             reason = result.reason or "the search reached its limit"
             return None, [omit(reason, "use fewer clients or faults, or a shorter run")]

@@ -30,13 +30,12 @@ says where the committed commands are. `settings` declares a spec's own requests
 `resume` gives the state of a node whose earlier steps are not in the record; the first line then
 has `part`.
 
-Values are plain JSON: identities by name or as the data that they carry,
-sets as sorted lists, maps as objects, integers of more
-than 63 bits as strings. The size of a line depends on the change, not on the state. If a node has
-recorded a sequence before, `{"keep": n, "add": [...]}` is its first n items and new ones; of a map,
-`[[key, value], ...]` are the changed pairs. A map with a huge key type lists the pairs that differ
-from its default, which has the key "else". A field whose name the line needs for something else,
-such as the `id` of a message, has the key `fields.id`.
+Values are plain JSON: identities by name or as the data that they carry, sets as sorted lists, maps
+as objects, integers of more than 63 bits as strings. The size of a line depends on the change, not
+on the state. If a node has recorded a sequence before, `{"keep": n, "add": [...]}` is its first n
+items and new ones; of a map, `[[key, value], ...]` are the changed pairs. A map with a huge key
+type lists the pairs that differ from its default, which has the key "else". A field whose name the
+line needs for something else, such as the `id` of a message, has the key `fields.id`.
 
 Recording must be cheap. Steps are collected and encoded in batches, constant parts of lines are
 cached, and a message to several nodes is encoded once.
