@@ -131,9 +131,10 @@ class FollowedService:
         if action.kind in ("crash", "stop"):
             kept = tuple(call for call in opened.calls if self._locate(call) != node)
             return [OpenCalls(kept, opened.past)]
+        # The values of a message are its fields, and at the end its sender if a handler names that.
         message = (step.received.values if step.received else ()) or (None,)
         choices = [pair for pair in step.arguments if pair[0] != "self"]
-        bound = name_values(action, (), (message, message[-1]), choices)
+        bound = dict(name_values(action, (), (message, message[-1]), choices))
         name = action.name
         causes: list[Call | None] = [] if (action.process, name) in self.called else [None]
         for call in opened.waiting:

@@ -197,6 +197,15 @@ def test_the_replay_of_a_record_makes_its_requests(tmp_path, name):
         assert spectrace.drive(wrong, replay=record).verdict == "reject"
 
 
+def test_a_request_needs_the_action_of_a_process(tmp_path):
+    spec = Path(copy_spec(tmp_path, '"Read"', '"Tick"'))
+    spec.write_text(
+        spec.read_text() + "var on_time: bool = false\naction Tick\n    on_time := true\n"
+    )
+    with pytest.raises(spectrace.UsageError, match="no action `Tick`"):
+        spectrace.drive(vary(spec=spec))
+
+
 def test_the_outline_of_a_driver_has_the_requests(tmp_path):
     text = write_outline(SPEC, None, tmp_path)
     assert "@request\n    def write(self, v, reply):" in text and "def Write" not in text

@@ -8,19 +8,16 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.interface.commands import load_hook
 from spectrace.core.interface.diagrams import read_itf
 from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.files import spec_files
-from spectrace.core.interface.loading import LoadOptions, find_tla_options, model_of
 from spectrace.core.interface.machine import Key, State, list_violations
 from spectrace.core.interface.runtime import Limits
 from spectrace.core.interface.search import Result, Step, Trace
-from spectrace.core.interface.spec import Instance
 from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Plan, Situation
 from spectrace.drivers.methods import DriverMethods
 from spectrace.drivers.models.machine import DrivenModel, KeyPath
-from spectrace.drivers.models.recorded import DrivenRecord
+from spectrace.drivers.models.recorded import DrivenRecord, load_record
 from spectrace.drivers.player import Behaviour, Player
 
 MAX_TURNS = 10_000  # of the event loop, in one replay
@@ -41,11 +38,7 @@ def open_recorded(spec: Any, source: object, has_own_sizes: bool) -> DrivenRecor
     """The model for a file that `spectrace run` has written, if `source` is one."""
     if not (_names_file(source) and os.path.isfile(str(source))):
         return None
-    if find_tla_options(spec, LoadOptions()):
-        return None
-    model = (spec.unhidden or spec.model) if isinstance(spec, Instance) else model_of(spec)
-    run = load_hook("open_record")(model, str(source), has_own_sizes)
-    return DrivenRecord(run) if run else None
+    return load_record(spec, str(source), has_own_sizes)
 
 
 def _follow_record(spec: DrivenRecord, methods: DriverMethods) -> Script:

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
+from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.loading import LoadOptions, find_tla_options, model_of
 from spectrace.core.interface.machine import Key
 from spectrace.core.interface.search import Trace
-from spectrace.core.interface.spec import SpecPresenter
+from spectrace.core.interface.spec import Instance, SpecPresenter
 from spectrace.drivers.models.spec import DrivenSpec
 
 
@@ -31,3 +33,12 @@ class DrivenRecord(DrivenSpec):
 
     def format_scenario(self, trace: Trace) -> None:
         """No instance of the spec need have the sizes and faults of a run."""
+
+
+def load_record(spec: Any, file: str, has_own_sizes: bool) -> DrivenRecord | None:
+    """The model for a record of this spec; None if the file is something else."""
+    if find_tla_options(spec, LoadOptions()):
+        return None
+    model = (spec.unhidden or spec.model) if isinstance(spec, Instance) else model_of(spec)
+    run = load_hook("open_record")(model, file, has_own_sizes)
+    return DrivenRecord(run) if run else None

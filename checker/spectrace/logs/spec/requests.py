@@ -11,7 +11,7 @@ other orders of events affect them like any variable, and need no case of their 
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Iterator
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -153,7 +153,7 @@ class RequestRules(SpecRules):
         return [{**e.data, "it": item} for item in items]
 
     def _read_reply(self, e: LogEvent, env: Env, section: ReplySection) -> LoggedReply:
-        value = MISSING
+        value: Any = MISSING
         if section.value and section.status == "ok":
             logged = self._getters[section.value](e.data)
             value = None if logged is MISSING else logged
@@ -231,30 +231,34 @@ class RequestSearch(SpecSearch):
 
     def explain(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
         """The request of a line comes before its steps, and its replies after them."""
-        arrived = self._apply(config, decoded, Call)
+        arrived = self._apply(config, decoded, [x for x in decoded.calls if isinstance(x, Call)])
+        replies = [x for x in decoded.calls if isinstance(x, LoggedReply)]
         for after in super().explain(arrived, decoded) if arrived else ():
-            if answered := self._apply(after, decoded, LoggedReply):
+            if answered := self._apply(after, decoded, replies):
                 yield answered
 
-    def _apply(self, config: Config, decoded: DecodedEvent, kind: type) -> Config | None:
-        """The configuration after the request or the replies of an event; None if one is wrong."""
-        service = self.rules.service
-        position = decoded.event.seq
+    def _apply(
+        self, config: Config, decoded: DecodedEvent, items: Sequence[Call | LoggedReply]
+    ) -> Config | None:
+        """The configuration after some requests or replies of an event; None if one is wrong."""
         calls = read_calls(config.state)
         try:
-            for item in (item for item in decoded.calls if type(item) is kind):
-                if kind is Call:
-                    calls = service.arrive(calls, item, config.state)
-                    continue
-                if self.wrong_reply and self.wrong_reply[0] == position:
-                    raise WrongCall(self.wrong_reply[1])
-                fits = partial(self.rules.has_value, item.value)
-                shown = "no value" if item.value is MISSING else self.rules.decoder.show(item.value)
-                calls = service.reply(calls, item.id, item.status, fits, shown, position)
+            for item in items:
+                if isinstance(item, Call):
+                    calls = self.rules.service.arrive(calls, item, config.state)
+                else:
+                    calls = self._reply(calls, item, decoded.event.seq)
         except WrongCall as why:
             self._note("call", config, str(why))
             return None
-        return replace(config, state={**config.state, CALLS: calls}) if decoded.calls else config
+        return replace(config, state={**config.state, CALLS: calls}) if items else config
+
+    def _reply(self, calls: OpenCalls, reply: LoggedReply, position: int) -> OpenCalls:
+        if self.wrong_reply and self.wrong_reply[0] == position:
+            raise WrongCall(self.wrong_reply[1])
+        fits = partial(self.rules.has_value, reply.value)
+        shown = "no value" if reply.value is MISSING else self.rules.decoder.show(reply.value)
+        return self.rules.service.reply(calls, reply.id, reply.status, fits, shown, position)
 
     def _run_call(
         self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: Env
