@@ -99,6 +99,7 @@ nav:
       - reference/functions.md
       - reference/drivers.md
       - reference/drive-protocol.md
+      - reference/logs.md
       - reference/bindings.md
       - reference/watch.md
       - reference/run-settings.md

@@ -149,7 +149,6 @@ def test_causal_order_agrees_with_a_naive_scan() -> None:
             lambda d: [d["sent"]] if "sent" in d else [],
             lambda d: d.get("got", MISSING),
             True,
-            [],
         )
         while True:
             for _ in range(r.randint(0, 4)):

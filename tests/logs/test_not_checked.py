@@ -301,5 +301,5 @@ def test_a_compared_field_that_no_line_of_one_rule_has_is_listed(table):
     compared = f'[{table}]\nuses = "n"\n'
     binding = rule.format("On") + compared + rule.format("Off") + compared * (table != "after")
     on = {"ev": "On", "n": 1}
-    assert "rule uses = n of Off" in list_open(validate([on, {"ev": "Off"}], binding))
-    assert "rule" not in str(list_open(validate([on, {"ev": "Off", "n": 1}], binding)))
+    assert "comparison uses = n of Off" in list_open(validate([on, {"ev": "Off"}], binding))
+    assert "comparison" not in str(list_open(validate([on, {"ev": "Off", "n": 1}], binding)))

@@ -198,10 +198,7 @@ def test_the_binding_for_an_event_log_works_unchanged(tmp_path: Path, capsys: An
     # the first receipt is missing; no later line depends on it
     file.write_text("".join(lines[:3] + lines[4:5]))
     assert run(["validate", "two_phase_commit", str(file), "--binding", str(binding)]) == 0
-    assert (
-        "the vector clock of tm is 3, but was 1 in its previous line: are lines missing?"
-        in capsys.readouterr().out
-    )
+    assert "the vector clock of tm is 3, but was 1 in its previous line" in capsys.readouterr().out
     file.write_text("".join(lines))
     file.write_text(
         file.read_text().replace('"src":"rm2","mid":"rm2.0.1"', '"src":"rm2","mid":"rm1.0.1"')

@@ -79,14 +79,11 @@ class RecordAnswer(Validated):
     def place(self) -> str | None:
         return self.found.place if self.found.rejected else None
 
-    def data(self) -> dict[str, Any]:
+    def _collect_data(self) -> dict[str, Any]:
         recorded = self.found
         rejection = self.found.rejected
         return {
             "spec": recorded.instance.model.name,
-            "traces": self.traces,
-            "binding": None,
-            "verdict": recorded.verdict,
             "lines": recorded.lines,
             "events": recorded.counts.total() + bool(rejection),
             "explained": recorded.counts.total(),
@@ -96,7 +93,6 @@ class RecordAnswer(Validated):
                 "spec": self._require_coverage().data(),
             },
             "unchecked": recorded.unchecked,
-            "not_checked": self.not_checked_data(),
             "sampled": recorded.sampled,
             "clients": {
                 "requests": recorded.counts["invoke"],

@@ -59,6 +59,7 @@ class DeclaredIn(StrEnum):
     NEW_INSTANCE = "the spec"
     CONFIGURATION = "the configuration"
     BINDING = "the binding"
+    RULES = "the rules"
     DRIVER = "the driver"
     CALL = "the call"
     FLAG = "the command line"

@@ -9,7 +9,12 @@ from typing import Any
 
 from spectrace.core.interface.errors import arguments
 from spectrace.core.interface.files import spec_files
-from spectrace.core.interface.reports import TextDocument, file_of, format_count, to_lines
+from spectrace.core.interface.reports import (
+    NotChecked,
+    TextDocument,
+    file_of,
+    format_count,
+)
 
 
 @dataclass(kw_only=True)
@@ -20,18 +25,31 @@ class Extracted(TextDocument):
         events: one for each line of `text` but the first, which is a header.
         counts: the lines that were read and left out, and the events of each rule.
         warnings: what may have been lost.
-        summary: the counts and the warnings as lines of text.
+        summary: the counts and `not_checked` as lines of text.
     """
 
     events: list[dict[str, Any]] = field(repr=False)
     counts: dict[str, Any] = field(default_factory=dict, repr=False)
     warnings: list[str] = field(default_factory=list, repr=False)
     summary: list[str] = field(default_factory=list, repr=False)
+    omissions: list[NotChecked] = field(default_factory=list, repr=False)
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        """The rules that matched no line, and the lines and fields that were left out."""
+        return self.omissions
+
+    def data(self) -> dict[str, Any]:
+        return {**super().data(), "not_checked": self.not_checked_data()}
 
 
 @arguments.validate_arguments
 def extract(
-    rules: str | Path, logs: str | Path | Sequence[str | Path], *, output: str | Path | None = None
+    rules: str | Path,
+    logs: str | Path | Sequence[str | Path],
+    *,
+    output: str | Path | None = None,
+    strict: bool = False,
 ) -> Extracted:
     """Makes a log that `validate` can read from text logs, by regular expressions.
 
@@ -39,9 +57,9 @@ def extract(
             print(event["at"], event["ev"])
 
     rules: a TOML file that says how lines look and what they are.  logs: one for each node.
-    output: the file to write, which is compressed if its name ends in `.gz`. Raises UsageError.
+    output: the file to write, which is compressed if its name ends in `.gz`.
+    strict: the exit code is 20 if an entry of `not_checked` is not intended. Raises UsageError.
     """
-    from spectrace.core.interface.reports import text
     from spectrace.logs.events.extract import encode_events, extract_events
     from spectrace.logs.events.extract_report import ExtractionReport
     from spectrace.logs.events.extract_rules import read_rules
@@ -64,12 +82,15 @@ def extract(
     }
     counts = report.counts()
     warnings = report.warnings()
-    return Extracted(
+    extracted = Extracted(
         content.decode(),
         {**details, "counts": counts, "warnings": warnings},
         [f"{file}: {format_count(len(events), 'event')}"] if file else None,
         events=events,
         counts=counts,
         warnings=warnings,
-        summary=to_lines([*report.summary(), *text.format_warnings(warnings)]),
+        omissions=report.list_not_checked(),
     )
+    extracted.strict = strict
+    extracted.summary = [*report.summary(), *extracted.format_not_checked()]
+    return extracted

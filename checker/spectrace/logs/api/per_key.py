@@ -48,8 +48,8 @@ class KeyedReport(LogReport):
         self.keys = keys  # how many were seen
         self.key = key  # that of the rejected event
 
-    def data(self) -> dict[str, Any]:
-        return {**super().data(), "per": self.per, "keys": self.keys, "key": self.key}
+    def _collect_data(self) -> dict[str, Any]:
+        return {**super()._collect_data(), "per": self.per, "keys": self.keys, "key": self.key}
 
     def _list_details(self, verbose: bool) -> list[str]:
         keys = f"per {self.per}: {format_count(self.keys, 'key')}"
@@ -68,7 +68,7 @@ def run_per_key(
         raise no_lines_error(search.validation.logs)
     result = _summarise(search)
     result.seconds = perf_counter() - started
-    result.warnings = warn_of_look_alikes(search.sort, search.keys)
+    result.look_alikes = warn_of_look_alikes(search.sort, search.keys)
     if stop is None:
         result.events = result.explained  # spans that still wait at an interruption do not count
         return KeyedReport(traces, result, None, len(search.keys), None)

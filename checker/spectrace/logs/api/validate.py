@@ -206,8 +206,9 @@ def _validate_logs(binding: Binding, logs: list[Log], options: ValidateOptions) 
         else:
             report = _validate_whole(binding, logs, options)
     report.result.interrupted = any(log.interrupted for log in logs)
-    report.result.warnings += _reading_warnings(logs)
-    report.result.warnings += report.result.validation.list_name_warnings()
+    if followed and (rotations := followed.source.rotations):
+        rotated = f"{followed.name} was rotated {format_count(rotations, 'time')}"
+        report.result.warnings.append(f"{rotated}; each file has its own line numbers")
     return report
 
 
@@ -306,17 +307,3 @@ def _run_with_growing_sizes(
 
 def _report(traces: list[str], logs: list[Log], result: LogResult) -> LogReport:
     return LogReport(traces, result, diagnose(result, logs) if result.stopped else None)
-
-
-def _reading_warnings(logs: list[Log]) -> list[str]:
-    warnings = []
-    for log in logs:
-        warnings += [
-            f"{log.name}: {format_count(n, 'event')} with {gap}" for gap, n in log.gaps.items()
-        ]
-        if isinstance(log, FollowedLog):
-            warnings += log.source.warnings
-            if rotations := log.source.rotations:
-                rotated = f"{log.name} was rotated {format_count(rotations, 'time')}"
-                warnings.append(f"{rotated}; each file has its own line numbers")
-    return warnings

@@ -18,7 +18,7 @@ from spectrace.core.interface.reports import (
 from spectrace.logs.api.text import COLUMNS, Report, ReportedResult, all_of, section
 from spectrace.logs.diagnosis.diagnose import Diagnosis
 from spectrace.logs.files.lines import json_text
-from spectrace.logs.validation.account import list_not_checked
+from spectrace.logs.validation.account import count_totals, list_not_checked
 from spectrace.logs.validation.coverage import Coverage
 from spectrace.logs.validation.validate import LogResult
 
@@ -72,6 +72,35 @@ class Validated(ReportedResult):
         end = len(lines) - 2 if report.place else len(lines)  # a rejection ends with its location
         return [*lines[:end], *(self._list_coverage() if coverage else ()), *lines[end:]]
 
+    def data(self) -> dict[str, Any]:
+        """The object of `--json`, with the keys that every kind of input has.
+
+        A key that is new for all of them is added here, and to docs/reference/logs.md.
+        """
+        return {
+            "spec": None,
+            "traces": self.traces,
+            "binding": None,
+            "verdict": self.verdict,
+            "place": self.place,
+            "why": None,
+            "interrupted": self.verdict_exit == Exit.INTERRUPTED,
+            **dict.fromkeys(["lines", "events", "explained", "totals", "seconds"]),
+            "not_checked": self.not_checked_data(),
+            "warnings": self.warnings(),
+            "coverage": None,
+            "diagnosis": None,
+            **self._collect_data(),
+        }
+
+    def _collect_data(self) -> dict[str, Any]:
+        """The values for `data` that this kind of input has, and its further keys."""
+        raise NotImplementedError
+
+    def warnings(self) -> list[str]:
+        """The entries of `not_checked` that look like a mistake, as texts."""
+        return list(dict.fromkeys(entry.warning for entry in self.not_checked if entry.warning))
+
     def _list_coverage(self) -> list[str]:
         return []
 
@@ -100,6 +129,8 @@ class LogReport(Validated):
         self.diagnosis = diagnosis
         self.coverage = Coverage(result)
         self._not_checked = list_not_checked(result)
+        has_totals = result.verdict == "accept" and not result.validation.compares_states
+        self._totals = count_totals(result) if has_totals else None
 
     @property
     def not_checked(self) -> list[NotChecked]:
@@ -144,13 +175,11 @@ class LogReport(Validated):
 
     # ── JSON ──
 
-    def data(self) -> dict[str, Any]:
+    def _collect_data(self) -> dict[str, Any]:
         result = self.result
         return {
             "spec": result.validation.name,
-            "traces": self.traces,
             "binding": result.binding.file or None,
-            "verdict": result.verdict,
             "why": result.why or None,
             "interrupted": result.interrupted,
             "lines": result.lines,
@@ -165,25 +194,14 @@ class LogReport(Validated):
             "seconds": round(result.seconds, 3),
             "lines_per_second": round(result.lines / result.seconds) if result.seconds else None,
             "scope": result.validation.list_scope_data(result),
-            "not_checked": self.not_checked_data(),
-            "warnings": self.warnings(),
+            "totals": self._totals,
+            "guesses": result.validation.list_guesses(result.search),
             "coverage": self.coverage.data(),
             "diagnosis": asdict(self.diagnosis) if self.diagnosis else None,
         }
 
     def warnings(self) -> list[str]:
-        listed = dict.fromkeys(entry.warning for entry in self.not_checked if entry.warning)
-        return [*self._list_other_warnings(), *listed]
-
-    def _list_other_warnings(self) -> list[str]:
-        """Those that are no entries of `not_checked`."""
-        result = self.result
-        if result.verdict != "accept":
-            return result.warnings
-        gaps = result.search.order.gaps
-        more = f" (and {len(gaps) - 1:,} more such places)" if len(gaps) > 1 else ""
-        missing = [f"{gaps[0]}: are lines missing?{more}"] if gaps else []
-        return [*result.warnings, *missing, *result.validation.list_warnings(result.search)]
+        return [*self.result.warnings, *super().warnings()]
 
     def silent(self) -> tuple[int, ...]:
         """The number of steps of each [[silent]], in the explanation with the fewest."""
@@ -204,7 +222,7 @@ class LogReport(Validated):
         spec = self.result.validation.name
         details = self._list_details(verbose)
         files = ", ".join(self.traces)
-        warnings = self._list_other_warnings()
+        warnings = self.result.warnings
         if self.diagnosis and not verbose:  # it needs the room; ignored lines may be the cause
             entries = [x for x in self.not_checked if not x.intended or x.kind is Unchecked.EVENT]
             account = [truncate(line, COLUMNS - 2) for line in format_groups(entries)]
@@ -244,10 +262,12 @@ class LogReport(Validated):
             if result.seconds > 0.01:
                 rate = f", {result.lines / result.seconds:,.0f} lines/s"
         lines = format_count(result.lines, "line")
-        return [
-            *dict.fromkeys([*scope, *details]),
-            f"{lines}, {states}, {format_seconds(result.seconds)}{rate}",
-        ]
+        details += result.validation.list_guesses(result.search)
+        details.append(f"{lines}, {states}, {format_seconds(result.seconds)}{rate}")
+        if totals := self._totals:
+            values = f"{totals['compared']:,} of {format_count(totals['values'], 'value')}"
+            details.append(f"{values} compared; {totals['dropped']:,} of {lines} dropped")
+        return list(dict.fromkeys([*scope, *details]))
 
 
 def _explain(diagnosis: Diagnosis) -> list[str]:
@@ -277,17 +297,12 @@ class Unfinished(Validated):
     def verdict_exit(self) -> int:
         return Exit.INTERRUPTED if self.interrupted else super().verdict_exit
 
-    def data(self) -> dict[str, Any]:
+    def _collect_data(self) -> dict[str, Any]:
         return {
             "spec": self.spec,
-            "traces": self.traces,
-            "verdict": self.verdict,
             "why": self.why,
-            "interrupted": self.interrupted,
             "last_line": self.line or None,
             "seconds": round(self.seconds, 3),
-            "not_checked": [],
-            "diagnosis": None,
         }
 
     def report(self, verbose: bool = False) -> Report:

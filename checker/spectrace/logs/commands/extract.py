@@ -15,15 +15,15 @@ FLAGS = [
 
 
 @derive_flags(extract, FLAGS)
-def command(rules: str, logs: list[str], output: Path | None, json: bool) -> int:
+def command(rules: str, logs: list[str], output: Path | None, json: bool, strict: bool) -> int:
     """Make a log that `validate` can read from text logs, by regular expressions.
 
-    Without -o the events go to standard output, one JSON object per line. Warnings and the count
-    for each rule go to standard error.
+    Without -o the events go to standard output, one JSON object per line. The count for each rule
+    and what was left out go to standard error.
     """
     is_stdout(output, json)  # rejects `-o -` with --json before the work starts
-    extracted = extract(rules, logs, output=output)
+    extracted = extract(rules, logs, output=output, strict=strict)
     code = print_document(extracted, json)
     if not json:
-        print_lines([getattr(x, "styled", x) for x in extracted.summary], aside=True, wrap=True)
+        print_lines(extracted.summary, aside=True, wrap=True)
     return code

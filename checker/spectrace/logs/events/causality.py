@@ -25,7 +25,6 @@ class CausalOrder:
     `by`: "clock" or "pairs".
     `sent`, `received`: the message ids of an event.
     `forgets`: a restarted node may have forgotten the clocks of others.
-    `gaps`: collects the locations where a line of a node is missing.
     """
 
     def __init__(
@@ -34,13 +33,11 @@ class CausalOrder:
         sent: Callable[[Fields], list[Any]] | None,
         received: Getter | None,
         forgets: bool,
-        gaps: list[str],
     ) -> None:
         self.by = by
         self.sent = sent
         self.received = received
         self.forgets = forgets
-        self.gaps = gaps
         self.waiting = 0  # events that are queued
         self.read = 0  # events that were ever added
         self.last: dict[str, int] = {}  # node → its own count in its last event
@@ -163,11 +160,6 @@ class CausalOrder:
                 f"the vector clock of {node} does not advance: it is {count}, after {before}"
             )
             event.clock_error += SHUFFLED if count < before else ""
-        elif before is not None and count > before + 1:
-            self.gaps.append(
-                f"{event.place}: the vector clock of {node} is {count}, "
-                f"but was {before} in its previous line"
-            )
         if before is not None and not self.forgets and not event.clock_error:
             reason = "as in the previous event of its node"
             event.clock_error = _clock_behind(clock, self.clocks[node], reason)

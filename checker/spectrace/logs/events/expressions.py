@@ -320,6 +320,37 @@ class FieldCompiler:
         named -= {name for name in named if name in _list_names(self.defined[name])}
         return every - named - {"_", "missing", *WORDS}
 
+    def read_branches(self, texts: list[str]) -> list[Getter]:
+        """The conditions that decide which fields expressions read, as `c` in `a if c else b`.
+
+        They are evaluated for every line, so those in and over comprehensions are left out.
+        """
+        nodes: list[ast.AST] = [_parse_cached(x) for x in self._add_definitions(texts)]
+        conditions = []
+        for node in nodes:
+            if isinstance(node, ast.IfExp):
+                conditions.append(ast.unparse(node.test))
+            elif isinstance(node, ast.BoolOp):
+                conditions += map(ast.unparse, node.values[:-1])
+            if not hasattr(node, "generators"):
+                nodes += ast.iter_child_nodes(node)
+        return [
+            self._without_logs.read_leniently(text)
+            for text in dict.fromkeys(conditions)
+            if not any(" for " in x for x in self._add_definitions([text]))
+        ]
+
+    def _add_definitions(self, texts: list[str]) -> list[str]:
+        """These expressions, and those of [fields] that they use."""
+        names = {name for text in texts for name in _list_names(text) & self.defined.keys()}
+        names = names.union(*(self.names.uses[name] for name in names)) & self.defined.keys()
+        return [*texts, *(self.defined[name] for name in sorted(names))]
+
+    @cached_property
+    def _without_logs(self) -> FieldCompiler:
+        """A compiler that does not search the logs for the line on which an expression fails."""
+        return FieldCompiler(self.defined)
+
     def _get_and_note(self, base: Any, key: Any) -> Any:
         if type(base) is dict and type(key) is str:
             return base.get(key, MISSING)

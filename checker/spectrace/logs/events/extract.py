@@ -39,7 +39,7 @@ from spectrace.logs.events.line_groups import (
 from spectrace.logs.events.mismatch import NoLineMatches
 from spectrace.logs.events.regex import WATCHDOG, TooCostly, limit_search_time
 from spectrace.logs.files.encodings import DAMAGED, open_text
-from spectrace.logs.files.lines import Log, json_text
+from spectrace.logs.files.lines import NOT_EXTRACTED, Log, json_text
 from spectrace.logs.files.times import tiebreak
 
 ROTATED = re.compile(
@@ -88,7 +88,11 @@ def extract_events(
             raise UsageError(f"{why.fields['at']}: {why}", why.hint) from None
     named = {key_of(event.fields.get("node")) for events in logs for event in events}
     nodes = sorted(named - {MISSING}, key=str)
-    yield {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
+    header = {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
+    if lost := [x for x in report.list_not_checked() if not x.intended]:
+        file = Path(rules.name).name  # the output must not depend on the folder
+        header[NOT_EXTRACTED] = {x.subject: x.reason.replace(rules.name, file) for x in lost}
+    yield header
     for i, event in enumerate(_merge(logs), 2):
         yield {"i": i, **event.fields}
 
@@ -103,7 +107,9 @@ def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[Extra
     for before, event in pairwise(events):
         if event.time < before.time:
             report.note(
-                "events that are earlier than the one before, and stay after it", event.fields["at"]
+                "earlier",
+                "events that are earlier than the one before, and stay after it",
+                event.fields["at"],
             )
     return events
 
@@ -187,7 +193,7 @@ class _LogReader:
         place = f"{self.name}:{record.number}"
         objects = [] if record.groups is None else self.groups.objects(context | record.groups)
         if record.groups is not None and self.groups.has_broken_json:
-            self.report.note("lines with JSON that cannot be read", place)
+            self.report.note("broken JSON", "lines with JSON that cannot be read", place)
         if not objects:
             self.report.unreadable.add(place, record.lines)
         is_used = False
@@ -204,7 +210,9 @@ class _LogReader:
         if is_used or (trimmed := record.text.strip()) == record.text:
             return
         if any(self._find_rule(groups) for groups in self.groups.all(trimmed, context)):
-            self.report.note("lines that match only without the spaces around them", place)
+            self.report.note(
+                "spaces", "lines that match only without the spaces around them", place
+            )
 
     def _find_rule(
         self, groups: dict[str, Any], place: str = ""
@@ -229,7 +237,9 @@ class _LogReader:
                     return index, fields
                 if holds is MISSING and place:
                     self.report.note(
-                        f"{self.rules.place_of(rule)}: lines for which `when` has no value", place
+                        "when",
+                        f"{self.rules.place_of(rule)}: lines for which `when` has no value",
+                        place,
                     )
         return None
 
@@ -259,10 +269,14 @@ class _LogReader:
         for name, value in given.items():
             if type(value) is not str and _has_missing(value):
                 self.report.note(
-                    f"{self.rules.place_of(rule)}: events in which `{name}` has no value", place
+                    f"without {name}",
+                    f"{self.rules.place_of(rule)}: events in which `{name}` has no value",
+                    place,
                 )
             elif name == "at":
-                self.report.note("events whose `at` is replaced by their file and line", place)
+                self.report.note(
+                    "own at", "events whose `at` is replaced by their file and line", place
+                )
             else:
                 event.fields[name] = value
         event.fields["at"] = place
@@ -285,7 +299,11 @@ class _LogReader:
         if written is MISSING and not rules.line:
             if not is_text or rules.has_time_key:
                 event.fields["ts"] = self.time
-                self.report.note("events without a time, which get that of the event before", place)
+                self.report.note(
+                    "without time",
+                    "events without a time, which get that of the event before",
+                    place,
+                )
             return
         seconds = rules.times.after(written, self.time)
         if seconds is None:

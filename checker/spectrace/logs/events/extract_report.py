@@ -6,23 +6,15 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.core.interface.reports import format_count
+from spectrace.core.interface.reports import (
+    DeclaredIn,
+    NotChecked,
+    Unchecked,
+    format_count,
+    mark_intended,
+)
 from spectrace.logs.events.extract_rules import ExtractionRules
-
-
-@dataclass
-class Tally:
-    """How often something happened, and where it happened first."""
-
-    count: int = 0
-    first: str = ""
-
-    def add(self, place: str, count: int = 1) -> None:
-        self.first = self.first or place
-        self.count += count
-
-    def __str__(self) -> str:
-        return f"{self.count:,} (first: {self.first})"
+from spectrace.logs.events.tally import Tally
 
 
 @dataclass
@@ -34,15 +26,36 @@ class ExtractionReport:
     matches: Counter[int] = field(default_factory=Counter)  # by the index of the rule
     unreadable: Tally = field(default_factory=Tally)  # lines that do not have the format
     unmatched: Tally = field(default_factory=Tally)  # lines or objects to which no rule applies
-    problems: dict[str, Tally] = field(default_factory=dict)
+    problems: dict[tuple[str, str], Tally] = field(default_factory=dict)  # by subject and text
     empty_logs: list[str] = field(default_factory=list)
 
-    def note(self, problem: str, place: str) -> None:
-        self.problems.setdefault(problem, Tally()).add(place)
+    def note(self, subject: str, problem: str, place: str) -> None:
+        """Counts a problem. `subject`: the name by which it is declared."""
+        self.problems.setdefault((subject, problem), Tally()).add(place)
 
     def warnings(self) -> list[str]:
-        warnings = [f"{name} has no events" for name in self.empty_logs]
-        return warnings + [f"{problem}: {tally}" for problem, tally in self.problems.items()]
+        return [entry.warning for entry in self.list_not_checked() if entry.warning]
+
+    def list_not_checked(self) -> list[NotChecked]:
+        """What may have kept events, or parts of them, out of the result."""
+        remedy = "correct the rules, or list it in their `not_checked`"
+        warnings = [(name, f"{name} has no events") for name in self.empty_logs]
+        warnings += [(x, f"{problem}: {tally}") for (x, problem), tally in self.problems.items()]
+        entries = [
+            NotChecked(Unchecked.EVENT, x, text, remedy, warning=text) for x, text in warnings
+        ]
+        for index, rule in enumerate(self.rules.events):
+            if not self.matches[index]:
+                reason = "no line matches this rule"
+                place = self.rules.place_of(rule)
+                entries.append(NotChecked(Unchecked.RULE, rule.title, reason, remedy, place))
+        if self.unreadable.count:
+            reason = f"not in the format of a line: {self.unreadable}"
+            entries.append(NotChecked(Unchecked.EVENT, "unreadable", reason, remedy))
+        if self.unmatched.count:  # to select lines is the purpose of the rules
+            reason = f"no [[event]] applies: {self.unmatched}"
+            entries.append(NotChecked(Unchecked.EVENT, "unmatched", reason, remedy, intended=True))
+        return mark_intended(entries, self.rules.not_checked, DeclaredIn.RULES)
 
     def counts(self) -> dict[str, Any]:
         """The counts as JSON."""
@@ -67,8 +80,4 @@ class ExtractionReport:
         for index, rule in enumerate(self.rules.events):
             count = format_count(self.matches[index], "event" if rule.give else "line")
             lines.append(f"  {self.rules.place_of(rule)}: {count}")
-        if self.unreadable.count:
-            lines.append(f"  not in the format of a line: {self.unreadable}")
-        if self.unmatched.count:
-            lines.append(f"  no [[event]] applies: {self.unmatched}")
         return lines

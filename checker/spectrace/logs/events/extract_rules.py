@@ -33,6 +33,7 @@ KEYS = (
     "event",
     "pair",
     "give",
+    "not_checked",
 )
 Pattern = re.Pattern[str]
 TIMES = (
@@ -62,6 +63,7 @@ class ExtractionRule:
     when: Getter  # a further condition
     at: int = 0  # its line in the file
     reads_text: bool = False  # it also applies to whole lines that are not JSON
+    title: str = ""  # its patterns and its condition, by which it is declared
 
 
 @dataclass
@@ -91,6 +93,7 @@ class ExtractionRules:
     give: dict[str, Getter]  # fields of every event
     events: list[ExtractionRule]
     pairs: list[MessagePairing]
+    not_checked: list[str]  # the entries that are intended
 
     @property
     def name(self) -> str:
@@ -179,9 +182,13 @@ class _RuleParser:
             for part, given in self.table(data, "match").items()
             for p in self.patterns(given, at)
         ]
-        return ExtractionRule(
-            match, self.getters(data, "give"), learn, self.reader.read(data.get("when", "true")), at
-        )
+        when = data.get("when", "true")
+        conditions = [pattern.pattern for _, pattern in match]
+        if "when" in data or not match:
+            conditions.append(str(when))
+        give = self.getters(data, "give")
+        title = " and ".join(conditions)
+        return ExtractionRule(match, give, learn, self.reader.read(when), at, title=title)
 
     def pair(self, data: Any) -> MessagePairing:
         keys = ("send", "receive", "sent", "received")
@@ -226,6 +233,7 @@ class _RuleParser:
             self.getters(self.data, "give"),
             list(map(self.rule, events, self.source.find_tables("event"))),
             [self.pair(p) for p in pairs],
+            self.names("not_checked", []),
         )
         self.check_groups(rules)
         self.check_pairs(rules, pairs)

@@ -23,6 +23,7 @@ from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.causality import CausalOrder, PairClocks
 from spectrace.logs.events.event import Grouping, LogEvent, name_or_none
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
+from spectrace.logs.events.order_account import ClockAccount, TimeAccount
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace.logs.files.times import TimeReader
 from spectrace.logs.look_alikes import is_same
@@ -67,7 +68,8 @@ class Ordering:
         self.max_read_ahead: float = MAX_READ_AHEAD
         self.gave_up_waiting = False  # an event was yielded without its cause, which may come later
         self.misordered = False  # such a cause did come later
-        self.gaps: list[str] = []  # places where a node's clock skips a line
+        self.clock_account = ClockAccount()
+        self.time_account = TimeAccount()
         self.forgets = False  # a restarted node may have forgotten the clocks of others
         self.sent: Callable[[Fields], list[Any]] | None = None
         self.received: Getter | None = None
@@ -105,7 +107,18 @@ class Ordering:
                 e.conflict = self.agreement.conflict(e, statements)
             if self.only_ties:
                 e.deadline = e.time
+            if self.kind == "clock":
+                self._count_clock(e, e.clock, may_move=len(logs) > 1)
+            elif timed and not self.time_account.has_order and not self.is_ignored(e):
+                self.time_account.add(e, e.source if self.only_ties else e.node)
             yield e
+
+    def _count_clock(self, event: LogEvent, clock: dict[str, int], may_move: bool) -> None:
+        """A line of no node, such as a header, needs no clock unless it `may_move`."""
+        if clock:
+            self.clock_account.add(event, clock)
+        elif (may_move or event.node is not None) and not self.is_ignored(event):
+            self.clock_account.without_clock.add(event.place)
 
     def _sort_by_clocks(self, events: Iterable[LogEvent]) -> Iterator[LogEvent]:
         """Each node keeps its places, but fills them in the order of its own count.
@@ -191,6 +204,7 @@ class Ordering:
         name = self.binding.order.clock
         for e in events:
             clock = self._read_own_clock(e.lines[-1].data, e.node)
+            self._count_clock(e, clock, may_move=False)
             if clock:
                 is_early = own.get(e.node) != clock[e.node] <= known.get(e.node, -inf)
                 # The field may also be a variable of the spec, with rules of its own.
@@ -327,7 +341,7 @@ class Ordering:
         if timed:
             yield from heapq.merge(*streams, key=attrgetter("time"))
             return
-        causal = CausalOrder(self.kind, self.sent, self.received, self.forgets, self.gaps)
+        causal = CausalOrder(self.kind, self.sent, self.received, self.forgets)
         live = list(enumerate(streams))
         by_node = self.kind == "pairs" or self.binding.order.shuffled
         while True:

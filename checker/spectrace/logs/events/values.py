@@ -23,6 +23,7 @@ class FieldDecoder(ABC):
     """Reads the fields of events, and tells a wrong binding from a wrong value."""
 
     def __init__(self) -> None:
+        self.gives_hints = True  # in errors; they are slow to make
         # the fields that were readable at least once, each with the name of the type
         self.readable_fields: set[tuple[str, str | None]] = set()
 

@@ -13,6 +13,7 @@ import shutil
 import sys
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from contextvars import ContextVar
 from copy import copy
 from dataclasses import dataclass
@@ -24,7 +25,7 @@ import msgspec
 from spectrace.core.interface.errors import UsageError, describe_error, not_a_file
 from spectrace.core.interface.files import MAX_NESTING, TOO_DEEP, NestingError, is_file, limit_json
 from spectrace.core.interface.machine import WrittenFloat, to_decimal
-from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
 from spectrace.core.interface.runtime import open_named_temporary
 from spectrace.logs.files import otlp
 from spectrace.logs.files.encodings import (
@@ -50,6 +51,8 @@ ROUNDING_ENCODER = msgspec.json.Encoder(enc_hook=float)
 MAX_FIRST_LINE = 1 << 22  # bytes in which the end of a long first line is looked for
 START_BYTES = 4096  # that tell the layout of a file
 PREFIX = "prefix"  # the field for the text before the JSON of a line
+NOT_EXTRACTED = "not_extracted"  # the field in which `extract` says what it has left out
+FINAL_COLOURS = re.compile(rb"(?:\x1b\[[\d;]*m){1,8}(?=\s*$)")
 OBJECT_START = re.compile(rb"""\{\s*["']""")
 
 
@@ -100,6 +103,7 @@ class Log(metaclass=_LogType):
         self.truncated_line = 0  # number of a truncated last line: the writer was killed
         self.gaps = Counter[str]()  # what the spans and log records of OTLP lack
         self.warnings: dict[str, str] = {}  # about what was not compared: cause → its first report
+        self.not_extracted: dict[str, Any] = {}  # from the headers of `extract`: subject → reason
         self.name = "<stdin>" if name == "-" else name
         self.path = self._locate(name)
         if not is_file(self.path):
@@ -108,6 +112,12 @@ class Log(metaclass=_LogType):
                 f"{name}: {what}",
                 "a trace is an NDJSON file (compressed, too), an ITF file, or `-`",
             ) from not_a_file(name)
+
+    def list_not_extracted(self) -> Iterator[NotChecked]:
+        """What `extract` has left out of this log. No `rule` of a binding declares it."""
+        remedy = "correct its rules, or list it in their `not_checked`"
+        for subject, reason in self.not_extracted.items():
+            yield NotChecked(Unchecked.EVENT, subject, f"in `extract`, {reason}", remedy, self.name)
 
     def _locate(self, name: str) -> Path:
         """The file with the content. A pipe is copied, as it can be read only once."""
@@ -250,6 +260,8 @@ class Log(metaclass=_LogType):
                 raise self._not_an_object_error(number, raw)
             if raw.count(b":") != len(data):
                 self.warn_of_repeated_fields(raw, data, number)
+            if NOT_EXTRACTED in data and type(data[NOT_EXTRACTED]) is dict:
+                self.not_extracted |= data.pop(NOT_EXTRACTED)
             if prefix:
                 name = f"_{PREFIX}" if PREFIX in data else PREFIX
                 data[name] = prefix.decode(errors="replace")
@@ -380,8 +392,11 @@ def split_prefix(raw: Raw) -> tuple[Raw, Raw]:
     start = OBJECT_START.search(raw)
     prefix = raw[: start.start()].strip() if start else b""
     is_within_json = b'":' in prefix or prefix in (b"[", b",")
-    if start and prefix and not is_within_json and is_whole_line(raw[start.start() :]):
-        return prefix, raw[start.start() :]
+    if start and prefix and not is_within_json:
+        rest = FINAL_COLOURS.sub(b"", raw[start.start() :])
+        with suppress(msgspec.DecodeError, RecursionError, UnicodeError):
+            decode_line(rest)
+            return prefix, rest
     return b"", raw
 
 

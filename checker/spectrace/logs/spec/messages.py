@@ -211,8 +211,9 @@ class MessageReader:
 
     def read_compared(self, e: LogEvent, sends: bool) -> list[Any]:
         """All that is compared of the messages of an event. Some parts matter only with ids."""
-        compared: list[Any] = []
-        for line in filter(None, [self.received(e), *((self.sent(e) or ()) if sends else ())]):
+        sent = self.sent(e) if sends else None
+        compared: list[Any] = [sent is None]  # an empty list says that nothing was sent
+        for line in filter(None, [self.received(e), *(sent or ())]):
             compared += [(pattern.message.name, pattern.known) for pattern in line.patterns]
             if self.paired:
                 compared += [line.id, isinstance(line, SentLine) and line.lost]

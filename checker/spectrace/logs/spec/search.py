@@ -232,7 +232,9 @@ class SpecSearch(LogSearch):
         received = run.received if step.received is None else (*run.received, step.received)
         taken = run.taken or step.received is not None
         covered = run.covered | step.covered
-        return EventProgress(after, sent, taken, discarded, received, covered, run.kept, run.late)
+        return EventProgress(
+            after, sent, taken, discarded, received, covered, run.kept, run.late, run.items
+        )
 
     # ── steps that left no line ──
 

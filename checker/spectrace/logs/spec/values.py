@@ -81,6 +81,8 @@ class Decoder(PlainReader, FieldDecoder):
         return truncate(json_text(given), 60)
 
     def suggest(self, t: types.Type, error: ConversionError) -> str:
+        if not self.gives_hints:
+            return ""
         hint = super().suggest(t, error)
         if self.list_names(t) is None:
             return hint

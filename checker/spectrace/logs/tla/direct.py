@@ -68,10 +68,9 @@ def _agrees(decoded: DecodedEvent, before: State, after: State) -> bool:
     for comparison, want in decoded.after:
         evaluate = comparison.expr.evaluate
         got = evaluate(before if comparison.reads_next else after, after, env)
-        if (evaluate(before, before, env) if want is MISSING else want) == got:
-            continue
-        entry = comparison.otherwise
-        if entry is None or want != entry.expr.evaluate(after, None, env):
+        agrees = (evaluate(before, before, env) if want is MISSING else want) == got
+        if comparison.reading:
+            agrees = comparison.reading.agrees(want, after, decoded, agrees)
+        if not agrees:
             return False
-        decoded.kind.has_read_entry = True
     return True

@@ -48,6 +48,15 @@ def select_arguments(machine: NamedTlaMachine, action: Action, name: str, node: 
     return [x for each in sets for x in machine.reader.select(node, each)]
 
 
+def find_constant_range(machine: NamedTlaMachine, action: Action, name: str) -> list[Value]:
+    """The sets from which `Next` takes an argument; empty unless all of them are constant."""
+    sets = []
+    for route in action.origin:
+        terms = [term for binder, term in route.binders.items() if _is_named(route, binder, name)]
+        sets += [machine.evaluator.read_argument(term, {}) for term in terms] or [None]
+    return [] if any(x is None for x in sets) else sets
+
+
 def list_indexed(action: Action, name: str) -> set[str]:
     """The variables whose entry for this argument the action reads or changes."""
     return {

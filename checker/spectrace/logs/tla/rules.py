@@ -22,6 +22,7 @@ from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter
 from spectrace.logs.events.values import FieldDecoder
 from spectrace.logs.tla.nodes import find_node_argument, is_record, list_indexed, select_arguments
+from spectrace.logs.tla.readings import VariableReading
 from spectrace.logs.validation.plans import ActionCall, PlanItem, PlanParser
 from spectrace.logs.validation.rules import (
     BindingRules,
@@ -157,8 +158,9 @@ def list_field_names(machine: NamedTlaMachine) -> list[str]:
 class DefaultRules(TlaRules):
     """Makes a rule for each action and set of fields that occurs."""
 
-    def __init__(self, planner: PlanParser) -> None:
+    def __init__(self, planner: PlanParser, fixed_readings: dict[str, str]) -> None:
         super().__init__(planner)
+        self._fixed_readings = fixed_readings
         self._get_name = self.reader.field("ev")
         self._get_node = self.reader.field(NODE)
         self._added = self._find_added_actions()
@@ -256,6 +258,7 @@ class DefaultRules(TlaRules):
             self._named_nodes[id(rule)] = argument
         rule.is_initial = not calls
         rule.acts = bool(calls)
+        self._find_branches(rule)
         self.kinds.append(rule)
         return rule
 
@@ -278,7 +281,9 @@ class DefaultRules(TlaRules):
             whole = self._variables[name, has_node] = compare(name)
             whole.expr = whole.expr._replace(evaluate=lambda state, *_: state[name])  # faster
             whole.variable = name
-            whole.otherwise = compare(f"{name}[{NODE}]") if has_node else None
+            if has_node:
+                whole.otherwise = entry = compare(f"{name}[{NODE}]")
+                whole.reading = VariableReading(name, entry.expr, self._fixed_readings.get(name))
         return self._variables[name, has_node]
 
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:

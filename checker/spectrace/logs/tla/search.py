@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from functools import cached_property, partial
+from functools import cache, cached_property, partial
 from itertools import islice
 from typing import Any
 
@@ -25,6 +25,7 @@ from spectrace.core.interface.reports import truncate
 from spectrace.core.interface.tla import (
     Function,
     NamedTlaMachine,
+    OpenPattern,
     Pattern,
     TlaPresenter,
     as_mapping,
@@ -32,8 +33,11 @@ from spectrace.core.interface.tla import (
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, Fields
 from spectrace.logs.events.order import Ordering
+from spectrace.logs.events.values import ForeignValue
 from spectrace.logs.tla.direct import DirectSteps
 from spectrace.logs.tla.footprints import TlaAnalysis, TlaFootprints
+from spectrace.logs.tla.nodes import find_constant_range
+from spectrace.logs.tla.readings import WHOLE, VariableReading
 from spectrace.logs.tla.rules import NODE
 from spectrace.logs.validation.configs import (
     Attempt,
@@ -45,7 +49,7 @@ from spectrace.logs.validation.configs import (
     TriedCall,
 )
 from spectrace.logs.validation.plan_runner import TooManyInstances
-from spectrace.logs.validation.plans import ActionCall
+from spectrace.logs.validation.plans import ActionCall, PlanItem
 from spectrace.logs.validation.reasons import EnabledStep, Reasons
 from spectrace.logs.validation.rules import (
     BindingRules,
@@ -72,6 +76,13 @@ class TlaSearch(LogSearch):
         # the lines, by place, whose `set` is already part of the initial states
         self.applied: dict[str, Fields] = {}
         self.error = ""  # the first evaluation error
+        self._find_range = cache(lambda call, x: find_constant_range(self.machine, call.action, x))
+
+    @property
+    def readings(self) -> list[VariableReading]:
+        """Those of the variables whose fields could be read in two ways."""
+        found = dict.fromkeys(x.reading for kind in self.rules.kinds for x in kind.after)
+        return [reading for reading in found if reading and reading.used]
 
     def make_footprints(self, exact: bool) -> TlaFootprints:
         return TlaFootprints(self.rules, self._analysis, self.refusals)
@@ -130,6 +141,25 @@ class TlaSearch(LogSearch):
             hint = f"log it as `{error.name}`, or give it in the binding"
             raise TooManyInstances(f"{decoded.event.place}: {error}", hint) from None
         return self._take(attempt.config, progress, call, steps, TriedCall(args, selection))
+
+    def _leave_out(
+        self, attempt: Attempt, progress: EventProgress, item: PlanItem
+    ) -> Iterable[EventProgress]:
+        """Also notes if no state could allow the step, as for a misspelt node."""
+        if not attempt.is_hidden:
+            foreign = [self._find_foreign(attempt.decoded, call) for call in item.calls]
+            if all(foreign):
+                self.rules.note_foreign(attempt.decoded.event, f"{item.title}.{foreign[0]}")
+        return (progress,)
+
+    def _find_foreign(self, decoded: DecodedEvent, call: ActionCall) -> str | None:
+        """The name of an argument that is outside its constant set."""
+        with suppress(ForeignValue, OpenPattern):
+            for name, value in self._read_arguments(decoded, call, 0).items():
+                sets = self._find_range(call, name) if type(value) is Pattern else ()
+                if sets and not any(self.machine.reader.select(value.plain, x) for x in sets):
+                    return name
+        return None
 
     def list_expected(
         self, state: State, decoded: DecodedEvent, wanted: list[tuple[StateComparison, Value]]
@@ -233,6 +263,8 @@ class TlaReasons(Reasons):
                 if type(value) is frozenset and len(parts) < len(function):
                     # These are the values in an object that stands for a set.
                     is_whole &= any(part not in ({}, True, False) for part in parts.values())
+                if comparison.reading.fixed:
+                    is_whole = comparison.reading.fixed == WHOLE
                 has_parts = isinstance(value, Function | tuple | frozenset)
                 if find_meant(comparison, want, got) is entry or (has_parts and not is_whole):
                     return replace(n, what=Difference(entry, want, value))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from contextlib import suppress
+from copy import copy
 from dataclasses import replace
 from itertools import islice
 from pathlib import Path
@@ -33,6 +34,7 @@ from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log
 from spectrace.logs.tla.footprints import TlaAnalysis
+from spectrace.logs.tla.readings import ENTRY, WHOLE
 from spectrace.logs.tla.rules import DefaultRules, TlaExpressionReader, TlaPlanParser, TlaRules
 from spectrace.logs.tla.search import Expected, TlaReasons, TlaSearch
 from spectrace.logs.validation.configs import Config
@@ -88,6 +90,7 @@ class TlaValidation(Validation):
         self._analysis = TlaAnalysis(machine)
         self._all_initial: list[State] = []  # kept for the next search
         self._expressions = TlaExpressionReader(machine, binding, self.reader)
+        self._fixed_readings: dict[str, str] = {}  # by variable
 
     def _open(self, options: TlaOptions) -> OpenModel:
         """Names are strings, unless the configuration has model values in their place."""
@@ -118,11 +121,24 @@ class TlaValidation(Validation):
 
     def run(self, follow: bool = False) -> LogResult:
         with self.machine.session():
-            return super().run(follow)
+            result = super().run(follow)
+        assert isinstance(result.search, TlaSearch)
+        mixed = [x.variable for x in result.search.readings if len(x.used) > 1]
+        if result.verdict != "accept" or not mixed:
+            return result
+        # A field has one meaning in the whole log. It is rejected only if both meanings are.
+        results = []
+        for reading in (ENTRY, WHOLE):
+            again = copy(self)
+            again._fixed_readings = self._fixed_readings | {mixed[0]: reading}
+            results.append(again.run())
+        return max(results, key=lambda x: (x.verdict != "reject", x.explained))
 
     def _make_search(self, order: Ordering, thorough: bool) -> TlaSearch:
         planner = TlaPlanParser(self.binding, self.machine, self.reader, self._expressions)
-        rules = TlaRules(planner) if self.binding.event else DefaultRules(planner)
+        rules = (
+            TlaRules(planner) if self.binding.event else DefaultRules(planner, self._fixed_readings)
+        )
         return TlaSearch(rules, order, thorough, self._analysis)
 
     def _list_initial(self, search: TlaSearch) -> list[Config]:
@@ -190,15 +206,33 @@ class TlaValidation(Validation):
         counts = {1 << n: taken.get(a.name, 0) for n, a in enumerate(self.machine.actions)}
         return self.presenter.make_coverage({bit: n for bit, n in counts.items() if bit & covered})
 
-    def list_warnings(self, search: TlaSearch) -> list[str]:
-        return [f"a candidate was dropped, as {search.error}"] if search.error else []
+    def list_guesses(self, search: TlaSearch) -> list[str]:
+        return [f"`{x.variable}` is read as {' or '.join(sorted(x.used))}" for x in search.readings]
+
+    def list_doubts(self, search: TlaSearch) -> Iterator[NotChecked]:
+        if search.error:
+            reason = f"a candidate was dropped, as {search.error}"
+            remedy = "correct the module, or list it in `not_checked`"
+            yield NotChecked(Unchecked.STATES, "errors", reason, remedy, warning=reason)
+        for reading in search.readings:
+            name = reading.variable
+            if reading.is_open and name not in self.binding.after.values():
+                reason = f"no line shows whether it is {WHOLE} or {ENTRY}"
+                remedy = (
+                    f'write `after.{name} = "{name}"` in a binding, '
+                    f'or `names.me = "node"` and `after."{name}[me]" = "{name}"`'
+                )
+                yield NotChecked(Unchecked.COMPARISON, name, reason, remedy)
 
     def list_omissions(self, search: TlaSearch) -> Iterator[NotChecked]:
         model = self.instance
         temporal = [formula.name for formula in model.temporal_properties]
         checked = {prop.name for prop in self.machine.properties} - {*temporal}
         names = [*self.binding.skip, *temporal, *(x.name for x in model.postconditions)]
-        yield from self._list_properties(names, checked)
+        for entry in self._list_properties(names, checked):
+            if any(prop.name == entry.subject for prop in self.machine.properties):
+                entry = replace(entry, reason="its liveness part is not decided step by step")
+            yield entry
         yield from self.presenter.list_unapplied()
         for name in self.machine.added_actions:
             if name in search.statistics.actions:

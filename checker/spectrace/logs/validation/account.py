@@ -1,7 +1,14 @@
-"""What a validation has not checked, of the log, the binding and the spec."""
+"""What a validation has not checked, of the log, the binding and the spec.
+
+Each value of a line is read or listed (`survey.py`), each line is checked or dropped for a reason,
+and each rule, step and comparison of the binding is used or listed. The kind `rule` is only for
+what a run need not exercise. A step or a comparison that its own lines never use has another kind,
+so that declaring `rule` cannot hide it.
+"""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -13,13 +20,16 @@ from spectrace.core.interface.reports import (
     Unchecked,
     format_count,
     mark_intended,
+    truncate,
 )
 from spectrace.logs.events.expression_errors import find_misspelt_fields
 from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.events.order_account import DECLARE
+from spectrace.logs.files.following import FollowedLog
 from spectrace.logs.validation.rules import EventRule, StateComparison, list_keys
+from spectrace.logs.validation.survey import JudgedValues
 from spectrace.logs.validation.validate import LogResult
 
-DECLARE = "or list it in `not_checked`"
 NO_EVENT = "none at all"
 
 
@@ -29,7 +39,11 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
         entries += _list_fields(result)
         if result.verdict == "accept":  # otherwise the rest of the log may have used them
             entries += [*_list_arguments(result), *_list_rules(result), *_list_clock(result)]
+            entries += [*_list_steps(result), *result.validation.list_doubts(result.search)]
     declared = [*result.binding.not_checked, *result.validation.instance.intended]
+    # Released bindings name single comparisons with the kind `rule`.
+    renamed = [f"comparison{x[4:]}" for x in declared if re.match(r"rule[ :][^*]", x)]
+    entries = mark_intended(entries, renamed)
     where = DeclaredIn.BINDING
     if not result.binding.text:  # an ITF file or a TLA+ model needs no binding
         where = getattr(result.validation.instance, "declared_in", DeclaredIn.CONFIGURATION)
@@ -40,6 +54,16 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
         # Its kind does not declare it.
         entries += mark_intended([entry], [x for x in declared if NO_EVENT in x], where)
     return entries
+
+
+def count_totals(result: LogResult) -> dict[str, int]:
+    """The values of all events, how many of them were read, and the lines that were left out."""
+    judged = result.survey.judged
+    return {
+        "values": sum(x.occurrences for x in judged),
+        "compared": sum(x.occurrences for x in judged if x.is_read),
+        "dropped": result.rules.ignored.total(),
+    }
 
 
 def _list_other_spec(result: LogResult) -> Iterator[NotChecked]:
@@ -73,6 +97,19 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
             yield NotChecked(Unchecked.EVENT, place, reason, "remove it", warning=warning)
         for warning in log.warnings.values():
             yield NotChecked(Unchecked.FIELD, log.name, warning, "correct it", warning=warning)
+        yield from log.list_not_extracted()
+        losses = {
+            x: f"{log.name}: {format_count(n, 'event')} with {x}" for x, n in log.gaps.items()
+        }
+        if isinstance(log, FollowedLog) and log.source.warnings:
+            losses["rotation"] = "; ".join(log.source.warnings)
+        for cause, warning in losses.items():
+            subject = re.split("[,;]", cause)[0]
+            remedy = f"correct how the log is written, {DECLARE}"
+            yield NotChecked(Unchecked.EVENT, subject, warning, remedy, warning=warning)
+    for warning in (*result.look_alikes, *result.validation.list_name_warnings()):
+        remedy = f"write each name in one way, {DECLARE}"
+        yield NotChecked(Unchecked.FIELD, "spelling", warning, remedy, warning=warning)
     yield from rules.reader.skipped.values()
     if len(logs) > 1 and not result.binding.states_order:
         reason = "the files are taken to follow one another"
@@ -80,22 +117,25 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
 
 
 def _list_fields(result: LogResult) -> Iterator[NotChecked]:
-    with result.rules.without_records():
-        judged = list(result.survey.judge())
-    read = {path for path, is_read, _ in judged if is_read}
-    misspelt = find_misspelt_fields(result.rules.reader.logs[0], [path for path, _, _ in judged])
+    judged = result.survey.judged
+    read = {x.path for x in judged if x.is_read}
+    misspelt = find_misspelt_fields(result.rules.reader.logs[0], [x.path for x in judged])
     clock = result.binding.order.clock
-    unread: dict[str, dict[str, str]] = {}  # path → the title of a rule → the first line
-    for path, is_read, decoded in judged:
-        if not is_read:
-            places = unread.setdefault(clock if path.startswith(f"{clock}.") else path, {})
-            places.setdefault(decoded.kind.short_title, decoded.event.place)
-    for path, places in unread.items():
-        titles = "/".join(places)
+    unread: dict[str, list[JudgedValues]] = {}
+    for x in judged:
+        if not x.is_read:
+            unread.setdefault(clock if x.path.startswith(f"{clock}.") else x.path, []).append(x)
+    for path, values in unread.items():
+        titles = "/".join(dict.fromkeys(x.first.kind.short_title for x in values))
         result.unread.append(f"{path} of {titles}" if path in read else path)
-        reason = f"not read in some lines of {titles}" if path in read else "nothing reads it"
-        place = next(iter(places.values()))
-        entry = NotChecked(Unchecked.FIELD, path, reason, f"compare it, {DECLARE}", place)
+        place = values[0].first.event.place
+        entry = NotChecked(
+            Unchecked.FIELD, path, "nothing reads it", f"compare it, {DECLARE}", place
+        )
+        if path in read:
+            entry = _describe_partly_read(entry, values, result.binding.not_checked)
+        elif repr(path) in str([x for x in result.binding.sizes.values() if type(x) is dict]):
+            entry = replace(entry, reason="only [sizes] reads it")
         name = path.rpartition(".")[2]
         if path == clock:
             remedy = f'give each line its node and write `by = "clock"` in [order], {DECLARE}'
@@ -108,12 +148,32 @@ def _list_fields(result: LogResult) -> Iterator[NotChecked]:
             yield entry
 
 
+def _describe_partly_read(
+    entry: NotChecked, unread: list[JudgedValues], declared: list[str]
+) -> NotChecked:
+    """The entry for a field that is read elsewhere. `term of Vote` declares it for one rule."""
+    path = entry.subject
+    undeclared = [x for x in unread if f"{path} of {x.first.kind.brief_title}" not in declared]
+    events = [x.first for x in undeclared or unread]
+    titles = list(dict.fromkeys(x.kind.brief_title for x in events))
+    where = "items" if "[]" in path else "lines"
+    reason = f"not read in some {where} of {truncate(', '.join(titles), 100)}"
+    remedy = f"{entry.remedy}, for one rule as `FIELD of {titles[0]}`"
+    place = events[0].event.place
+    return replace(entry, reason=reason, remedy=remedy, place=place, intended=not undeclared)
+
+
 def _list_clock(result: LogResult) -> Iterator[NotChecked]:
-    """Without clocks, an order by clocks lets the lines of different nodes pass each other."""
+    """What lets the lines of different nodes pass each other, and the lines that are missing."""
     order = result.search.order
+    name = result.binding.order.clock
+    # A field that is compared is a variable of the spec, which may count in its own way.
+    is_variable = any(name in log.checked_fields for log in result.rules.reader.logs)
+    if order.kind == "clock" or not is_variable:
+        yield from order.clock_account.list_omissions(name)
+    yield from order.time_account.list_omissions(result.binding.order.time)
     lines = [decoded.event.lines[-1].data for decoded, _, _ in result.survey.samples]
     if order.kind == "clock" and lines and all(order.clock(data) is MISSING for data in lines):
-        name = result.binding.order.clock
         reason = "no line has it, so the lines of different nodes may be in any order"
         remedy = f"name the field of the vector clock with `clock` in [order], {DECLARE}"
         yield NotChecked(Unchecked.CLOCK, name, reason, remedy, warning=f"`{name}`: {reason}")
@@ -128,7 +188,7 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
         for name in rules.planner.list_parameters(call.action):
             if name in selected:
                 continue
-            reason = "the line does not give it, so any value is accepted"
+            reason = "the line does not give it, so any value that fits is accepted"
             remedy = f"log it and give it in `args`, {DECLARE}"
             entry = NotChecked(Unchecked.ARGUMENT, f"{step}.{name}", reason, remedy, event.place)
             if name == "self" and name not in (*call.args, *call.named):
@@ -139,6 +199,32 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
     return account.list_unused()
 
 
+def _list_steps(result: LogResult) -> Iterator[NotChecked]:
+    """The optional steps that no line took, and the lines that took none."""
+    remedy = f"check its arguments and its guard, {DECLARE}"
+    for rule in [kind for kind in result.rules.kinds if kind.seen]:
+        place = f"{result.binding.file}:{rule.rule.at}" if rule.rule.at else result.binding.file
+        items = [item for plan in rule.plans for item in plan]
+        # `receive?` is no option: it demands the step if a handler accepts the message.
+        optional = [x for x in items if x.kind and not any(c.only_received for c in x.calls)]
+        may_be_idle = bool(items) and optional == items
+        if may_be_idle and not rule.taken_items:
+            reason = f"never taken, in {format_count(rule.seen, 'event')} of its rule"
+            yield NotChecked(Unchecked.ACTION, rule.brief_title, reason, remedy, place)
+            continue
+        taken = {item.title for item in rule.taken_items}
+        for title in dict.fromkeys(x.title for x in optional if x.title not in taken):
+            subject = f"{title} of {rule.brief_title}"
+            yield NotChecked(Unchecked.RULE, subject, "no line takes this step", remedy, place)
+        # With `per`, equal events are explained only once, so they are not counted.
+        idle = rule.seen - rule.with_optional_steps
+        if may_be_idle and idle and not result.binding.per:
+            reason = f"{idle:,} of {rule.seen:,} events took no step"
+            yield NotChecked(
+                Unchecked.EVENT, rule.brief_title, reason, remedy, place, intended=True
+            )
+
+
 def _list_rules(result: LogResult) -> Iterator[NotChecked]:
     binding = result.binding
     has_receipts = any(decoded.received for decoded, _, _ in result.survey.samples)
@@ -146,22 +232,29 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
     compared = {(x.text, x.field) for x in comparisons if x.seen}
     account = Account()
 
-    def supply(subject: str, reason: str, line: int, warning: str = "") -> None:
+    def supply(
+        subject: str,
+        reason: str,
+        line: int,
+        warning: str = "",
+        kind: Unchecked = Unchecked.COMPARISON,
+    ) -> None:
         place = f"{binding.file}:{line}" if line else binding.file or None
         remedy = f"correct it, {DECLARE}"
-        account.supply(NotChecked(Unchecked.RULE, subject, reason, remedy, place, warning=warning))
+        account.supply(NotChecked(kind, subject, reason, remedy, place, warning=warning))
 
     for kind in result.rules.kinds:
         if not kind.seen and (kind.rule in binding.event or not has_receipts):
             at = kind.rule.at
             is_repeated = sum(other.title == kind.title for other in result.rules.kinds) > 1
-            supply(kind.rule.when if is_repeated else kind.title, "no line matches it", at)
+            subject = kind.rule.when if is_repeated else kind.title
+            supply(subject, "no line matches it", at, kind=Unchecked.RULE)
         for comparison in (*kind.before, *kind.after) if kind.seen else ():
             subject = " = ".join(filter(None, [comparison.text, comparison.field]))
             reason = "never compared: the field was never there"
             supply(subject, reason, kind.rule.at, f"`{subject}` was {reason}")
             if comparison.seen:
-                account.use(Unchecked.RULE, subject)
+                account.use(Unchecked.COMPARISON, subject)
             if (comparison.text, comparison.field) in compared and _lacks(result, kind, comparison):
                 reason = "no line of this rule has the field"
                 supply(f"{subject} of {kind.short_title}", reason, kind.rule.at)

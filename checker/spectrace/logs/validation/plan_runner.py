@@ -31,7 +31,6 @@ from spectrace.logs.validation.plans import IF_ENABLED, ActionCall, PlanItem
 from spectrace.logs.validation.rules import (
     BindingRules,
     DecodedEvent,
-    StateComparison,
     calls_in,
 )
 
@@ -74,6 +73,8 @@ class PlanRunner:
                 if not self._agrees(config, decoded, progress.state, "after"):
                     continue
                 for in_flight in self._list_in_flight(config, decoded, progress):
+                    if progress.items:
+                        self.rules.note_optional_steps(decoded, progress.items)
                     yield Config(
                         progress.state,
                         in_flight,
@@ -119,22 +120,13 @@ class PlanRunner:
                 if error.is_limit:
                     self._note_error(error)
                 return False
-            if not (expected == got or self._agrees_otherwise(comparison, want, state, decoded)):
+            agrees = expected == got
+            if comparison.reading:
+                agrees = comparison.reading.agrees(want, state, decoded, agrees)
+            if not agrees:
                 self._note(when, config, Difference(comparison, want, got), state)
                 return False
             comparison.seen += 1
-        return True
-
-    def _agrees_otherwise(
-        self, comparison: StateComparison, want: Value, state: State, decoded: DecodedEvent
-    ) -> bool:
-        other = comparison.otherwise
-        try:
-            if other is None or want != other.expr.evaluate(state, None, decoded.env):
-                return False
-        except ModelError:
-            return False
-        decoded.kind.has_read_entry = True
         return True
 
     # ── plans ──
@@ -241,10 +233,14 @@ class PlanRunner:
             except ForeignValue as error:  # another step may not need this field
                 self._note("foreign", attempt.config, error)
                 self.enabled_steps += 1  # an unreadable value is no reason to leave it out
+                if item.kind in ("?", "*") and len(item.calls) == 1 and not attempt.is_hidden:
+                    self.rules.note_foreign(decoded.event, item.title)
                 continue
             for after in self._run_call(attempt, progress, call, args):
                 if not attempt.is_hidden:  # a step without a line is open by its nature
                     self.rules.note_taken(call, args, decoded.event)
+                if item.kind and item not in after.items:
+                    after = replace(after, items=(*after.items, item))
                 yield after
 
     def _read_arguments(self, decoded: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
@@ -292,7 +288,7 @@ class PlanRunner:
             self._note("blocked", config, tried, run.state, call)
 
     def _extend(self, run: EventProgress, step: Step, after: State) -> EventProgress:
-        return EventProgress(after, covered=run.covered | step.covered)
+        return EventProgress(after, covered=run.covered | step.covered, items=run.items)
 
     def _violates(
         self, config: Config, before: State | None, after: State, call: ActionCall | None = None

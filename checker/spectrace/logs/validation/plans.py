@@ -59,6 +59,11 @@ class PlanItem:
     def is_once(self) -> bool:
         return not self.kind
 
+    @property
+    def title(self) -> str:
+        names = ("receive" if x.only_received else x.action.name for x in self.calls)
+        return "/".join(dict.fromkeys(name.partition("#")[0] for name in names))
+
 
 class PlanParser:
     """Parses plans."""

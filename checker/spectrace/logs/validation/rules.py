@@ -15,7 +15,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Action, Expression, State, Type, Value
-from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
 from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.events.binding import (
     EventSection,
@@ -47,6 +47,7 @@ class StateComparison:
     otherwise: StateComparison | None = None  # what the field may stand for instead
     variable: str = ""  # with `otherwise`: the variable that `expr` reads
     seen: int = 0  # how often it was compared
+    reading: Any = None  # with `otherwise`: the `VariableReading` that chooses between the two
 
 
 @dataclass
@@ -74,6 +75,10 @@ class EventRule:
     acts: bool = True  # after it, the initial state of its node can no longer be given
     seen: int = 0  # how many events it has explained
     has_read_entry: bool = False  # a field has matched the `otherwise` of its comparison
+    branches: list[Getter] = field(default_factory=list)  # they decide which fields it reads
+    # the optional items that have explained an event, and the number of such events
+    taken_items: set[PlanItem] = field(default_factory=set)
+    with_optional_steps: int = 0
 
     @cached_property
     def last_calls(self) -> set[ActionCall]:
@@ -83,6 +88,12 @@ class EventRule:
     @property
     def title(self) -> str:
         return self.rule.name or " or ".join(_as_list(self.rule.do)) or self.rule.when
+
+    @property
+    def brief_title(self) -> str:
+        """Its name, or else its steps without their arguments."""
+        steps = "/".join(item.title for plan in self.plans for item in plan)
+        return self.rule.name or steps or self.short_title
 
     @property
     def short_title(self) -> str:
@@ -139,6 +150,7 @@ class DecodedEvent:
     # a cache: what killed processes can have sent
     last_messages: dict[Any, dict[Value, State]] = field(default_factory=dict)
     late: bool = False  # it sets the initial state of a node that has already taken a step
+    has_optional_step: bool = False  # one has explained it, in some candidate state
 
 
 def calls_in(plans: Iterable[list[PlanItem]]) -> Iterator[ActionCall]:
@@ -203,9 +215,19 @@ class BindingRules:
             raise self.binding.error("`where` needs steps to `do`", r.where, "or write `require`")
         plans = [self.planner.plan(text, r.args, r.at, r.where) for text in _as_list(r.do)]
         sets = [self._setting(lhs, rhs) for lhs, rhs in r.set.items()]
-        return EventRule(
+        rule = EventRule(
             r, self.reader.read(r.when), plans, before, after, sets, bool(sets), not sets
         )
+        self._find_branches(rule)
+        return rule
+
+    def _find_branches(self, rule: EventRule) -> None:
+        texts = [x.field for x in (*rule.before, *rule.after) if x.field]
+        texts += [text for call in calls_in(rule.plans) for _, _, text in call.args.values()]
+        texts += [bound.text for bound in self.phrase_reader.names.values()]
+        # Other texts are plain fields or constants, which need not be valid expressions.
+        compiled = [x for x in texts if x in self.reader.codes]
+        rule.branches = self.reader.read_branches(compiled)
 
     def _setting(self, lhs: str, rhs: Any) -> InitialSetting:
         path = self.phrase_reader.expr(lhs)
@@ -370,6 +392,19 @@ class BindingRules:
     def note_taken(self, call: ActionCall, arguments: Iterable[str], e: LogEvent) -> None:
         self.given.setdefault((call, *arguments), e)
 
+    def note_optional_steps(self, decoded: DecodedEvent, items: Iterable[PlanItem]) -> None:
+        """Records that steps of these items explain an event."""
+        decoded.kind.taken_items.update(items)
+        decoded.kind.with_optional_steps += not decoded.has_optional_step
+        decoded.has_optional_step = True
+
+    def note_foreign(self, e: LogEvent, subject: str) -> None:
+        """Records that an optional step was left out for an argument that it can never have."""
+        reason = "a line gives a value that the spec does not have, so the step was left out"
+        remedy = "correct [sizes] or [values], or list it in `not_checked`"
+        entry = NotChecked(Unchecked.ARGUMENT, subject, reason, remedy, e.place)
+        self.reader.skipped.setdefault(subject, entry)
+
     def read(self, e: LogEvent, t: Type, raw: Any, text: str) -> Value:
         if raw is MISSING:
             raise UsageError(f"{e.place}: this line has no `{text}`", "the binding needs it")
@@ -435,10 +470,12 @@ class BindingRules:
         reader = self.reader
         logs, file, unknown = reader.logs, reader.file, self.unknown_messages.copy()
         reader.logs, reader.file = (), None
+        self.decoder.gives_hints = False
         try:
             yield
         finally:
             reader.logs, reader.file = logs, file
+            self.decoder.gives_hints = True
             self.unknown_messages.clear()
             self.unknown_messages.update(unknown)
 

@@ -1,27 +1,38 @@
-"""Finds the fields of a log whose values take no part in its validation.
+"""Counts the values of a log that take part in its validation, and finds those that do not.
 
-While the log is read, each line is kept that has a field that is new for lines of its kind.
-Afterwards such a field is given other values. It counts as read if that changes one of the event's
-*uses*: its rule, an argument, a compared value, a message, or its place in the order.
+The *uses* of an event are all that the search takes from it: its rule, arguments, compared values,
+messages and place in the order. A value is *read* if another value in its place changes a use.
+
+Trying that for every value would take longer than the validation. So values that the binding
+treats alike are only counted, and the first line with each kind of value is kept and tried at the
+end. Two values are alike if they have the same path, and their lines have the same rule and take
+the same branches of its expressions. Items of lists must also be alike (see `label_items`):
+
+    {"ev": "add", "items": [{"v": 2}, {"v": 77}]}      do = "Add(v = items[0].v)"
+
+Here `items[].v` is read in the first item and unread in the second. The number of kinds is
+bounded, so the memory does not grow with the log.
 """
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Iterator
-from functools import partial
-from typing import Any
+from functools import cached_property, partial
+from typing import Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import ModelError, UnreadableValue
 from spectrace.core.interface.runtime import replace
 from spectrace.logs.events.event import LogEvent, merge_lines
 from spectrace.logs.events.expressions import Fields, Getter
-from spectrace.logs.validation.rules import DecodedEvent
+from spectrace.logs.validation.rules import BindingRules, DecodedEvent
 
 MAX_KEYS = 200  # of one object; one with more is a map, whose further keys are like the others
 MAX_NAMED = 16  # a larger object of which nothing is read is named as a whole
 POSITIONS = 4  # of a list, that are told apart; a longer one is a sequence of like items
+CONTAINERS = frozenset([dict, list])
 ITEM = "[]"  # in a path, for the items of a list
 OTHER = "\N{REPLACEMENT CHARACTER}"  # a value, and a key, that no binding expects
 
@@ -42,103 +53,177 @@ PROBES = (OTHER, Anything(OTHER), "")
 
 
 class Shape:
-    """The fields that were seen at one place in the lines of one kind."""
+    """Counts the values at one path in the lines of one kind.
 
-    def __init__(self) -> None:
-        self.keys: set[Any] = set()  # of a list, its positions
-        self.inner: dict[str, Shape] = defaultdict(Shape)  # of the parts that may have parts
+    A part is known by its *label*: its key in an object, or its kind of item in a list.
+    """
 
-    def covers(self, value: Any) -> bool:
-        """Has the value no new field? This runs for every line."""
-        if type(value) is dict:
-            if not self.keys.issuperset(value) and len(self.keys) < MAX_KEYS:
-                return False
-            for key, shape in self.inner.items():
-                part = value.get(key)
-                if not part or (
-                    not shape.inner and type(part) is dict and shape.keys.issuperset(part)
-                ):
-                    continue
-                if not shape.covers(part):
-                    return False
-        elif type(value) is list and value:
-            if len(value) > len(self.keys) < POSITIONS:
-                return False
-            for item in value if ITEM in self.inner else ():
-                if not self.inner[ITEM].covers(item):
-                    return False
-        return True
+    def __init__(self, words: frozenset[str | int]) -> None:
+        self.words = words  # those by which the binding may select items
+        self.counts: dict[Hashable, int] = {}  # of the parts that have no parts themselves
+        self.inner: dict[Hashable, Shape] = {}  # of the other parts
 
-    def extend(self, value: Any) -> None:
-        for key, label, part in _list_parts(value):
-            position = min(key, POSITIONS - 1) if type(value) is list else key
-            if len(self.keys) < MAX_KEYS:
-                self.keys.add(position)
-            if position in self.keys and (type(part) in (dict, list) or part is None):
-                self.inner[label].extend(part)
+    def count(self, value: Any) -> bool:
+        """Counts the parts of a value, and says if one is of a new kind. It runs for each line."""
+        counts = self.counts
+        is_new = False
+        for label, part in value.items() if type(value) is dict else self.label_items(value):
+            if type(part) in CONTAINERS and part:
+                if label not in self.inner:
+                    label = _limit_label(label, self.inner)
+                    self.inner.setdefault(label, Shape(self.words))
+                is_new |= self.inner[label].count(part)
+            elif label in counts:
+                counts[label] += 1
+            else:
+                label = _limit_label(label, counts)
+                is_new |= label not in counts
+                counts[label] = counts.get(label, 0) + 1
+        return is_new
+
+    def label_items(self, items: list[Any]) -> list[tuple[Hashable, Any]]:
+        """Pairs each item with all by which a binding can select it.
+
+        `items[0]` and `items[-1]` go by its position, `[x.v for x in items if x.op == 'put']` by
+        its tags, and `{x.op: x.v for x in items}` keeps only the last item with the same tags.
+        """
+        if len(items) == 1 and not self.words:
+            return [(0, items[0])]
+        tags = [self._list_tags(x) for x in items] if self.words else [()] * len(items)
+        last = {tag: n for n, tag in enumerate(tags)}
+        return [
+            ((min(n, 1 if tag else POSITIONS), n == len(items) - 1, tag, n == last[tag]), items[n])
+            for n, tag in enumerate(tags)
+        ]
+
+    def _list_tags(self, item: Any) -> tuple[Any, ...]:
+        """The booleans in an item, and those of its values that occur in the binding."""
+        tags: list[Any] = []
+        parts = item if type(item) is list else ()
+        for part in item.values() if type(item) is dict else parts:
+            if type(part) is dict:
+                tags += self._list_tags(part)
+            elif type(part) is bool or (type(part) in (str, int) and part in self.words):
+                tags.append(part)
+        return tuple(tags)
+
+    def take_all(self) -> int:
+        """Removes the counts of all parts, at any depth, and returns their sum."""
+        total = sum(self.counts.values()) + sum(x.take_all() for x in self.inner.values())
+        self.counts = dict.fromkeys(self.counts, 0)
+        return total
+
+
+def _list_selecting_words(binding: str) -> frozenset[str | int]:
+    """The values by which the text of a binding may select items. Too many only cost time."""
+    binding = re.sub(r"(^|\s)# .*", "", binding)
+    comprehensions = " ".join(re.findall(r"\bfor [\w, ()]+ in\b.*", binding))
+    if not comprehensions:
+        return frozenset()
+    numbers = map(int, re.findall(r"[=<>] *(\d{1,18})", comprehensions))
+    quoted = re.findall(r"""(?<=['"])[^'"\n]+(?=['"])""", binding)
+    return frozenset([*re.findall(r"\w+", binding), *quoted, *numbers])
+
+
+def _limit_label(label: Hashable, known: dict[Hashable, Any]) -> Hashable:
+    return label if label in known or len(known) < MAX_KEYS else OTHER
 
 
 class Progress:
-    """How far the fields at one place have been given other values."""
+    """What is known about the parts at one path. The entries of a map share one of these."""
 
     def __init__(self) -> None:
-        self.judged: set[Any] = set()  # keys, or positions
-        self.parts: dict[str, Progress] = defaultdict(Progress)
+        self.judged: dict[Hashable, tuple[str, bool]] = {}  # label → its path, and if it is read
+        self.parts: dict[Hashable, Progress] = defaultdict(Progress)
         self.is_map: bool | None = None  # it is read with all its keys, so its values are alike
 
 
-class FieldSurvey:
-    """The fields of one pass through the logs. `list_uses` gives functions of an event's data."""
+class JudgedValues(NamedTuple):
+    """The values of one kind."""
 
-    def __init__(self, list_uses: Callable[[DecodedEvent], Iterable[Getter]]) -> None:
+    path: str
+    is_read: bool
+    occurrences: int
+    first: DecodedEvent
+
+
+class FieldSurvey:
+    """The values of one pass through the logs. `list_uses` gives functions of an event's data."""
+
+    def __init__(
+        self, rules: BindingRules, list_uses: Callable[[DecodedEvent], Iterable[Getter]]
+    ) -> None:
+        self._rules = rules
         self.list_uses = list_uses
-        self._shapes: dict[Hashable, Shape] = defaultdict(Shape)
+        self._shapes: dict[Hashable, Shape] = {}
         self.samples: list[tuple[DecodedEvent, int, Shape]] = []  # with the index of the line
+        self._words = _list_selecting_words(rules.binding.text)
 
     def add(self, decoded: DecodedEvent, event: LogEvent) -> Shape:
-        """Notes an event, and returns the shape of its first line."""
+        """Counts the values of an event, and returns the shape of its last line."""
         received = decoded.received and decoded.received.patterns[0].message.name
         kind = id(decoded.kind), len(decoded.before), len(decoded.after), received, *decoded.env
+        for condition in decoded.kind.branches:
+            kind += (not condition(event.data),)
         lines = event.lines
-        shape = self._shapes[kind, len(lines[0].data)]
-        if not (shape.keys and shape.covers(lines[0].data)):
-            self._keep(decoded, event, 0, shape)
-        for n in range(1, len(lines)) if len(lines) > 1 else ():
-            later = self._shapes[kind, len(lines[n].data), n == len(lines) - 1]
-            if not later.covers(lines[n].data):
-                self._keep(decoded, event, n, later)
+        if len(lines) > 1:
+            for n in range(len(lines) - 1):
+                self._add_line(decoded, event, n, (kind, "not last"))
+        return self._add_line(decoded, event, len(lines) - 1, kind)
+
+    def _add_line(self, decoded: DecodedEvent, event: LogEvent, n: int, kind: Hashable) -> Shape:
+        data = event.lines[n].data
+        key = kind, len(data), n == 0
+        shape = known = self._shapes.get(key)
+        if shape is None:
+            shape = self._shapes[key] = Shape(self._words)
+        if shape.count(data) or known is None:  # an empty line has nothing new
+            self.keep(decoded, event, n, shape)
         return shape
 
-    def _keep(self, decoded: DecodedEvent, event: LogEvent, n: int, shape: Shape) -> None:
-        shape.extend(event.lines[n].data)
-        shape.keys.add(OTHER)  # so an empty line, too, is kept only once
+    def keep(self, decoded: DecodedEvent, event: LogEvent, n: int, shape: Shape) -> None:
+        """Keeps line n of an event, as it has a value of a new kind."""
         self.samples.append((replace(decoded, event=event), n, shape))
 
-    def judge(self) -> Iterator[tuple[str, bool, DecodedEvent]]:
-        """Each field by its path, whether it is read, and an event in which that is so."""
+    @cached_property
+    def judged(self) -> list[JudgedValues]:
+        """All values that were counted, each in exactly one item. No event may be added later."""
         progress: dict[Shape, Progress] = defaultdict(Progress)
-        for decoded, n, shape in self.samples:
-            probe = LineProbe(decoded.event, n, self.list_uses(decoded))
-            data = decoded.event.lines[n].data
-            for path, is_read in _judge_parts(data, progress[shape], probe.is_changed_by, ""):
-                yield path, is_read, decoded
+        readers: dict[Shape, dict[str, list[int]]] = defaultdict(dict)
+        judged = []
+        with self._rules.without_records():
+            for decoded, n, shape in self.samples:
+                probe = LineProbe(decoded.event, n, self.list_uses(decoded), readers[shape])
+                data = decoded.event.lines[n].data
+                parts = _judge_parts(data, shape, progress[shape], probe.is_changed_by, "")
+                judged += [JudgedValues(*part, decoded) for part in parts]
+        return judged
 
 
 class LineProbe:
     """Tells whether the uses of an event depend on a change of one of its lines."""
 
-    def __init__(self, event: LogEvent, n: int, uses: Iterable[Getter]) -> None:
+    def __init__(
+        self, event: LogEvent, n: int, uses: Iterable[Getter], readers: dict[str, list[int]]
+    ) -> None:
+        """`readers`: by path, the uses that have read it in other lines. They are tried first."""
         self._lines = [line.data for line in event.lines]
         self._is_group = event.data is not self._lines[0]
         self._n = n
         self._uses = [(use, _try(use, event.data)) for use in uses]
+        self._readers = readers
+        self._latest = 0  # the use that has read the previous value, and may read the next too
 
-    def is_changed_by(self, line: Fields) -> bool:
+    def is_changed_by(self, path: str, line: Fields) -> bool:
         if self._is_group:
             line = merge_lines([line if n == self._n else x for n, x in enumerate(self._lines)])
-        for n, (use, result) in enumerate(self._uses):
-            if _try(use, line) != result:
-                self._uses.insert(0, self._uses.pop(n))  # it is likely to read the next field too
+        likely = self._readers.setdefault(path, [])
+        known = [index for index in likely if index < len(self._uses)]
+        for index in dict.fromkeys([*known, self._latest, *range(len(self._uses))]):
+            use, original = self._uses[index]
+            if _try(use, line) != original:
+                self._latest = index
+                likely[:] = dict.fromkeys([index, *likely])
                 return True
         return False
 
@@ -152,36 +237,47 @@ def _try(use: Getter, data: Fields) -> list[Any]:
 
 
 def _judge_parts(
-    value: Any, done: Progress, matters: Callable[[Any], bool], path: str
-) -> Iterator[tuple[str, bool]]:
-    """The paths below a value that are new. `matters`: does a value in its place change a use?"""
-    if path and len(value) > MAX_NAMED and not any(map(matters, PROBES)):
-        yield path, False
+    value: Any, shape: Shape, done: Progress, matters: Callable[[str, Any], bool], path: str
+) -> Iterator[tuple[str, bool, int]]:
+    """The parts of a value that no earlier sample had: path, whether it is read, and how many.
+
+    `matters`: does another value in the place of this one change a use?
+    """
+    if (
+        path
+        and len(value) > MAX_NAMED
+        and not done.parts
+        and not any(matters(path, x) for x in PROBES)
+    ):
+        yield path, False, shape.take_all()
         return
-    if done.is_map is None and type(value) is dict:
-        done.is_map = bool(path) and matters(value | {OTHER: OTHER})
-    for key, label, part in _list_parts(value):
-        position = min(key, POSITIONS - 1) if type(value) is list else key
-        part_matters = partial(_matters_within, matters, value, key)
-        part_path = path + ITEM if type(value) is list else f"{path}.{key}" if path else key
-        if part and type(part) in (dict, list):
+    is_object = type(value) is dict
+    if done.is_map is None and is_object:
+        done.is_map = bool(path) and matters(path, value | {OTHER: OTHER})
+    prefix = f"{path}." if path else ""
+    for n, (label, part) in enumerate(value.items() if is_object else shape.label_items(value)):
+        part_matters = partial(_matters_within, matters, value, label if is_object else n)
+        part_path = f"{prefix}{label}" if is_object else path + ITEM
+        if part and type(part) in CONTAINERS:
+            label = _limit_label(label, shape.inner)
             inner = done.parts[ITEM if done.is_map else label]
-            yield from _judge_parts(part, inner, part_matters, part_path)
-        elif position not in done.judged and len(done.judged) < MAX_KEYS:
-            is_read = bool(done.is_map and done.judged) or any(map(part_matters, PROBES))
+            yield from _judge_parts(part, shape.inner[label], inner, part_matters, part_path)
+            continue
+        label = _limit_label(label, shape.counts)
+        if label not in done.judged:
+            is_read = bool(done.is_map and done.judged) or any(
+                part_matters(part_path, x) for x in PROBES
+            )
             done.is_map = done.is_map and is_read
-            done.judged.add(position)
-            yield part_path, is_read
+            done.judged[label] = part_path, is_read
+        if shape.counts[label]:
+            yield *done.judged[label], shape.counts[label]
+            shape.counts[label] = 0
 
 
-def _matters_within(matters: Callable[[Any], bool], whole: Any, key: Any, part: Any) -> bool:
+def _matters_within(
+    matters: Callable[[str, Any], bool], whole: Any, key: Any, path: str, part: Any
+) -> bool:
     changed = whole.copy()
     changed[key] = part
-    return matters(changed)
-
-
-def _list_parts(value: Any) -> Iterable[tuple[Any, str, Any]]:
-    """The key, the name in a path and the value of each part."""
-    if type(value) is list:
-        return ((n, ITEM, item) for n, item in enumerate(value))
-    return ((key, key, part) for key, part in value.items()) if type(value) is dict else ()
+    return matters(path, changed)

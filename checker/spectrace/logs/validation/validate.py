@@ -88,6 +88,7 @@ class LogResult:
     why: str = ""  # the limit that made it inconclusive
     interrupted: bool = False  # the user interrupted while the log was being followed
     warnings: list[str] = field(default_factory=list)
+    look_alikes: list[str] = field(default_factory=list)  # warnings about the keys of `per`
     unread: list[str] = field(default_factory=list)  # fields, once they are accounted for
 
     @property
@@ -139,8 +140,12 @@ class Validation(ABC):
     def list_omissions(self, search: Any) -> Iterator[NotChecked]:
         """What was not checked of the spec and its configuration."""
 
-    def list_warnings(self, search: Any) -> list[str]:
-        """Those for an accepted log."""
+    def list_doubts(self, search: Any) -> Iterable[NotChecked]:
+        """What else limits the meaning of an accepted log."""
+        return []
+
+    def list_guesses(self, search: Any) -> list[str]:
+        """How fields were read that could have had another meaning."""
         return []
 
     def count_guards(self, search: Any) -> dict[str, tuple[int | None, int]]:
@@ -334,7 +339,7 @@ class Validation(ABC):
 
     def _explain_events(self, search: LogSearch) -> LogResult:
         """Explains all events in turn."""
-        search.survey = FieldSurvey(search.list_uses)
+        search.survey = FieldSurvey(search.rules, search.list_uses)
         result = LogResult("accept", self, self.binding, search.rules, search, search.survey)
         result.thorough = search.thorough
         frontier = self.start(search)

@@ -87,7 +87,7 @@ class KeyedSearch:
         self.stuttering = StutterCheck(self.search.machine, self.sort, binding.skip)
         self.initial = self.make_node(validation.start(self.search), self.search.statistics.cut)
         self.stuttering.check_first_states(config.state for config in self.initial.candidates)
-        self.survey = FieldSurvey(self._list_uses)
+        self.survey = FieldSurvey(self.rules, self._list_uses)
         self.keys: dict[str, KeyState] = {}
         self.lines = 0
         self.events = 0
@@ -163,9 +163,11 @@ class KeyedSearch:
             if reading is None or event.clock_error or event.conflict:
                 found, reading = reader.read(event, kind, signature)
                 key = key if signature else found
-            is_known = reading.shape and self._is_simple and reading.shape.covers(event.data)
-            if not is_known and reading.decoded:
-                reading.shape = self.survey.add(reading.decoded, event)
+            if reading.decoded:
+                if not (reading.shape and self._is_simple) or kind.branches:
+                    reading.shape = self.survey.add(reading.decoded, event)
+                elif reading.shape.count(event.data):
+                    self.survey.keep(reading.decoded, event, 0, reading.shape)
             if key is None and reading.decoded is not None:
                 self._pass_without_key(event, kind, reading)
                 continue

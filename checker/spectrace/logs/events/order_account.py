@@ -1,0 +1,88 @@
+"""Finds what the clocks and times of a log leave open.
+
+A log is accepted if any order of its events is. So a clock that says less than its author thinks
+makes a pass easier: the lines of `b` may move anywhere if they have no clock, and nothing checks
+the two events of `b` that `{"a": 2, "b": 2}` names if the file of `b` was not given.
+
+Both classes see the events in the order of the search, and keep a few facts for each node.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from math import inf
+from typing import Any
+
+from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.tally import Tally
+
+DECLARE = "or list it in `not_checked`"
+
+
+class ClockAccount:
+    """Subtracts the events that the logs have from those that their vector clocks name."""
+
+    def __init__(self) -> None:
+        self._counts: dict[str, int] = {}  # node → its own count in its last event
+        self._named: dict[str, tuple[int, LogEvent]] = {}  # node → a count that it had not reached
+        self._gaps: dict[str, Tally] = {}  # by node, with the description of the first
+        self.without_clock = Tally()
+
+    def add(self, event: LogEvent, clock: dict[str, int]) -> None:
+        counts = self._counts
+        own = str(event.node)
+        # Each line of a group may advance the clock.
+        if clock[own] > counts.get(own, 0) + len(event.lines):
+            before = " in its first line"
+            if own in counts:
+                before = f", but was {counts[own]} in its previous line"
+            gap = f"{event.place}: the vector clock of {own} is {clock[own]}{before}"
+            self._gaps.setdefault(own, Tally()).add(gap)
+        counts[own] = clock[own]
+        for node, count in clock.items():
+            if count > counts.get(node, 0) and count > self._named.get(node, (0,))[0]:
+                self._named[node] = count, event
+
+    def list_omissions(self, name: str) -> Iterator[NotChecked]:
+        """`name`: the field with the clock."""
+        remedy = f"give the whole log of each node, {DECLARE}"
+        for node, gaps in self._gaps.items():
+            more = f" (and {gaps.count - 1:,} more such places)" if gaps.count > 1 else ""
+            reason = gaps.first + more
+            warning = f"{gaps.first}: are lines missing?{more}"
+            yield NotChecked(Unchecked.CLOCK, f"gaps of {node}", reason, remedy, warning=warning)
+        for node, (count, event) in self._named.items():
+            if (missing := count - self._counts.get(node, 0)) > 0:
+                reason = f"the clocks name {format_count(missing, 'event')} that no log has"
+                yield NotChecked(Unchecked.CLOCK, f"end of {node}", reason, remedy, event.place)
+        if self._counts and (lines := self.without_clock).count:
+            reason = f"no clock confirms the order of {format_count(lines.count, 'event')}"
+            remedy = f"give each line its node and its clock, {DECLARE}"
+            yield NotChecked(Unchecked.CLOCK, f"lines without {name}", reason, remedy, lines.first)
+
+
+class TimeAccount:
+    """Looks for two events of different nodes that their times put in order."""
+
+    def __init__(self) -> None:
+        self._deadlines: dict[Any, float] = {}  # node → the earliest of its events
+        self.has_order = False
+
+    def add(self, event: LogEvent, own: Any) -> None:
+        """`own`: its node, or its file if files are merged."""
+        if own is None:  # such as a header
+            return
+        deadlines = self._deadlines
+        others = (deadline for node, deadline in deadlines.items() if node != own)
+        self.has_order |= event.time > min(others, default=inf)
+        deadlines[own] = min(event.deadline, deadlines.get(own, inf))
+        if len(deadlines) > 2:  # the two earliest suffice, as one is of another node
+            del deadlines[max(deadlines, key=deadlines.__getitem__)]
+
+    def list_omissions(self, name: str) -> Iterator[NotChecked]:
+        """`name`: the field with the time."""
+        if len(self._deadlines) > 1 and not self.has_order:
+            reason = "by their times, the events of different nodes may be in any order"
+            remedy = f"give `uncertainty` in the unit of `{name}`, log finer times, {DECLARE}"
+            yield NotChecked(Unchecked.ORDER, "uncertainty", reason, remedy)

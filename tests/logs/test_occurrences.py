@@ -1,0 +1,238 @@
+"""A log passes `--strict` only by what was compared: each value, step, clock and text line."""
+
+import json
+import random
+import re
+from itertools import combinations
+from pathlib import Path
+
+import pytest
+
+import spectrace
+from spectrace.logs.api.validation_results import Unfinished
+
+MODULE = r"""---- MODULE Desk ----
+EXTENDS Naturals
+CONSTANT Clerk
+VARIABLES cash, met
+Init == cash = 0 /\ met = [c \in Clerk |-> {}]
+Pay(c, sum) == cash' = cash + sum /\ UNCHANGED met
+Bank(c) == cash > 50 /\ cash' = 0 /\ UNCHANGED met
+Meet(c, d) == met' = [met EXCEPT ![c] = @ \cup {d}] /\ UNCHANGED cash
+Rest(c) == met' = [met EXCEPT ![c] = {}] /\ UNCHANGED cash
+Next == \E c \in Clerk : \/ Bank(c) \/ Rest(c)
+                         \/ \E d \in Clerk : Meet(c, d)
+                         \/ \E sum \in 0..99 : Pay(c, sum)
+====
+"""
+SPEC = """protocol desk
+sort Clerk
+var cash: 0..9999 = 0
+action Pay(c: Clerk, sum: 0..99)
+    cash += sum
+action Bank(c: Clerk)
+    require cash > 50
+    cash := 0
+"""
+SIZES = 'sizes.Clerk = ["x", "y"]\n'
+both_languages = pytest.mark.parametrize("spec", ["Desk.tla", "desk.spec"])
+
+
+@pytest.fixture(autouse=True)
+def desk(cli, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    Path("Desk.tla").write_text(MODULE)
+    Path("Desk.cfg").write_text("CONSTANT Clerk = {x, y} INIT Init NEXT Next")
+    Path("desk.spec").write_text(SPEC)
+
+
+def validate(lines, binding="", spec="Desk.tla", **options):
+    Path("log").write_text("".join(json.dumps(line) + "\n" for line in lines))
+    Path("b.toml").write_text(SIZES + binding)
+    return spectrace.validate(spec, "log", "b.toml", strict=True, **options)
+
+
+def list_open(result):
+    return [entry.title for entry in result.not_checked if not entry.intended]
+
+
+def rest(node, **fields):
+    return {"ev": "Rest", "node": node, **fields}
+
+
+# An expression, and the positions of the coins whose worth it reads.
+SELECTIONS = {
+    "coins[0].worth": lambda coins, day: [0],
+    "coins[-1].worth": lambda coins, day: [len(coins) - 1],
+    "sum(c.worth for c in coins)": lambda coins, day: range(len(coins)),
+    "sum(c.worth for c in coins[1:])": lambda coins, day: range(1, len(coins)),
+    "sum(c.worth for c in coins) if day > 3 else 0": lambda coins, day: range(
+        len(coins) * (day > 3)
+    ),
+    "sum(c.worth for c in coins if c.metal == 'tin')": lambda coins, day: [
+        n for n, coin in enumerate(coins) if coin["metal"] == "tin"
+    ],
+    "get({c.metal: c.worth for c in coins}.tin, 0)": lambda coins, day: [
+        n for n, coin in enumerate(coins) if coin["metal"] == "tin"
+    ][-1:],
+}
+
+
+@both_languages
+@pytest.mark.parametrize("expression", SELECTIONS)
+@pytest.mark.parametrize(
+    "seed", [0, *(pytest.param(n, marks=pytest.mark.long) for n in range(1, 9))]
+)
+def test_each_value_of_a_list_is_counted_as_read_or_unread(spec, expression, seed):
+    rng = random.Random(f"{spec} {expression} {seed}")
+    lines = []
+    for _ in range(25):
+        metals = rng.choices(["tin", "lead"], k=rng.randint(1, 8))
+        coins = [{"metal": metal, "worth": rng.randint(1, 9)} for metal in metals]
+        lines.append({"day": rng.randrange(7), "coins": coins})
+    result = validate(lines, f"""[[event]]\ndo = "Pay(c = 'x', sum = {expression})\"""", spec)
+
+    coins = sum(len(line["coins"]) for line in lines)
+    read = sum(len(SELECTIONS[expression](**line)) for line in lines)
+    judged = [x for x in result.result.survey.judged if x.path == "coins[].worth"]
+    assert sum(x.occurrences for x in judged if x.is_read) == read
+    assert result.data()["totals"]["values"] == len(lines) + 2 * coins
+    assert ("field coins[].worth" in list_open(result)) == (read < coins)
+
+
+def test_the_lines_that_are_kept_do_not_grow_with_the_log():
+    lines = [rest("x", seen={f"id{n}": [n]}) for n in range(600)]
+    result = validate([{"ev": "Note"}, *lines], """ignore = ["ev == 'Note'"]""")
+    assert len(result.result.survey.samples) == 201
+    assert "1,200 of 1,800 values compared; 1 of 601 lines dropped" in str(result)
+
+
+def test_a_field_can_be_declared_for_one_rule():
+    lines = [{"ev": "Pay", "node": "x", "sum": 60}, rest("x", sum=1)]
+    declared = 'not_checked = ["sum of Rest"]'
+    assert validate(lines, declared).exit == 0
+    assert list_open(validate([*lines, rest("x", ev="Bank", sum=1)], declared)) == ["field sum"]
+
+
+@both_languages
+@pytest.mark.parametrize(
+    ("declared", "code"), [("rule", 20), ("rule:*", 20), ("rule:cash = till", 0)]
+)
+def test_a_comparison_that_was_never_made_needs_its_name(spec, declared, code):
+    binding = f'not_checked = ["{declared}"]\nafter.cash = "till"\n'
+    binding += 'event = [{ do = "Pay(c = who, sum = 1)" }]'
+    assert validate([{"who": "x"}], binding, spec).exit == code
+
+
+@both_languages
+@pytest.mark.parametrize("step", ["Bank(c = who)?", "Bank(c = who)*", "Bank(c = who) if enabled"])
+def test_an_optional_step_has_to_be_taken_once(spec, step):
+    pay = '{ when = "has(n)", do = "Pay(c = who, sum = n)" }'
+    binding = f'not_checked = ["rule"]\nevent = [{pay}, {{ do = "{step}" }}]'
+    bank = {"who": "x"}
+    assert list_open(validate([bank, bank], binding, spec)) == ["action Bank"]
+    lines = [bank, bank | {"n": 60}, bank]
+    result = validate(lines, binding, spec)
+    assert (result.exit, result.not_checked[0].reason) == (0, "1 of 2 events took no step")
+    assert validate([*lines, {"who": "stranger"}], binding, spec).exit in (14, 20)
+
+
+def test_a_step_that_contradicts_its_line_was_not_taken():
+    binding = 'after.cash = "till"\nevent = [{ do = "Rest(c = who); Pay(c = who, sum = 1)?" }]'
+    assert list_open(validate([{"who": "x", "till": 0}], binding)) == ["rule Pay of Rest/Pay"]
+
+
+@pytest.mark.parametrize("binding", ["", 'order.by = "clock"', "order.shuffled = true"])
+def test_a_lost_line_is_listed_exactly_if_a_clock_names_it(binding):
+    rng = random.Random(binding)
+    clocks = {"x": {"x": 0, "y": 0}, "y": {"x": 0, "y": 0}}
+    lines = []
+    for node in rng.sample("xxxyyy", 6):
+        if rng.random() < 0.6:
+            clocks[node] = {name: clock[name] for name, clock in clocks.items()}
+        clocks[node][node] += 1
+        lines.append(rest(node, vc=dict(clocks[node])))
+    for lost in lines:
+        node = lost["node"]
+        others = [line for line in lines if line is not lost]
+        is_named = any(line["vc"][node] >= lost["vc"][node] for line in others)
+        assert validate(others, binding).exit == (20 if is_named else 0), lost
+    assert list_open(validate([*lines, rest("y")], binding)) == ["clock lines without vc"]
+
+
+def test_an_uncertainty_is_listed_exactly_if_it_orders_nothing():
+    rng = random.Random(3)
+    codes = set()
+    for _ in range(10):
+        times = sorted(rng.sample(range(12), 4))
+        lines = [rest(node, ts=ts) for node, ts in zip(rng.sample("xxyy", 4), times)]
+        pairs = [(a, b) for a, b in combinations(lines, 2) if a["node"] != b["node"]]
+        code = validate(lines, 'order = { by = "time", uncertainty = 6 }').exit
+        assert code == (0 if any(b["ts"] - a["ts"] > 6 for a, b in pairs) else 20), lines
+        codes.add(code)
+    assert codes == {0, 20}
+
+
+@pytest.mark.parametrize("member", [{}, None])
+def test_a_field_is_the_whole_variable_or_an_entry_in_all_lines(member):
+    either = {"x": member, "y": member}
+    meet = {"ev": "Meet", "node": "y", "d": "x"}
+    entry = meet | {"met": {"x": member}}
+    whole = meet | {"met": {"x": [], "y": ["x"]}}
+    full_entry = meet | {"d": "y", "met": either}
+    empty_whole = rest("y", met=either)
+    assert validate([whole, empty_whole]).exit == 0
+    result = validate([entry, full_entry])
+    assert result.exit == 0 and "`met` is read as the entry" in str(result)
+    assert validate([entry, empty_whole]).place == "log:2"
+    assert validate([whole, full_entry]).place == "log:2"
+    assert list_open(validate([empty_whole])) == ["comparison met"]
+    assert validate([empty_whole], 'after.met = "met"').exit == 0
+    assert validate([empty_whole], 'names.me = "node"\nafter."met[me]" = "met"').exit == 14
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "DEBUG:desk:{'ev': 'Rest', 'node': 'x'}",
+        '\x1b[1mdesk {"ev": "Rest", "node": "x"}\x1b[39m\x1b[0m\r',
+        'desk {"ev": "Rest", "node": "x", "load": NaN}',
+    ],
+)
+def test_a_prefix_may_precede_any_readable_line(line):
+    Path("log").write_bytes(f"{line}\n{line}\n".encode())
+    assert spectrace.validate("Desk.tla", "log").data()["explained"] == 2
+
+
+@pytest.mark.parametrize(("last", "subject"), [("y sleeps", "naps"), ("y naps\n???", "unreadable")])
+def test_what_extract_leaves_out_reaches_validate(cli, last, subject):
+    rules = """line = '(?P<who>[xy]) (?P<what>.*)'\ngive.node = "who"\n"""
+    for word in ("rests", "naps"):
+        rules += f"""[[event]]\nmatch.what = "{word}"\ngive.ev = "'Rest'"\n"""
+    Path("r.toml").write_text(rules)
+    Path("text").write_text(f"x rests\n{last}\n")
+    Path("b.toml").write_text("""ignore = ["ev == 'meta'"]\nnot_checked = ["i", "at", "rule"]""")
+    command = "extract", "r.toml", "text", "-o", "log"
+    assert cli(*command).code == 0
+    assert list_open(spectrace.validate("Desk.tla", "log", "b.toml")) == [f"event {subject}"]
+    failed = cli(*command, "--strict")
+    assert failed.code == 20
+
+    Path("r.toml").write_text(failed.err.partition("declare in the rules:")[2] + rules)
+    assert cli(*command, "--strict").code == 0
+    assert spectrace.validate("Desk.tla", "log", "b.toml", strict=True).exit == 0
+
+
+def test_the_json_has_the_documented_keys():
+    root = Path(__file__).parents[2]
+    page = (root / "docs/reference/logs.md").read_text(encoding="utf-8").partition("## JSON")[2]
+    cells = re.findall(r"^\| (`.*?) \|", page, re.MULTILINE)
+    common = set(re.findall(r"\w+", " ".join(cells)))
+    record = root / "traces/two_phase_commit/accepted/run.ndjson.gz"
+    unfinished = Unfinished("Desk", ["log"], "the time limit was reached", "", 1.0)
+    for result in (
+        validate([rest("x")]),
+        spectrace.validate("two_phase_commit", record),
+        unfinished,
+    ):
+        assert {"verdict"} < common <= result.data().keys() <= set(re.findall(r"`(\w+)`", page))
