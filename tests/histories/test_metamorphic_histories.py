@@ -164,7 +164,7 @@ def test_results_that_repeat_their_arguments_are_listed(name: str, tmp_path: Pat
     result = check("value")
     assert (result.exit, [(x.kind, x.subject) for x in result.not_checked]) == (
         20,
-        [("result", "add")],
+        [("event", "unobserved"), ("result", "add")],
     )
     assert check("result").verdict == "reject"
 
@@ -184,7 +184,7 @@ def test_the_fields_around_a_history_and_an_unknown_status_are_listed(tmp_path: 
     lines = [call, {**call, "type": "ok", "status": "buffered"}]
     (tmp_path / "history").write_text(json.dumps({"history": lines, "initial": 5}))
     entries = spectrace.linearizable(tmp_path / "history").not_checked
-    assert [entry.subject for entry in entries] == ["initial", "status"]
+    assert [entry.subject for entry in entries] == ["initial", "unobserved", "status"]
 
 
 def test_the_value_beside_the_outcome_of_a_cas_is_listed(tmp_path: Path) -> None:

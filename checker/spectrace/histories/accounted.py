@@ -11,10 +11,12 @@ from spectrace.core.interface.reports import (
     DeclaredIn,
     NotChecked,
     Unchecked,
+    format_count,
     mark_intended,
 )
 from spectrace.histories.objects.account import list_assumed, list_unused
-from spectrace.histories.objects.caveats import reading_warnings
+from spectrace.histories.objects.caveats import list_doubtful_keys, list_dropped_replies
+from spectrace.histories.objects.fields import is_read
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.operations import History
 from spectrace.histories.objects.unread import list_unread_fields
@@ -43,8 +45,10 @@ class AccountedResult(ReportedResult):
         history = self.history
         entries = [*history.omissions, *list_unread_fields(history, self.verdict)]
         entries += [*initial.list_unused(keys), *doubts, *list_assumed(history)]
+        entries += list_doubtful_keys(keys)
+        if self.verdict != "reject":
+            entries += list_dropped_replies(history)
         self.warnings = [entry.warning for entry in entries if entry.warning]
-        self.warnings += reading_warnings(history, keys)
         account = Account()
         for entry in list_unused(history) if self.verdict != "reject" else ():
             account.supply(entry)
@@ -57,7 +61,19 @@ class AccountedResult(ReportedResult):
             for x in dict.fromkeys([*entries, *account.list_unused()])
         ]
 
+    def _count_totals(self) -> dict[str, int]:
+        """All operations, and those that cannot affect the verdict."""
+        history = self.history
+        lost_reads = sum(not op.known and is_read(op.f) for op in history.operations)
+        operations = len(history.operations) + history.failed
+        return {"operations": operations, "dropped": history.failed + lost_reads}
+
     def _make_report(self, spec: str, claim: str, details: list[str], verbose: bool) -> Report:
+        if self.verdict == "accept":
+            totals = self._count_totals()
+            operations = format_count(totals["operations"], "operation")
+            dropped = f"{totals['dropped']:,} of {operations} dropped"
+            details = [*details, "; ".join([dropped, *self.history.guesses])]
         repeated = {entry.warning for entry in self._entries}
         warnings = [warning for warning in self.warnings if warning not in repeated]
         report = Report(spec, self.history.name, self.verdict, claim, details, warnings)

@@ -85,7 +85,10 @@ def _find_matching_object(operations: list[ClientOperation]) -> str | None:
 def _choose_container(history: History, operations: list[ClientOperation]) -> str:
     """Some libraries call the operations of a queue `push` and `pop`, too."""
     if any("peek" in possible_actions(operation.f) for operation in operations):
-        history.warnings.append("`push`, `pop` and `peek` are checked as a stack")
+        reason = "`push`, `pop` and `peek` are checked as a stack"
+        remedy = "confirm it with --object lifo_stack"
+        entry = NotChecked(Unchecked.CONFIGURATION, "object", reason, remedy, warning=reason)
+        history.omissions.append(entry)
         return STACK
     history.questions.append(
         "`push` and `pop` may be those of a stack (--object lifo_stack) "
@@ -130,6 +133,7 @@ def choose_objects(
         obj = TlaObject(tla, operations, initial.values)
         places = {prop.name: prop.place for prop in obj.machine.properties}
         _omit_properties(history, {**places, **obj.machine.liveness}, obj.machine.intended)
+        history.has_custom_object = True
         history.omissions += obj.unapplied
         return [(obj, {"": operations} if obj.has_keys else groups)]
     is_long = len(operations) >= quick_search.MIN_OPERATIONS
@@ -144,7 +148,7 @@ def choose_objects(
     if spec is not None or not operations:
         typed = _load_object(spec or OBJECTS[0], operations, instance, initial)
         if spec not in (None, *OBJECTS):
-            typed.is_custom = True
+            typed.is_custom = history.has_custom_object = True
             model = typed.model
             places = {x.name: model.place(x) for x in model.properties if x.kind != "reachable"}
             places |= model.locate_behavioural()

@@ -158,6 +158,8 @@ class IsolationResult(AccountedResult):
             "unknown": self.outcomes["info"],
             "ignored": self.history.ignored,
             "seconds": round(self.seconds, 3),
+            "totals": self._count_totals(),
+            "guesses": self.history.guesses,
             "warnings": self.warnings,
             "not_checked": self.not_checked_data(),
             "anomaly": self.anomaly and self._anomaly_data(self.anomaly),

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import Exit, UsageError
-from spectrace.core.interface.reports import format_count, format_seconds
+from spectrace.core.interface.reports import NotChecked, format_count, format_seconds
 from spectrace.histories.accounted import AccountedResult
 from spectrace.histories.objects import caveats
 from spectrace.histories.objects.initial_values import InitialValues
@@ -26,6 +26,7 @@ from spectrace.histories.objects.store import StoreObject
 from spectrace.histories.objects.transactions import kind
 from spectrace.logs.api.text import Report, section
 from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.look_alikes import is_same
 
 if TYPE_CHECKING:
     from spectrace.core.interface.diagrams import Timeline
@@ -109,7 +110,10 @@ class HistoryResult(AccountedResult):
             self.reason = "interrupted"
         keys = [op.key for op in history.operations]
         keys += obj.spellings if isinstance(obj, StoreObject) else []
-        doubts = caveats.list_doubts(history.operations) if self.verdict == "accept" else ()
+        doubts: list[NotChecked] = []
+        if self.verdict == "accept":
+            doubts += caveats.list_doubts(history.operations)
+            doubts += caveats.list_unobserved([x.operations for x in self._all_parts.values()])
         self._settle(keys, self.initial, doubts)
         if self.verdict == "reject":
             self.warnings += caveats.list_hints(history.operations)
@@ -164,7 +168,7 @@ class HistoryResult(AccountedResult):
             for p in part.operations
             if p.call < operation.ret
         ]
-        return None if value in written else format_value(value)
+        return None if any(is_same(value, x) for x in written) else format_value(value)
 
     def _key(self, part: Subhistory | AcceptedKey) -> Any:
         """The key of a part, or its keys."""
@@ -290,6 +294,8 @@ class HistoryResult(AccountedResult):
                 for k, part in self._all_parts.items()
             ],
             "reason": self.reason,
+            "totals": self._count_totals(),
+            "guesses": self.history.guesses,
             "warnings": self.warnings,
             "not_checked": self.not_checked_data(),
             "seconds": round(self.seconds, 3),

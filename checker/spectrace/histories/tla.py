@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from contextlib import suppress
+from copy import copy
 from functools import cache
 from typing import Any, NamedTuple
 
@@ -28,6 +29,7 @@ from spectrace.core.interface.machine import (
 from spectrace.core.interface.tla import (
     NULL_NAMES,
     Boolean,
+    Function,
     Kind,
     OpenPattern,
     Term,
@@ -88,6 +90,7 @@ class TlaObject(SpecObject):
             if x.known and x.answer is not MISSING and not results.is_echo(x)
         }
         self._sample_results = cache(self._list_results)
+        self._returns_envelopes = cache(self._find_returned_envelope)
         self.has_keys = any("key" in self._action(each).origin.names for each in operations)
         self.initial = list(dict.fromkeys(map(self._number, machine.initial_states())))
         if not self.initial:
@@ -172,14 +175,38 @@ class TlaObject(SpecObject):
     def _list_results(self, action: Action) -> set[Value]:
         """Those in the initial state, for the arguments of the first call."""
         first = next(each for each in self._operations if self._action(each) is action)
+        return {result for _, result in self._try_call(self.states[0], first)}
+
+    def _try_call(self, state: State, operation: ClientOperation) -> list[tuple[State, Value]]:
+        """The next states and the results of a call, whatever result the history has."""
+        action = self._action(operation)
         names = action.origin.names
-        given = self._arguments(first, [(x, None) for x in action.parameters if x not in names])
+        call = copy(operation)  # reading the arguments marks them as taken
+        given = self._arguments(call, [(x, None) for x in action.parameters if x not in names])
         for role in names.keys() - {"result"}:
-            given[role] = self._read(first, None, getattr(first, role))
+            given[role] = self._read(call, None, getattr(call, role))
         with suppress(TooManyOpenValues):
-            steps = self._take_steps(self.states[0], action, given)
-            return {(x.state | dict(x.arguments)).get(names["result"]) for x in steps if x.state}
-        return set()
+            steps = self._take_steps(state, action, given)
+            result = names.get("result", "")
+            return [(x.state, (x.state | dict(x.arguments)).get(result)) for x in steps if x.state]
+        return []
+
+    def _find_returned_envelope(self, action: Action) -> bool:
+        """Does an action return records with the fields of the objects around its logged results?
+
+        TLA+ has no types, and the first results are often null. So the calls of the history are
+        run one after another, until the action returns something else.
+        """
+        state = self.states[0]
+        nothing = (None, *self._machine.reader.list_meanings(None))
+        for operation in self._operations:
+            for after, result in self._try_call(state, operation)[:1]:
+                state = after
+                is_sample = operation.envelope and self._action(operation) is action
+                if is_sample and result not in nothing:
+                    names = result if isinstance(result, Function) else ()
+                    return any(name in names for name in operation.envelope or ())
+        return False
 
     def _classify_result(self, action: Action) -> type:
         kinds = set(map(type, self._sample_results(action)))
@@ -189,6 +216,9 @@ class TlaObject(SpecObject):
         self, operation: ClientOperation, action: Action, has_parameters: bool
     ) -> Any:
         """An update that never has a logged result has returned the module's "ok" or `None`."""
+        if operation.envelope and self._returns_envelopes(action):
+            operation.taken = (*(operation.taken or ()), *operation.envelope)
+            return operation.envelope
         if operation.f not in self._replying and not self.changes_nothing(action):
             for word in self._machine.reader.find_named((*results.DONE, *NULL_NAMES)):
                 if self._sample_results(action) == {word} and has_parameters:

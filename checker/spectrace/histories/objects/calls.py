@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from itertools import repeat
 from typing import Any
 
@@ -56,6 +57,49 @@ def read_responses(spans: list[TimedOperation], columns: Columns, statuses: list
             flags = map(line.data.get, CHANGED)
             operation.changed = next((flag for flag in flags if not is_blank(flag)), MISSING)
         span.set_status(status)
+
+
+def settle_columns(spans: list[TimedOperation], names: set[str]) -> list[str]:
+    """Says which fields have the arguments and the results. Raises UsageError if that is unclear.
+
+    A line is read from the first such field that it fills. That must be the same one for all
+    operations of one name in a file, since `"result": null, "response": 1` may be either a read of
+    no value or a read of 1.
+    """
+    calls = [span.operation for span in spans]
+    answered = [span.operation for span in spans if span.status == "ok"]
+    guesses = []
+    for role, operations, columns in (
+        ("argument", calls, ARGUMENTS),
+        ("result", answered, ANSWERS),
+    ):
+        present = [name for name in columns if name in names]
+        if len(present) > 1:
+            present = _list_used_columns(operations, present, role)
+        if present:
+            guesses.append(f"{role}s from `{'` and `'.join(present)}`")
+    return guesses
+
+
+def _list_used_columns(operations: list[ClientOperation], names: list[str], role: str) -> list[str]:
+    used: dict[tuple[str, str], dict[str, LogLine]] = defaultdict(dict)  # a line for each column
+    contested = set()  # the operations with a line that has several of the columns
+    for operation in operations:
+        line = operation.done if role == "result" and operation.done else operation.at
+        present = [name for name in names if name in line.data]
+        if filled := [name for name in present if line.data[name] is not None]:
+            used[line.file, operation.f].setdefault(filled[0], line)
+        if len(present) > 1:
+            contested.add((line.file, operation.f))
+    for (file, f), lines in used.items():
+        if len(lines) > 1 and (file, f) in contested:
+            (one, earlier), (other, line), *_ = lines.items()
+            raise UsageError(
+                f"{line.place}: the {role} of `{f}` may be `{other}`, "
+                f"or `{one}` as at {earlier.place}",
+                f"rename the field that is not the {role}",
+            )
+    return [name for name in names if any(name in lines for lines in used.values())]
 
 
 def read_calls(columns: Columns, process_fields: tuple[str, ...]) -> list[ClientOperation]:

@@ -1,22 +1,34 @@
-"""Warnings for verdicts on histories that prove less than they seem to."""
+"""Finds the reasons why a verdict on a history proves less than it seems to.
+
+Any history is linearizable once enough of it is dropped, overlaps or is never read. For example,
+a `get` that answers 404 has an unknown outcome, and yet may be the only sign of a lost write.
+"""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
+from spectrace.histories.objects import fields, results
 from spectrace.histories.objects.fields import is_read, possible_actions
 from spectrace.histories.objects.json_values import objects_in, value_text
 from spectrace.histories.objects.operations import (
+    DECLARE,
     ClientOperation,
     History,
     doubt,
     select_named,
 )
+from spectrace.histories.objects.transactions import from_micro_operations
 from spectrace.logs.look_alikes import find_look_alikes
 
 KEY_TYPES = {str, int, float}
+UPDATES = {"write", "append", "enqueue", "add", "increment", "decrement", "remove"}
+ERROR_WORDS = ("error", "failed", "failure", "exception")  # a client may say so for a missing key
+# Errors of the transport, which say nothing about the object.
+NO_REPLY = re.compile(r"^(5\d\d|408)$|time[d\W_]*out|deadline|connect|unavailable", re.IGNORECASE)
 
 
 def why_vacuous(history: History) -> str | None:
@@ -34,14 +46,83 @@ def why_vacuous(history: History) -> str | None:
     return None
 
 
-def reading_warnings(history: History, keys: Iterable[Any]) -> Iterator[str]:
-    """The warnings about how a history with these keys was read."""
-    yield from history.warnings
+def list_doubtful_keys(keys: Iterable[Any]) -> Iterator[NotChecked]:
+    """The keys that may have been kept apart, or joined, by mistake."""
     keys = dict.fromkeys([key for key in keys if type(key) in KEY_TYPES])
     if pair := _find_look_alikes(keys):
-        yield f"{pair} are different keys"
+        yield doubt(Unchecked.ARGUMENT, "spelling", f"{pair} are different keys")
     for key in [key for key in keys if type(key) is not str and str(key) in keys][:1]:
-        yield f'{key} and "{key}" are taken for one key'
+        yield doubt(Unchecked.ARGUMENT, "spelling", f'{key} and "{key}" are taken for one key')
+
+
+def list_dropped_replies(history: History) -> Iterator[NotChecked]:
+    """The replies that were taken for outcomes, although they may say what the object held.
+
+    The subject has the reply, as in `get 404`, so that a declaration covers no other one.
+    """
+    places: dict[str, str] = {}
+    for operation in [op for op in history.operations if not op.known] + history.aborted:
+        if reply := _find_dropped_reply(operation, history.has_custom_object):
+            places.setdefault(f"{operation.title} {reply:.60}", results.place_of(operation))
+    reason = "this reply was read as an unknown or failed outcome, and not as a result"
+    remedy = f'if it is one, such as "no value", log `status` ok and its `result`; or {DECLARE}'
+    for subject, place in places.items():
+        yield NotChecked(Unchecked.RESULT, subject, reason, remedy, place)
+
+
+def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | None:
+    """What the reply says besides its outcome; None if that is nothing, or that it never came."""
+    if operation.done is None:
+        return None
+    data = operation.done.data
+    answer = operation.answer
+    is_word = type(answer) is str and fields.parse_outcome(answer) in ("fail", "info")
+    if is_word and is_custom:  # the user's object may return it
+        return str(answer)
+    if operation.failed and not is_read(operation.f):  # that it had no effect is checked
+        return None
+    if operation.explicit and isinstance(answer, dict):
+        data = data | fields.normalize_fields(answer)
+    statuses = [data.get(name) for name in fields.OUTCOMES]
+    said = [x for x in statuses if type(x) is int and fields.parse_outcome(x) == "info"]
+    said += filter(fields.is_error, map(data.get, fields.ERRORS))
+    if any(NO_REPLY.search(str(x)) for x in (*statuses, *said)):
+        return None
+    if is_read(operation.f):
+        said += [x for x in statuses if str(x).lower() in ERROR_WORDS]
+        if operation.explicit and not (is_word or fields.is_blank(answer) or data.get("unknown")):
+            said.append(value_text(answer))
+    elif data.get("unknown") or "info" in statuses or "unknown" in statuses:
+        return None
+    if any(fields.parse_bool(x) is False for x in (*statuses, data.get("ok"), operation.changed)):
+        said.append("not ok")
+    return str(said[0]) if said else None
+
+
+def list_unobserved(parts: list[list[ClientOperation]]) -> Iterator[NotChecked]:
+    """The updates of subhistories in which nothing returns a value, so that any order fits.
+
+    A random workload leaves some keys unread, so that is intended unless it holds for all of them.
+    """
+    updated = [part for part in parts if not all(is_read(op.f) for op in part)]
+    unobserved = [part for part in updated if not any(map(_observes, part))]
+    if unobserved:
+        count = format_count(sum(map(len, unobserved)), "operation")
+        reason = f"nothing reads the keys of {count}"
+        remedy = f"let the clients read what they write, or {DECLARE}"
+        place = unobserved[0][0].at.place
+        is_intended = len(unobserved) < len(updated)
+        yield NotChecked(Unchecked.EVENT, "unobserved", reason, remedy, place, is_intended)
+
+
+def _observes(operation: ClientOperation) -> bool:
+    """Can this operation contradict the state of the object?"""
+    if not operation.known:
+        return False
+    if not UPDATES.isdisjoint(possible_actions(operation.f)):
+        return "result" in operation.parameters and not results.is_unstated(operation)
+    transaction = from_micro_operations(operation.given)
+    return not transaction or any(step[0] not in ("w", "append") for step in transaction.steps)
 
 
 def list_doubts(operations: list[ClientOperation]) -> Iterator[NotChecked]:

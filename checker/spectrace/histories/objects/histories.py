@@ -25,7 +25,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.reports import NotChecked, Unchecked
-from spectrace.histories.objects.calls import read_calls, read_responses, split_call
+from spectrace.histories.objects.calls import read_calls, read_responses, settle_columns, split_call
 from spectrace.histories.objects.clock import (
     HistoryClock,
     check_not_rounded,
@@ -106,6 +106,7 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
         for cause, text in log.warnings.items():
             subject = cause if cause.isidentifier() else "fields"
             history.omissions.append(doubt(Unchecked.FIELD, subject, text))
+        history.omissions += log.list_not_extracted()
         if log.truncated_line:
             reason = f"{log.name}:{log.truncated_line} is cut off, and was left out"
             history.omissions.append(doubt(Unchecked.EVENT, "truncated", reason))
@@ -131,6 +132,7 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
         spans = _read_complete(history, columns, names, clock)
     else:
         spans = _read_events(history, columns, clock)
+    history.guesses += settle_columns(spans, history.fields - {*history.time_fields})
     read_values(spans, initial)
     _rank_times(history, spans, clock.margin)
     if not history.operations and not history.failed:

@@ -101,7 +101,8 @@ class History:
     fields: set[str] = field(default_factory=set)  # of all lines
     time_fields: tuple[str, ...] = ()  # of operations with two times
     order_lost: bool = False  # only the uncertainty of the clocks makes all operations overlap
-    warnings: list[str] = field(default_factory=list)
+    guesses: list[str] = field(default_factory=list)  # how it was read, for the report
+    has_custom_object: bool = False
     omissions: list[NotChecked] = field(default_factory=list)  # noticed while it was read
     read_fields: set[str] = field(default_factory=set)  # that have ordered or paired the events
     intended: list[str] = field(default_factory=list)  # the `not_checked` of its headers

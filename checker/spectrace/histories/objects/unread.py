@@ -1,4 +1,16 @@
-"""Finds the fields of a history that are not read, although they may hold a reply or a key."""
+"""Finds the fields of a history that are not read, although they may hold a reply or a key.
+
+Fields are recognised by their names, so one with an unusual name is skipped, and a wrong history
+can pass. `account.py` lists every skipped field. This module picks out those that look like a
+mistake, and gives them a warning with a specific remedy. There are three kinds:
+
+    {"op": "put", "value": 1, "rv": "denied"}      a reply: the put counts as done, but has failed
+    {"op": "dequeue", "arg": "jobs"}               an argument that the object's action lacks
+    {"op": "get", "key": 1, "table": "users"}      a part of the key: two tables count as one
+
+Nothing here changes a verdict. In the code, `kind(f)` is "r", "w", "append", "cas" or "txn" for the
+operations of a key-value store, and `at` and `done` are the lines of a call and of its reply.
+"""
 
 from __future__ import annotations
 
@@ -21,19 +33,21 @@ from spectrace.histories.objects.transactions import from_micro_operations, kind
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.look_alikes import is_same
 
+# names that suggest a result, and an outcome
 REPLY = re.compile(r"(res|resp|results|ret|retval|returns?|rv|out|got|reads?|observed)$")
 STATUS = re.compile(r"(^|_)(status|code)$")
 # fields that tell keys of the same name apart
 SCOPES = ("table", "bucket", "namespace", "collection", "database", "db", "tenant", "topic")
 # fields that say where an operation ran, and not what it was about
 PLACES = ("node", "host", "server", "replica", "region", "leader", "pid", "level", "logger", "term")
+# fields whose names rule out that they hold a reply, and a key
 WITHOUT_REPLY = {*fields.NAMES, *fields.CLIENTS, *fields.CALL_IDS, *fields.STAMPS, *PLACES}
 WITHOUT_REPLY |= {"type", "ok", "index", "number"}
 WITHOUT_KEY = {*fields.KNOWN, *fields.OTHER_FIELDS, *PLACES, "ok", "index", "number"}
 
 
 def list_unread_fields(history: History, verdict: str) -> Iterator[NotChecked]:
-    """An entry for each such field."""
+    """An entry for each unread reply, argument and part of a key, in this order."""
     operations = history.operations
     answered = [op for op in operations if op.ret != NEVER and op.done]
     replies = Columns([op.done for op in answered if op.done], history.fields)
@@ -76,17 +90,18 @@ def _list_unused(
 
 
 def has_unread_argument(operation: ClientOperation) -> bool:
-    """Has it an argument, although its action takes none?"""
+    """Does a call have an argument, although its action in the object takes none?"""
     if not set(operation.parameters) <= {"process", "result"}:
         return False
     if not (operation.known and operation.has_argument):
         return False
-    if "process" in operation.parameters:  # as of a lock
+    if "process" in operation.parameters:  # `acquire` may name its own client, or give a flag
         return not (type(operation.given) is bool or is_same(operation.given, operation.process))
     return "result" not in operation.parameters or not is_same(operation.given, operation.answer)
 
 
 def _suggest_place(name: str, operation: ClientOperation) -> str:
+    """The remedy for an unread field of a reply: where its value would be read."""
     if name in fields.KEYS:
         return "a key belongs in the call"
     if _is_answer(name, operation) or name in fields.CHANGED:
@@ -95,6 +110,7 @@ def _suggest_place(name: str, operation: ClientOperation) -> str:
 
 
 def _is_answer(name: str, operation: ClientOperation) -> bool:
+    """Is this the field from which the result of the operation was taken?"""
     assert operation.done is not None
     return name == (fields.find_answer(operation.done.data) or "value")
 
@@ -107,34 +123,41 @@ def _is_unread(operation: ClientOperation, name: str, has_values: bool) -> bool:
     assert operation.done is not None
     value = operation.done.data[name]
     is_checked = "result" in operation.parameters or kind(operation.f) in ("r", "cas")
-    if _is_answer(name, operation):
+
+    # A field with a known name is unread if it says more than the check has assumed.
+    if _is_answer(name, operation):  # a put with `"result": "stale"`
         return not is_checked and _has_unchecked_result(operation, operation.done.data)
-    if name in fields.CHANGED:
+    if name in fields.CHANGED:  # a put with `"applied": false`
         return not is_checked and kind(operation.f) != "txn" and fields.parse_bool(value) is False
-    if name in fields.ANSWERS:
+    if name in fields.ANSWERS:  # a `response` that differs from the `result` beside it
         return not (results.is_acknowledgement(value) or is_same(value, operation.answer))
     if fields.is_blank(value) or name in operation.parameters:
         return False
-    if name in fields.KEYS:
+    if name in fields.KEYS:  # only the reply has the key
         return operation.key is None and name not in operation.at.data
-    if name in fields.OUTCOMES:
+    if name in fields.OUTCOMES:  # `"status": 500` beside `"type": "ok"`
         return fields.parse_outcome(value) in ("fail", "info")
     if name in fields.ERRORS or results.FAILURE.match(name):
         return fields.is_error(value)
+
+    # A part of the call is no reply, unless it is the only value that a read has.
     is_one_line = operation.done is operation.at
     is_empty_read = kind(operation.f) == "r" and operation.answer is None
     if is_one_line and name in fields.OTHER_FIELDS:  # an argument
         return is_empty_read and name in ("value", "val", "v") and not isinstance(value, dict)
     if not is_one_line and is_same(value, operation.at.data.get(name)):
         return False
+
+    # Any other field is judged by how its name and its value look, as `"http_code": 409` is.
     if STATUS.search(name) and not is_checked and fields.parse_outcome(value) in ("fail", "info"):
         return True
-    if operation.explicit and operation.answer is not None:
+    if operation.explicit and operation.answer is not None:  # the result is in another field
         return False
     if kind(operation.f) == "cas" and fields.parse_bool(value) is False:
         return True
     if REPLY.match(name) or results.is_failure(value) or (value and from_micro_operations(value)):
         return True
+    # If no read returns a value, any field that only the reply has may be the result.
     return is_empty_read and not has_values and name not in operation.at.data
 
 
@@ -157,7 +180,7 @@ def _has_unchecked_result(operation: ClientOperation, reply: dict[str, Any]) -> 
 
 
 def only_acknowledges(result: Any, written: Any = None) -> bool:
-    """Is it empty, a word or status of success, or a copy of what was written?"""
+    """Is a result empty, a word or status of success, or a copy of what was written?"""
     if fields.is_blank(result) or result in ([], {}) or is_same(result, written):
         return True
     if isinstance(result, dict):
@@ -174,7 +197,11 @@ def only_acknowledges(result: Any, written: Any = None) -> bool:
 def _list_unread_keys(
     operations: list[ClientOperation], all_names: set[str]
 ) -> Iterator[NotChecked]:
-    """What may tell the objects of one key apart."""
+    """The fields and arguments that may tell apart objects which were checked as one.
+
+    If the history has keys, only names such as `table` are suspected. If it has none, so is every
+    unknown field whose values recur.
+    """
     keyless = [op for op in operations if op.key is None and kind(op.f) != "txn"]
     has_keys = any(op.key is not None for op in operations)
     if keyless and has_keys:
@@ -190,6 +217,8 @@ def _list_unread_keys(
         if _divides_keys(values, must_recur=name not in likely):
             remedy = "if it tells objects apart, make it a part of `key`"
             yield doubt(Unchecked.FIELD, name, f"`{name}` is not read", remedy)
+
+    # In `{"op": "get", "arg": "x"}`, the argument is probably the key.
     reads = [op for op in operations if op.given is not MISSING and op.given is not None]
     reads = select_named(reads, lambda f: kind(f) == "r")
     reads = [op for op in reads if op.known and set(op.parameters) <= {"result"}]

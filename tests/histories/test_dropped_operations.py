@@ -1,0 +1,111 @@
+"""A history passes `--strict` only if what was dropped or guessed cannot hide a wrong result."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+import spectrace
+from spectrace.core.base.errors import UsageError
+
+WRITE = {"op": "write", "key": "a", "value": 4}
+READ = {"op": "read", "key": "a", "result": 4}
+MODULE = r"""---- MODULE Cell ----
+EXTENDS Integers
+CONSTANT Nil
+VARIABLE cell
+Init == cell = Nil
+Write(v) == cell' = [value |-> v, age |-> 0]
+Read(result) == UNCHANGED cell
+Next == Read(RESULT) \/ \E v \in Int : Write(v)
+====
+"""
+
+
+@pytest.fixture(autouse=True)
+def in_a_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def check(*lines, **options):
+    timed = [line | {"start": 2 * n, "end": 2 * n + 1} for n, line in enumerate(lines)]
+    Path("history").write_text("".join(json.dumps(line) + "\n" for line in timed))
+    return spectrace.linearizable("history", strict=True, **options)
+
+
+def list_open(result):
+    return [entry.title for entry in result.not_checked if not entry.intended]
+
+
+@pytest.mark.parametrize("isolation", [None, "serializable"])
+@pytest.mark.parametrize(
+    ("reply", "listed"),
+    [
+        ({"status": 410}, "410"),
+        ({"err": "NoSuchKey"}, "NoSuchKey"),
+        ({"status": "fail", "error": "absent"}, "absent"),
+        ({"status": "error"}, "error"),
+        ({"ok": False}, "not ok"),
+        ({"result": {"error": "gone"}}, "gone"),
+        ({"status": "info", "result": 9}, "9"),
+        ({"status": "info"}, None),
+        ({"status": 503}, None),
+        ({"ok": False, "error": "read timed out"}, None),
+    ],
+)
+def test_a_dropped_read_is_listed_if_it_had_a_reply(reply, listed, isolation):
+    result = check(WRITE, READ, READ | {"result": None} | reply, isolation=isolation)
+    assert list_open(result) == ([f"result read {listed}"] if listed else [])
+    assert "1 of 3 operations dropped" in str(result)
+
+
+def test_a_declared_reply_covers_no_other():
+    refused = {"op": "cas", "key": "a", "value": [4, 5]}
+    lines = [WRITE, READ, *(refused | {"status": status} for status in (429, 412, "fail"))]
+    assert list_open(check(*lines, not_checked=["cas 429"])) == ["result cas 412"]
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        [WRITE, READ | {"key": "b", "result": None}],
+        [{"op": "enqueue", "value": 1}] * 2,
+        [{"op": "add", "value": 1}] * 2,
+        [{"op": "txn", "value": [["w", "a", 1], ["w", "b", 1]]}] * 2,
+    ],
+)
+def test_updates_that_nothing_reads_do_not_pass(lines):
+    assert list_open(check(*lines)) == ["event unobserved"]
+
+
+def test_one_unread_key_is_only_counted():
+    result = check(WRITE, READ, WRITE | {"key": "b"})
+    assert result.exit == 0
+    assert [x.reason for x in result.not_checked] == ["nothing reads the keys of 1 operation"]
+
+
+def test_keys_that_look_alike_do_not_pass():
+    lines = [WRITE, READ, READ | {"key": "a ", "result": None}]
+    assert list_open(check(*lines)) == ["argument spelling"]
+
+
+def test_one_field_has_the_results_of_an_operation():
+    assert "results from `result` and `reply`" in str(check(WRITE | {"reply": "ok"}, READ))
+    with pytest.raises(UsageError, match="history:3: the result of `read` may be `reply`, or `res"):
+        check(WRITE, READ, READ | {"result": None, "reply": 4})
+
+
+@pytest.mark.parametrize(
+    ("returned", "age", "code"),
+    [("cell", 0, 0), ("cell", 1, 14), ("IF cell = Nil THEN Nil ELSE cell.value", 1, 20)],
+)
+def test_the_object_decides_whether_a_result_is_unwrapped(returned, age, code):
+    Path("Cell.tla").write_text(MODULE.replace("RESULT", returned))
+    Path("Cell.cfg").write_text("CONSTANT Nil = Nil INIT Init NEXT Next")
+    lines = [READ | {"result": None}, WRITE, READ | {"result": {"value": 4, "age": age}}]
+    assert check(*lines, object="Cell.tla").exit == code
+
+
+def test_a_stale_value_in_another_form_is_no_initial_value():
+    result = check(WRITE, WRITE | {"value": 5}, READ | {"result": "4"})
+    assert result.verdict == "reject" and "--initial" not in str(result)
