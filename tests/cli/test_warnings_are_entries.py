@@ -62,7 +62,7 @@ DOUBTS: dict[str, tuple[str, dict[str, str], str]] = {
         extend_spec("    action Burn\n        require lit and not used"),
         "",
     ),
-    "vacuous": (r"\.spec|sweep", extend_spec("invariant V: lit and not used implies false"), ""),
+    "vacuous": (r"\.spec|sweep", extend_spec("invariant V: lit and not used implies not lit"), ""),
     "ignored flag": ("^prove", {}, "--depth 3"),
     "missing await": (
         "^drive",
