@@ -100,7 +100,7 @@ class SymmetryAudit:
             if failure and failure.formula:
                 formula = failure.formula
                 pair = (image, after) if formula in self._model.action_properties else (after, None)
-                location = self._locate([formula.term], *pair, inverse)
+                location = self._locate([formula.term], pair[0], pair[1], inverse)
                 return f"lets a step violate {formula.name}", location or formula.location
 
         if not others and self._model.check_deadlock:
