@@ -92,6 +92,13 @@ def test_what_a_binding_leaves_out_is_listed(validate):
     assert list_subjects("stored, get 1, ok 1", only_reads) >= left_out
 
 
+def test_a_result_is_unread_in_a_line_that_is_no_reply(validate):
+    reply = "[[reply]]\nwhen = \"e == 'looked' and id == '1'\"\nid = 'id'\nvalue = 'v'\n"
+    log = "write 0 a, stored, copied, acked, read 1, looked 1 a, read 2, looked 2 b"
+    result = validate(log, HEAD + EVENTS + REQUESTS + reply)
+    assert result.verdict == "accept" and "v" in {x.subject for x in result.not_checked}
+
+
 def test_a_line_can_have_a_request_a_step_and_replies(validate):
     events = EVENTS.replace("looked", "read")
     binding = HEAD + events + REQUESTS + "[[reply]]\neach = 'out'\nid = 'it.to'\nvalue = 'it.v'\n"

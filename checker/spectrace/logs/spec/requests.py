@@ -76,15 +76,20 @@ class RequestRules(SpecRules):
         self.service: Service = load_hook("FollowedService")(self.instance, names)
         self._requests = [(x, self._list_arguments(x)) for x in binding.request]
         sections: list[RequestSection | ReplySection] = [*binding.request, *binding.reply]
-        texts = [text for x in sections for text in (x.when, x.id) if text]
+        texts = [text for x in sections for text in (x.when, x.id) if text is not None]
         texts += [text for _, arguments in self._requests for text in arguments.values()]
         for reply in binding.reply:
             if reply.status not in STATUSES:
                 raise binding.error(f"`status` is one of {', '.join(STATUSES)}", reply.status)
-            texts += filter(None, (reply.each, reply.value))
+            texts += [text for text in (reply.each, reply.value) if text is not None]
         self._getters = {text: reader.read(text) for text in texts}
         # A line that is only a request or a reply takes no step.
         self._stepless = [self._kind(EventSection(x.title, x.when, at=x.at)) for x in sections]
+        # Lines of one rule differ in which fields are read if only some are requests or replies.
+        branches = reader.read_branches([text for text in texts if text in reader.codes])
+        branches += [reader.read_leniently(section.when) for section in sections]
+        for kind in (*self.kinds, *self._stepless):
+            kind.branches += branches
         self._unmatched = {id(section): section for section in sections}
         self.supplied: dict[Action, set[str]] = {}  # the parameters that all calls have given
         self.has_unread_value = False
