@@ -84,7 +84,7 @@ def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | No
     if operation.explicit and isinstance(answer, dict):
         data = data | fields.normalize_fields(answer)
     statuses = [data.get(name) for name in fields.OUTCOMES]
-    said = [x for x in statuses if type(x) is int and fields.parse_outcome(x) == "info"]
+    said: list[Any] = [x for x in statuses if type(x) is int and fields.parse_outcome(x) == "info"]
     said += filter(fields.is_error, map(data.get, fields.ERRORS))
     if any(NO_REPLY.search(str(x)) for x in (*statuses, *said)):
         return None

@@ -224,7 +224,8 @@ class BindingRules:
     def _find_branches(self, rule: EventRule) -> None:
         texts = [x.field for x in (*rule.before, *rule.after) if x.field]
         texts += [text for call in calls_in(rule.plans) for _, _, text in call.args.values()]
-        texts += [bound.text for bound in self.phrase_reader.names.values()]
+        # Lines are told apart by whether they have `self` anyway.
+        texts += [bound.text for name, bound in self.phrase_reader.names.items() if name != "self"]
         # Other texts are plain fields or constants, which need not be valid expressions.
         compiled = [x for x in texts if x in self.reader.codes]
         rule.branches = self.reader.read_branches(compiled)

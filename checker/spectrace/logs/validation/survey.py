@@ -19,7 +19,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Iterator
-from functools import cached_property, partial
+from functools import cached_property, lru_cache, partial
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError
@@ -81,15 +81,15 @@ class Shape:
                 counts[label] = counts.get(label, 0) + 1
         return is_new
 
-    def label_items(self, items: list[Any]) -> list[tuple[Hashable, Any]]:
+    def label_items(self, items: list[Any]) -> Iterable[tuple[Hashable, Any]]:
         """Pairs each item with all by which a binding can select it.
 
         `items[0]` and `items[-1]` go by its position, `[x.v for x in items if x.op == 'put']` by
         its tags, and `{x.op: x.v for x in items}` keeps only the last item with the same tags.
         """
-        if len(items) == 1 and not self.words:
-            return [(0, items[0])]
-        tags = [self._list_tags(x) for x in items] if self.words else [()] * len(items)
+        if not self.words:
+            return zip(_label_positions(len(items)), items)
+        tags = [self._list_tags(x) for x in items]
         last = {tag: n for n, tag in enumerate(tags)}
         return [
             ((min(n, 1 if tag else POSITIONS), n == len(items) - 1, tag, n == last[tag]), items[n])
@@ -123,6 +123,13 @@ def _list_selecting_words(binding: str) -> frozenset[str | int]:
     numbers = map(int, re.findall(r"[=<>] *(\d{1,18})", comprehensions))
     quoted = re.findall(r"""(?<=['"])[^'"\n]+(?=['"])""", binding)
     return frozenset([*re.findall(r"\w+", binding), *quoted, *numbers])
+
+
+@lru_cache(maxsize=64)
+def _label_positions(length: int) -> tuple[int, ...]:
+    """The labels of the items of a list without tags. That of the last item is negative."""
+    *others, last = (min(n, POSITIONS) for n in range(length))
+    return (*others, -1 - last)
 
 
 def _limit_label(label: Hashable, known: dict[Hashable, Any]) -> Hashable:
