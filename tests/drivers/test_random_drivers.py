@@ -133,6 +133,9 @@ def check_instance(path, instance, rng):
         check_background_fault(rng, reference, transitions)
         check_silent_faults(rng, reference, transitions)
 
+    guided = spectrace.drive(make_driver(reference, True), saved=False, steps=30, max_transitions=0)
+    assert guided.verdict == "accept" and "guided" in guided.phases, guided
+
     unfair = [a.name for a in instance.actions if a.kind == "action" and not a.fair]
     free = drive(False, outputs=rng.sample(unfair, min(len(unfair), rng.randrange(3))))
     assert free.verdict != "reject", free

@@ -5,19 +5,24 @@ Each strategy yields the behaviours that it has played; the caller stops at the 
 The tour has no plan, since code that makes choices or takes steps by itself would leave a
 precomputed path at once. It is a breadth-first search over the situations that the code has
 reached.
+
+Guided walks work like a coverage-guided fuzzer. Their *features* are the values of variables and
+the cases of steps (models/cases.py). Rare features lead to rarer ones: a vote between two
+conflicting logs needs the conflict first. So most walks repeat the way to a rare feature, and go on
+from there.
 """
 
 from __future__ import annotations
 
 import random
-from collections import deque
-from collections.abc import Callable, Hashable, Iterator, Sequence, Sized
+from collections import Counter, deque
+from collections.abc import Hashable, Iterator, Mapping, Sequence, Sized
 from functools import lru_cache
-from typing import Any
+from operator import itemgetter
 
 from spectrace.drivers.graph import TURN, AbstractInput, Plan, Situation
-from spectrace.drivers.models.machine import Label, Signature
-from spectrace.drivers.models.shapes import Value
+from spectrace.drivers.models.cases import find_case
+from spectrace.drivers.models.machine import DrivenModel, Signature
 from spectrace.drivers.player import Behaviour, Player
 
 MIN_COST = 10  # a shorter behaviour counts as this many steps, for its setup
@@ -26,10 +31,18 @@ WEIGHTS = (0.02, 0.15, 1.0, 1.0)  # of the kinds of steps in a biased walk
 TURN_CHANCES = (0.2, 0.5, 0.8)
 MAX_NEARBY = 40  # situations in which the tour looks for a new step, before it starts over
 MAX_STORED_EDGES = 600_000  # in a graph that is too large for the tour
-RESUME_CHANCE = 0.8  # that a guided walk begins like one that has found something new
-NEW_LABEL = -1  # in place of the number of a variable with a new value
 REFUSAL_FACTOR = 4  # behaviours are repeated with at most this many times their steps
-RARE_CHANCE = 0.25  # that a guided walk takes the rarest step, if none is new
+RESUME_CHANCE = 0.85  # that a guided walk begins with the way to a rare feature
+RESUMED_LENGTH = 20  # the steps that it takes from there
+CASE_CHANCE = 0.7  # that it seeks rare cases, rather than new values
+CASE_DRAWS = 100  # the cases among which it chooses where to begin
+RARITY_POWER = 1.5  # above 1, so that the few rare cases outweigh the many common ones
+STEP_DRAWS = 2  # the recent steps among which it chooses each time
+RECENT_STEPS = 8  # steps that became enabled within so many steps compete as the most recent
+STUTTER_FACTOR = 30  # a case that changes nothing is taken so many times less often
+CASES = ""  # in a feature, in place of the name of a variable
+
+Feature = tuple[str, Hashable]  # something about a variable's value, or the case of a step
 
 
 class Walker:
@@ -250,23 +263,19 @@ class Strategies:
     # large graphs
 
     def play_guided_walks(self, steps: int) -> Iterator[Behaviour]:
-        """Walks that prefer new steps. Most of them go on from a new label or value of another."""
-        seen = _Seen([v.read for v in self.graph.spec.variables.values() if not v.is_hidden])
-        # By the variable with the new value, so that one with many values does not hide the others.
-        corpus: dict[int, list[tuple[Plan, int]]] = {}
+        """Walks that prefer what is new or rare. Most go on from a feature of another walk."""
+        corpus = _Corpus(self.graph.spec)
         rng = self.rng
         while steps > 0:
             plan = self._draw_start()
             length = min(steps, self._draw_length())
-            if corpus and rng.random() < RESUME_CHANCE:
-                entries = rng.choice(list(corpus.values()))
-                earlier, end = entries[-1 - int(len(entries) * rng.random() ** 4)]  # a recent one
-                plan = Plan(earlier.start, earlier.seed, earlier.inputs[:end])
-                length = min(length, 2 * MIN_COST)
-            walker = _GuidedWalker(rng, length, seen, plan.inputs)
+            seeks_cases = rng.random() < CASE_CHANCE
+            if rng.random() < RESUME_CHANCE and (way := corpus.draw_way(rng, seeks_cases)):
+                plan = way
+                length = min(length, RESUMED_LENGTH)
+            walker = _GuidedWalker(rng, length, corpus, plan.inputs, seeks_cases)
             behaviour = self.player.play(plan, walker)
-            for source, end in walker.discoveries.items():
-                corpus.setdefault(source, []).append((behaviour.plan, end))
+            corpus.add_walk(behaviour.plan, walker.reached)
             steps -= max(MIN_COST, len(behaviour.plan.inputs))
             yield behaviour
             self._limit_memory()
@@ -289,48 +298,88 @@ def _find_nearby(start: Situation) -> list[AbstractInput]:
     return []
 
 
-class _Seen:
-    """What the guided walks have met so far."""
+class _Corpus:
+    """How often the guided walks have met each feature, and the shortest way to it."""
 
-    def __init__(self, readers: Sequence[Callable[[Any], Value]]) -> None:
-        self.readers = readers
-        self.counts: dict[Hashable, int] = {}
-        """How often each label and each effect was chosen."""
-        self._features: set[Hashable] = set()
+    def __init__(self, spec: DrivenModel) -> None:
+        self.spec = spec
+        self.counts = Counter[Feature]()
+        self.tried: set[AbstractInput] = set()
+        self.features: dict[str, list[Feature]] = {}
+        """By their variable, so that one with many values does not hide the others."""
+        self._ways: dict[Feature, tuple[Plan, int]] = {}
 
-    def add_values(self, key: Hashable) -> Iterator[int]:
-        """The variables that have a new value or entry. Of a collection, only the size counts."""
-        for number, read in enumerate(self.readers):
-            before = len(self._features)
-            value = read(key)
-            for part in value.values() if isinstance(value, dict) else (value,):
+    def list_values(self, key: Hashable) -> Iterator[Feature]:
+        """The features of a state. Of a collection, only the size counts."""
+        for name, variable in self.spec.variables.items():
+            if variable.is_hidden:
+                continue
+            value = variable.read(key)
+            parts = dict.fromkeys(value.values() if isinstance(value, dict) else (value,))
+            yield CASES, (name, len(parts))  # how many entries differ, as when replicas disagree
+            for part in parts:
                 if isinstance(part, int | str):
-                    self._features.add((number, part))
+                    yield name, part
                 elif isinstance(part, Sized):
-                    self._features.add((number, "size", len(part)))
-            if len(self._features) > before:
-                yield number
+                    yield name, ("size", len(part))
+
+    def add_walk(self, plan: Plan, reached: Mapping[Feature, int]) -> None:
+        for feature, length in reached.items():
+            known = self._ways.get(feature)
+            if known is None and length > 0:
+                self.features.setdefault(feature[0], []).append(feature)
+            if known is None or length < known[1]:
+                self._ways[feature] = (plan, length)
+
+    def draw_way(self, rng: random.Random, seeks_cases: bool) -> Plan | None:
+        """The way to a rare case, or else to a recent feature of some variable."""
+        if not self.features:
+            return None
+        if seeks_cases and CASES in self.features:
+            drawn = rng.choices(self.features[CASES], k=CASE_DRAWS)
+            (feature,) = rng.choices(drawn, [self.counts[case] ** -RARITY_POWER for case in drawn])
+            self.counts[feature] += 1  # so that a dead end loses its weight
+        else:
+            features = rng.choice(list(self.features.values()))
+            feature = features[-1 - int(len(features) * rng.random() ** 4)]
+        plan, length = self._ways[feature]
+        return Plan(plan.start, plan.seed, plan.inputs[:length])
 
 
 class _GuidedWalker(Walker):
-    """Prefers a new way through an action, then a new label, then a new transition."""
+    """Repeats a prefix, and then prefers either rare cases, or new inputs and transitions."""
 
     def __init__(
-        self, rng: random.Random, length: int, seen: _Seen, prefix: Sequence[AbstractInput]
+        self,
+        rng: random.Random,
+        length: int,
+        corpus: _Corpus,
+        prefix: Sequence[AbstractInput],
+        seeks_cases: bool,
     ) -> None:
         super().__init__(rng, length)
-        self.seen = seen
-        self.counts = seen.counts
+        self.corpus = corpus
+        self.seeks_cases = seeks_cases
         self.prefix = deque(prefix)
         self.taken = 0
-        self.discoveries: dict[int, int] = {}
-        """The length of the walk at the last new label, and each variable's last new value."""
+        self.enabled_at: dict[AbstractInput, int] = {}
+        self.longest = len(prefix) + 2 * length
+        self.reached: dict[Feature, int] = {}
+        """The length of the walk at which it first met each feature."""
 
     def __call__(self, situation: Situation, is_busy: bool) -> AbstractInput | None:
         if not situation.results:
-            for number in self.seen.add_values(situation.nodes[0].key):
-                self.discoveries[number] = self.taken
+            for feature in self.corpus.list_values(situation.nodes[0].key):
+                if feature not in self.reached:
+                    self._count(feature)
         self.taken += 1
+        self.enabled_at = {x: self.enabled_at.get(x, self.taken) for x in situation.inputs}
+        input = self._continue(situation, is_busy)
+        if input:
+            self.enabled_at[input] = 0  # if it stays enabled, it is no longer recent
+        return input
+
+    def _continue(self, situation: Situation, is_busy: bool) -> AbstractInput | None:
         if self.prefix:
             input = self.prefix.popleft()
             if situation.offers(input, is_busy):
@@ -339,24 +388,38 @@ class _GuidedWalker(Walker):
         return super().__call__(situation, is_busy)
 
     def pick(self, situation: Situation) -> AbstractInput:
-        inputs = situation.nodes[0].inputs
-        assert inputs is not None
-        counts = self.counts
-        rng = self.rng
-        labels = [(inputs[input][0][0], input) for input in situation.inputs]
-        new = [pair for pair in labels if pair[0] not in counts]
-        if new or rng.random() < RARE_CHANCE:
-            candidates = new or labels
-            rng.shuffle(candidates)
-            _, input = min(candidates, key=lambda pair: counts.get(pair[0].effect, 0))
-        else:
-            group = self.pick_group(situation)
-            input = rng.choice([x for x in group if x not in situation.results] or group)
-        self._count(inputs[input][0][0])
+        input = self._pick_rare_case(situation) if self.seeks_cases else self._pick_new(situation)
+        self.corpus.tried.add(input)
         return input
 
-    def _count(self, label: Label) -> None:
-        if label not in self.counts:
-            self.counts[label] = 1
-            self.discoveries[NEW_LABEL] = self.taken
-        self.counts[label.effect] = self.counts.get(label.effect, 0) + 1
+    def _pick_new(self, situation: Situation) -> AbstractInput:
+        if new := [input for input in situation.inputs if input not in self.corpus.tried]:
+            return self.rng.choice(new)
+        group = self.pick_group(situation)
+        return self.rng.choice([x for x in group if x not in situation.results] or group)
+
+    def _pick_rare_case(self, situation: Situation) -> AbstractInput:
+        """Compares only a few steps, since it takes the interpreter to find their cases."""
+        node = situation.nodes[0]
+        assert node.inputs is not None
+        drawn = [super().pick(situation)]  # code may also be wrong where nothing should happen
+        drawn += [self._draw_recent(self.pick_group(situation)) for _ in range(STEP_DRAWS)]
+        ranked = []
+        for input in dict.fromkeys(drawn):
+            label, target = node.inputs[input][0]
+            case = (CASES, find_case(self.corpus.spec, node.key, label))
+            factor = STUTTER_FACTOR if target == node.key else 1
+            ranked.append((factor * self.corpus.counts[case], case, input))
+        count, case, input = min(ranked, key=itemgetter(0))
+        if count == 0:  # the harm may show only in later steps
+            self.left = max(self.left, min(RESUMED_LENGTH, self.longest - self.taken))
+        self._count(case)
+        return input
+
+    def _draw_recent(self, group: list[AbstractInput]) -> AbstractInput:
+        """Old messages pile up, but only the recent ones take a protocol any further."""
+        return max(group, key=lambda x: self.enabled_at[x] + RECENT_STEPS * self.rng.random())
+
+    def _count(self, feature: Feature) -> None:
+        self.corpus.counts[feature] += 1
+        self.reached.setdefault(feature, self.taken)

@@ -67,6 +67,7 @@ if TYPE_CHECKING:
         State,
         consume_message,
         evaluate,
+        execute,
         messages_in_network,
         render,
         sort_elements,

@@ -6,7 +6,7 @@ The steps come from a `StepTable`. `make_label` describes each of its labels onc
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Hashable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, NamedTuple
@@ -87,8 +87,6 @@ class Label:
     signature: Signature
     values: Mapping[str, Argument]
     """The parameters and choices, and the process as `self` if it has an identity."""
-    effect: Hashable
-    """Equal for the labels that take the same way through an action."""
     actor: Any = None
     """The plain identity or the name of the process; for a lost message, of its receiver."""
     message: Message | None = None

@@ -93,7 +93,7 @@ class Receivers:
         if case not in self._results:
             scope = EvaluationScope(self.instance, table.state(key))
             try:
-                self._results[case] = bool(evaluate(guard.cond, _bind(action, label), scope))
+                self._results[case] = bool(evaluate(guard.cond, bind_message(action, label), scope))
             except EvaluationError:  # the spec does not say that it discards the message
                 self._results[case] = True
         return self._results[case]
@@ -113,7 +113,7 @@ class Receivers:
         """The conditions by which the handlers refuse a message."""
         scope = EvaluationScope(self.instance, self.spec.table.state(key))
         for action in self.handlers[label.signature]:
-            for stop in run(action.body, _bind(action, label), scope):
+            for stop in run(action.body, bind_message(action, label), scope):
                 if stop.kind == "blocked":
                     yield obstacle(Explainer(self.instance), stop)
 
@@ -129,7 +129,7 @@ def _is_guarded(action: Transition) -> bool:
     return any(isinstance(s, ir.Require | ir.Choose) for s in statements(own))
 
 
-def _bind(action: Transition, label: Label) -> Env:
+def bind_message(action: Transition, label: Label) -> Env:
     env = {}
     if action.receive and label.message:
         env = dict(zip(action.receive.fields, label.message.values, strict=False))

@@ -64,7 +64,7 @@ class DrivenRequests:
         if request.identity:
             values["self"] = Argument(call.me, shape(request.identity))
             actor = shape(request.identity).to_plain(call.me)
-        return Label(-1, signature, values, signature, actor)
+        return Label(-1, signature, values, actor)
 
     def assign_steps(
         self, key: Key, edges: Sequence[tuple[Label, Key]]

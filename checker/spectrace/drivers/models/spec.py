@@ -173,7 +173,6 @@ class DrivenSpec(DrivenModel):
             number=number,
             signature=signature,
             values=self._list_arguments(action, found),
-            effect=(found.action, found.branches),
             actor=self._plain(dict(found.choices).get("self", action.process)),
             message=found.message,
             sent=found.sent,
@@ -195,7 +194,7 @@ class DrivenSpec(DrivenModel):
         choices = () if me is None else (("self", me),)
         values = {n: Argument(x, self.find_shape(dict(action.params)[n])) for n, x in choices}
         actor = self._plain(action.process if me is None else me)
-        label = Label(-1, signature, values, signature, actor, message)
+        label = Label(-1, signature, values, actor, message)
         self._add_message(label, message)
         step = Step(action.name, action.kind, action.process, choices, message, (), {})
         return label, self._display.label(step)

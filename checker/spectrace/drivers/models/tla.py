@@ -40,9 +40,7 @@ class DrivenTla(DrivenModel):
     def make_label(self, number: int) -> Label:
         found = self.table.labels[number]
         values = {name: Argument(value, self._shape) for name, value in found.choices}
-        return Label(
-            number, self.actions[found.action], values, found.action, is_beyond=found.beyond
-        )
+        return Label(number, self.actions[found.action], values, is_beyond=found.beyond)
 
     @property
     def coverage(self) -> ActionCoverage:

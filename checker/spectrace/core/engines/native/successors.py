@@ -132,7 +132,8 @@ class NativeSuccessors:
 
     def pack(self, state: State) -> bytes | None:
         """None if a value exceeds a capacity."""
-        if not all(is_member(state[name], t) for name, t in self.layout.types.items()):
+        # The network comes last, and is the most likely to exceed one.
+        if not all(is_member(state[name], t) for name, t in reversed(self.layout.types.items())):
             return None
         return array("Q", self.layout.pack(state)).tobytes()
 
