@@ -49,14 +49,20 @@ def entry(command, index, term):
 
 class Cluster(Driver, spec="pysyncobj", instance="election", faults="crash(Server) <= 1"):
     outputs = ("Work",)
-    # The messages show the other variables, and `spectrace check` decides the properties.
-    not_checked = ("variable", "property")
+    # These variables show in messages or stay unused. `spectrace check` decides the properties.
+    not_checked = (
+        *("life", "first", "reached", "loaded", "unmatched", "votes"),
+        *("calls", "queue", "requests", "places", "pieces", "piecewise"),
+        *("OneLeader", "CommittedAgree", "CommitsWhatMatches", "CommittedStays", "KnowsItself"),
+        *("LeaderKeepsTerm", "LaterTermFreesVote", "StartsAsFollower", "StoppedIsIdle"),
+    )
     # The spec's parameters switch these off: clients, snapshots, and servers killed in a tick.
     skip = (
         *("Start", "Stop", "Serve", "HandOn", "Refuse", "TakeCall", "Answer"),
         *("ApplyCommand", "ApplyCommandResponse"),
         *("Load", "Compact", "Part", "SendPiece", "Piece", "Snapshot"),
         *("Take", "Utter", "UtterPiece", "UtterSnapshot", "UtterCommand", "UtterAnswer"),
+        "refused",  # only the bound on the length of the log refuses a message
     )
 
     def setup(self):
@@ -149,11 +155,22 @@ class Cluster(Driver, spec="pysyncobj", instance="election", faults="crash(Serve
         raise AssertionError(f"unexpected message: {m}")
 
     def observe(self):
-        status = {name: server.getStatus() for name, server in self.servers.items()}
+        states = {name: self.describe(server) for name, server in self.servers.items()}
         return {
-            "term": {name: s["raft_term"] for name, s in status.items()},
-            "role": {name: ROLES[s["state"]] for name, s in status.items()},
-            "leader": {name: s["leader"] and s["leader"].id for name, s in status.items()},
-            "commit": {name: s["commit_idx"] for name, s in status.items()},
-            "applied": {name: s["last_applied"] for name, s in status.items()},
+            variable: {name: state[variable] for name, state in states.items()}
+            for variable in states[self.active]
+        }
+
+    def describe(self, server):
+        status = server.getStatus()
+        return {
+            "term": status["raft_term"],
+            "role": ROLES[status["state"]],
+            "leader": status["leader"] and status["leader"].id,
+            "commit": status["commit_idx"],
+            "applied": status["last_applied"],
+            "next_index": {p: status.get(f"next_node_idx_server_{p}", ...) for p in self.servers},
+            "match_index": {p: status.get(f"match_idx_server_{p}", ...) for p in self.servers},
+            "vote": server._SyncObj__votedForNodeId,
+            "log": [entry(*stored) for stored in server._SyncObj__raftLog[:]],
         }

@@ -61,4 +61,4 @@ def test_pysyncobj_follows_its_spec() -> None:
 def test_pysyncobj_is_rejected_if_it_forgets_its_vote() -> None:
     with mock.patch("pysyncobj.journal.FileJournal.getVotedForNodeId", return_value=None):
         result = drive("drive_pysyncobj.py", steps=2000, tour=False, shrink=False)
-    assert "ResponseVote" in result.failure.actual
+    assert result.failure.text == "`vote` differs" and "crashes" in result.inputs[-1]

@@ -106,6 +106,7 @@ def recorded(folder: Path, version: str, *options: str) -> CommandResult:
     if done.returncode:
         pytest.skip(f"no pysyncobj {version} from the package index: {done.stderr[-200:]}")
     environment = {**os.environ, "PYTHONPATH": f"{target}{os.pathsep}{os.environ['PYTHONPATH']}"}
+    environment["PYTHONHASHSEED"] = "0"  # the same run each time
     recorder = ROOT / "traces/recorders/record_pysyncobj.py"
     subprocess.run(
         [sys.executable, str(recorder), str(out), *options],

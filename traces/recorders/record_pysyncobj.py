@@ -8,6 +8,7 @@ The library is not changed: its nodes get our own transport (an extension point)
 subclass that records assignments; the journal is wrapped.  One line is one step of one node: a
 tick, or the handling of one message.  `ops` lists what the step did, in order; `post` is the state
 after it.  traces/pysyncobj/binding.toml says what the lines mean.
+Time is simulated, so the same `--seed` and PYTHONHASHSEED give the same log.
 Needs pysyncobj and this repository's `spectrace.EventLog`, which has no dependencies.
 """
 
@@ -17,12 +18,12 @@ import argparse
 import pickle
 import random
 import tempfile
-import time
 import zlib
 from collections import deque
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 from pysyncobj import SyncObj, SyncObjConf, replicated
 from pysyncobj.node import Node
@@ -40,6 +41,22 @@ WATCHED = {
     "_SyncObj__votesCount": "votes",
 }
 ROLES = {0: "follower", 1: "candidate", 2: "leader"}
+TICK_SECONDS = 0.005
+READING_SECONDS = 0.00002  # some loops of the library end only when time has passed
+
+
+class Clock:
+    """The simulated time of all nodes."""
+
+    def __init__(self) -> None:
+        self.now = 0.0
+
+    def read(self) -> float:
+        self.now += READING_SECONDS
+        return self.now
+
+
+CLOCK = Clock()
 
 
 def crc(command: bytes) -> str:
@@ -244,11 +261,14 @@ class Member:
         )
 
     def work(self, ev: str, run: Any, header: Any = None, **fields: Any) -> None:
-        with self.log.step(ev, header, **fields) as self.step:
-            run()
+        with self.log.step(ev, header, ts=round(CLOCK.now, 3), **fields) as self.step:
+            try:
+                run()
+            except Exception as error:  # the library's own thread also logs it and goes on
+                self.step["error"] = repr(error)
             self.step.data.pop("sent", None)
             self.step["ops"], self.step["post"] = list(self.ops), self.post()
-            if ev == "tick" and not self.ops:
+            if ev == "tick" and not self.ops and "error" not in self.step.data:
                 self.step.drop()
             self.ops.clear()
 
@@ -307,13 +327,12 @@ class Cluster:
 
         At even intervals the leader crashes and restarts, or is cut off and reconnected.
         """
-        started = time.monotonic()
         n = 0
         faults = [self.crash] * crashes + [self.cut] * cuts
         self.rng.shuffle(faults)
         due = [(seconds * (0.4 + i) / max(1, len(faults)), fault) for i, fault in enumerate(faults)]
         self.recoveries: list[tuple[float, Any]] = []
-        while (now := time.monotonic() - started) < seconds:
+        while (now := CLOCK.now) < seconds:
             for member in self.up():
                 member.tick()
             self.deliver()
@@ -329,7 +348,7 @@ class Cluster:
                 due.pop(0)[1](leader, now)
             while self.recoveries and now > self.recoveries[0][0]:
                 self.recoveries.pop(0)[1]()
-            time.sleep(0.005)
+            CLOCK.now += TICK_SECONDS
 
     def crash(self, victim: Member, now: float) -> None:
         victim.crash()
@@ -382,7 +401,12 @@ def main() -> None:
         "--queue", type=int, default=100_000, help="so many commands may wait, others are refused"
     )
     args = parser.parse_args()
-    with args.out.open("w") as out, tempfile.TemporaryDirectory() as folder:
+    random.seed(args.seed)  # for the library's election timeouts
+    with (
+        args.out.open("w") as out,
+        tempfile.TemporaryDirectory() as folder,
+        mock.patch("pysyncobj.syncobj.monotonicTime", CLOCK.read),
+    ):
         cluster = Cluster(
             out,
             Path(folder),
