@@ -145,18 +145,23 @@ class FollowedService:
                     causes.append(call)
 
         def advance(call: Call, cause: Call | None) -> Call:
-            if self._locate(call) != node:
-                return call
-            if call is cause or call.progress:
+            if self._locate(call) == node and (call is cause or call.progress):
                 return self._run(call, name, bound, before, step.require_state())
+            return call
+
+        def retry_read(call: Call, after: OpenCalls) -> Call:
             is_waiting_read = not call.is_taken and self.requests[call.name].action is None
-            return self._read(call, step.require_state()) if is_waiting_read else call
+            if is_waiting_read and self._locate(call) == node and self.admits(after, call):
+                return self._read(call, step.require_state())
+            return call
 
         outcomes = []
         for cause in causes:
             # A call that was given up while it waited is over once it has had its effect.
             left = (call for call in opened.calls if call is not cause or call.id is not None)
-            outcomes.append(OpenCalls(tuple(advance(call, cause) for call in left), opened.past))
+            after = OpenCalls(tuple(advance(call, cause) for call in left))
+            calls = tuple(retry_read(call, after) for call in after.calls)
+            outcomes.append(OpenCalls(calls, opened.past))
         return outcomes
 
     def _read(self, call: Call, state: State) -> Call:
@@ -225,6 +230,8 @@ class FollowedService:
         request = self.interface.requests[call.name]
         if call.endings:
             return f"its reply should be {' or '.join(map(self._show, call.endings))}"
+        if not call.is_taken and not self.admits(opened, call):
+            return "its node is busy with another request, and neither is `concurrent`"
         if call.is_taken or request.action is None:
             moments = [
                 (x.step or "a step") + (f" with `{x.when.text}`" if x.when else "")
@@ -232,8 +239,6 @@ class FollowedService:
                 if x.status is Status.OK
             ]
             return f"its reply is due only after {' or '.join(moments)}"
-        if not self.admits(opened, call):
-            return "its node is busy with another request, and neither is `concurrent`"
         return f"the spec has not taken its action {request.action}"
 
     def _show(self, ending: Ending) -> str:

@@ -147,6 +147,45 @@ def test_a_timer_may_bring_a_due_reply_but_not_replace_it(late, verdict):
     assert spectrace.drive(vary(get=get), **FAST).verdict == verdict
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("ending", "has_action", "is_listed"),
+    [
+        ("__call__", False, True),
+        ("refused", False, True),
+        ("unknown", False, False),
+        ("__call__", True, False),
+    ],
+)
+def test_a_time_out_that_no_action_explains_is_listed(tmp_path, ending, has_action, is_listed):
+    async def write(self, v, reply):
+        if self.code.dirty:
+            return reply.refused()
+        copied = asyncio.Event()
+        self.code.write(v, copied.set)
+        try:
+            await asyncio.wait_for(copied.wait(), 5)
+        except TimeoutError:
+            return getattr(reply, ending)()
+        return reply()
+
+    driver = vary(write=write, early="refuse")
+    if has_action:
+        spec = Path(copy_spec(tmp_path, '"on Copied"', '["on Copied", "GoOn"]'))
+        go_on = "action GoOn\n        dirty := false\n    on Copied"
+        spec.write_text(spec.read_text().replace("on Copied", go_on))
+        driver = vary(driver, spec, skip=["GoOn"])
+    result = spectrace.drive(driver, **FAST)
+    assert result.verdict == "accept"
+    assert list_subjects(result) == ({"time-outs"} if is_listed else set())
+
+
+@pytest.mark.slow
+def test_giving_up_a_due_reply_is_listed():
+    driver = vary(get=lambda self, reply: reply.unknown() if self.code.copy else reply(None))
+    assert list_subjects(spectrace.drive(driver, **FAST)) == {"request get"}
+
+
 def test_a_driver_without_requests_keeps_its_verdict(tmp_path):
     result = spectrace.drive(vary(Plain, bug="early_reply"), strict=True, **FAST)
     assert (result.verdict, result.exit) == ("accept", 20)

@@ -52,6 +52,19 @@ def test_a_step_names_its_process_and_its_message(tmp_path):
     assert picks["loss"]["message"]["value"]["tag"] in ("Copy", "Copied")
 
 
+def test_a_replay_takes_the_steps_that_a_file_names(tmp_path):
+    spec = tmp_path / "idle.spec"
+    spec.write_text("protocol idle\nvar x: 0..1 = 0\naction Get(k: 0..2)\n    require x == 0\n")
+    asked = set()
+    members = {
+        "get": spectrace.testing.action("Get")(lambda self, k: asked.add(k)),
+        "observe": lambda self: {"x": 0},
+    }
+    driver = type("Idle", (spectrace.testing.Driver,), members, spec=spec)
+    (file,) = spectrace.drive(spec, write_tour=tmp_path).files
+    assert spectrace.drive(driver, replay=file).reproduced and asked == {0, 1, 2}
+
+
 def test_a_tour_replaces_only_an_earlier_one(tmp_path):
     (tmp_path / "mine.itf.json").touch()
     spectrace.drive(MIRROR, write_tour=tmp_path, depth=1)

@@ -70,6 +70,16 @@ def test_the_wrong_line_is_rejected(validate, log, reason):
     assert f"log.ndjson:{len(parse(log))}" in str(result) and result.html()
 
 
+def test_a_read_that_is_not_concurrent_sees_no_running_write(validate, tmp_path):
+    settings = SPEC.with_suffix(".run.toml").read_text()
+    own = '"Primary"\nreply = "value"\nconcurrent = false'
+    (tmp_path / "mirror.run.toml").write_text(settings.replace('"Backup"\nreply = "copy"', own))
+    spec = tmp_path / SPEC.name
+    spec.write_text(SPEC.read_text())
+    for steps, verdict in (("stored", "reject"), ("stored, copied, acked", "accept")):
+        assert validate(f"get 2, write 1 a, {steps}, ok 2 a", spec=spec).verdict == verdict
+
+
 def test_the_history_is_checked_against_the_object(validate):
     binding = BINDING.replace("waits = true", "waits = false")
     result = validate(INVERSION, binding)

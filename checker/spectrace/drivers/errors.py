@@ -30,6 +30,10 @@ class WrongHistory(Mismatch):
     """Each reply is what the spec says, but together they contradict the settings' `object`."""
 
 
+class WrongTimeout(Mismatch):
+    """A timer of the code ends a request with a reply that no action of its node explains."""
+
+
 class DriveWarning(UserWarning):
     """In pytest: the code agrees with the spec, but the test may have missed something."""
 

@@ -25,6 +25,8 @@ class Evidence:
     """The inputs that the code got although the spec disables them."""
     late_timers: set[Signature] = field(default_factory=set)
     """The timers that have fired late."""
+    given_up: set[str] = field(default_factory=set)
+    """The requests that the code has given up while their reply was due."""
     outputs: int = 0
     initial_outputs: int = 0
     """Those before the first step of the test."""

@@ -138,12 +138,14 @@ class Player:
         self.has_time_passed = False
         self.with_timers: Plan | None = None
         """The longest behaviour that has ended with timers that steps may have set."""
+        self.with_open_calls: dict[tuple[str, bool], Plan] = {}
+        """For each stage of a request: the shortest behaviour that leaves it open, with timers."""
         self._start_groups: dict[frozenset[str], dict[tuple[Any, ...], list[Node]]] = {}
 
     def play(self, plan: Plan, choose: Chooser, fires_timers: bool = False) -> Behaviour:
         """Uses the start and the seed of a plan. Raises DriverError and other errors of spectrace.
 
-        fires_timers: let time pass after the last step, and compare nothing then.
+        fires_timers: let time pass after the last step, and compare only replies then.
         """
         self.behaviours += 1
         run = _Run(self, plan, fires_timers)
@@ -303,6 +305,8 @@ class _Run:
                 self._perform(input, situation)
                 situation = results[input] = self._compare()
             situations.append(situation)
+            if self.serving and runtime.has_timers:
+                self._note_open_calls(self.serving)
             if self.waiting:
                 at_rest = situation if runtime.at_rest else None
                 self.waiting = self.player.calls.follow(self.waiting, at_rest)
@@ -314,6 +318,13 @@ class _Run:
         if not runtime.idle:
             self._leave_timers()
 
+    def _note_open_calls(self, serving: ServingCandidates) -> None:
+        plans = self.player.with_open_calls
+        plan = self.behaviour.plan
+        for stage in serving.list_stages():
+            if stage not in plans or len(self.inputs) < len(plans[stage].inputs):
+                plans[stage] = Plan(plan.start, plan.seed, list(self.inputs))
+
     def _leave_timers(self) -> None:
         longest = self.player.with_timers
         if longest is None or len(longest.inputs) < len(self.inputs):
@@ -321,6 +332,8 @@ class _Run:
         for _ in range(PROBED_TIMERS if self.fires_timers else 0):
             if not self.runtime.idle:
                 self.runtime.fire_next_timer()
+        if self.fires_timers and self.serving and self.session.replies:
+            self.serving.check_timeouts(self.session)
 
     def _set_up(self) -> None:
         driver = self.driver

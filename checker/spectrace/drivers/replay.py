@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -21,6 +22,8 @@ from spectrace.drivers.models.recorded import DrivenRecord, load_record
 from spectrace.drivers.player import Behaviour, Player
 
 MAX_TURNS = 10_000  # of the event loop, in one replay
+ACTION = "mbt::actionTaken"  # the two variables with which Quint names the step to a state of ITF
+PICKS = "mbt::nondetPicks"
 
 
 @dataclass(frozen=True)
@@ -73,12 +76,11 @@ def read_script(methods: DriverMethods, source: Any) -> Script:
     if isinstance(spec, DrivenRecord):
         return _follow_record(spec, methods)
     if _names_file(source):
-        states = spec.presenter.read_states(
-            read_itf(spec_files.load_bytes(Path(source)), str(source))
-        )
+        document = read_itf(spec_files.load_bytes(Path(source)), str(source))
+        states = spec.presenter.read_states(document)
         if not states:
             raise UsageError(f"{source} has no states")
-        path = _find_path(spec, states, [None] * (len(states) - 1))
+        path = _find_path(spec, states, document["states"][1:])
     else:
         trace = _find_trace(spec, source)
         path = _find_path(spec, spec.presenter.read_trace(trace).states, trace.steps)
@@ -122,7 +124,9 @@ def _follow_scenario(spec: DrivenModel, steps: str | Sequence[str]) -> Trace:
     return spec.presenter.show(outcome.trace).trace()
 
 
-def _find_path(spec: DrivenModel, states: Sequence[State], steps: Sequence[Step | None]) -> KeyPath:
+def _find_path(
+    spec: DrivenModel, states: Sequence[State], steps: Sequence[Step | dict[str, Any]]
+) -> KeyPath:
     """The path through these states, by these steps if possible."""
     hint = "is it from another spec or instance?"
     first = next((key for key in spec.table.initial() if spec.has_values(key, states[0])), None)
@@ -134,17 +138,34 @@ def _find_path(spec: DrivenModel, states: Sequence[State], steps: Sequence[Step 
         found = [edge for edge in spec.table.expand(key) if spec.has_values(edge[1], state)]
         if not found:
             raise UsageError(f"step {len(edges) + 1} is not possible in {spec.title}", hint)
-        if step and len(found) > 1:
+        if len(found) > 1:
             found = [edge for edge in found if _is_step(spec, (key, [edge]), step)] or found
         edges.append(found[0])
         key = found[0][1]
     return first, edges
 
 
-def _is_step(spec: DrivenModel, path: KeyPath, step: Step) -> bool:
-    """Is this the one step of the path?"""
+def _is_step(spec: DrivenModel, path: KeyPath, step: Step | dict[str, Any]) -> bool:
+    """Is this the one step of the path? A dict is a state of ITF, which may name its step."""
+    if isinstance(step, dict):
+        if not isinstance(step.get(PICKS), dict):
+            return False
+        _, ((number, _),) = path
+        name, picks = encode_step(spec, number)
+        return name == step.get(ACTION) and picks.items() <= step[PICKS].items()
     (own,) = spec.presenter.show(spec.make_trace(path)).trace().steps
     return _identify(own) == _identify(step)
+
+
+def encode_step(spec: DrivenModel, number: int) -> tuple[str, dict[str, Any]]:
+    """The ACTION and the PICKS of a label: `on_Vote`, or `Leader_on_Vote` if there are two."""
+    label = spec.make_label(number)
+    own = label.signature
+    name = f"on {own.name}" if own.kind == "handler" else own.name
+    if own.process and sum((s.kind, s.name) == (own.kind, own.name) for s in spec.actions) > 1:
+        name = f"{own.process} {name}"
+    picks = {key: {"tag": "Some", "value": x} for key, x in spec.encode_arguments(label).items()}
+    return re.sub(r"\W", "_", name), picks
 
 
 def _identify(step: Step) -> tuple[object, ...]:

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.runtime import perf_counter
-from spectrace.drivers.errors import DriverError, WrongHistory, describe_exception
+from spectrace.drivers.errors import DriverError, WrongHistory, WrongTimeout, describe_exception
 from spectrace.drivers.graph import Plan
 from spectrace.drivers.judging import Judge, add_evidence
 from spectrace.drivers.player import Behaviour, Player
@@ -129,25 +129,36 @@ class Runner:
         return player.find_late_failure()
 
     def _probe_timers(self) -> None:
-        """If no step lets time pass, looks whether the code's timers hide an exception.
+        """Looks whether timers that no step has fired hide a wrong reply or an exception.
 
         They may take steps that the spec does not have, so this is only a warning.
         """
         player = self.player
+        errors = map(self._fire_timers, player.with_open_calls.values())
+        if wrong := next((x for x in errors if isinstance(x, WrongTimeout)), None):
+            reason = f"if time passes, {wrong.text}"
+            remedy = "report a time-out with `reply.unknown()`, or add its action to the spec"
+            entry = NotChecked(Unchecked.CLOCK, "time-outs", reason, remedy)
+            self.result.add_not_checked(entry, warns=True)
         if player.has_time_passed or player.with_timers is None:
             return
-        probe = Player(self.graph, player.runtime, player.fixtures)
-        probe.is_covering = False
-        self.result.behaviours += 1
-        try:
-            error = repeat(probe, player.with_timers, fires_timers=True).error
-        except DriverError:  # such as for a socket, which no step of the test needs
-            return
-        if error is not None and not _is_timeout(error):
+        error = self._fire_timers(player.with_timers)
+        if error is not None and not (_is_timeout(error) or isinstance(error, WrongTimeout)):
             reason = "no step lets time pass, but if it did, the code would raise "
             reason += describe_exception(error)
             entry = NotChecked(Unchecked.CLOCK, "timers", reason, "call `self.advance()` in a step")
             self.result.add_not_checked(entry, warns=True)
+
+    def _fire_timers(self, plan: Plan) -> BaseException | None:
+        """Repeats a behaviour, lets time pass after it, and returns what goes wrong then."""
+        probe = Player(self.graph, self.player.runtime, self.player.fixtures)
+        probe.is_covering = probe.checks_history = False
+        probe.offers_refused = any(input.is_refused for input in plan.inputs)
+        self.result.behaviours += 1
+        try:
+            return repeat(probe, plan, fires_timers=True).error
+        except DriverError:  # such as for a socket, which no step of the test needs
+            return None
 
     def _add_probes(self, behaviours: Iterator[Behaviour]) -> Iterator[Behaviour]:
         """Repeats each behaviour up to the new places where an output waited for a timer.

@@ -13,11 +13,13 @@ from functools import partial
 
 from spectrace.core.interface.machine import Call, OpenCalls, WrongCall, show_plain
 from spectrace.drivers.driver import Session
-from spectrace.drivers.errors import Mismatch, WrongHistory
+from spectrace.drivers.errors import Mismatch, WrongHistory, WrongTimeout
 from spectrace.drivers.graph import AbstractInput, Edge, Node, Receipt, Situation
 from spectrace.drivers.models.requests import DrivenRequests
 from spectrace.drivers.refusals import MAX_WAITING
 from spectrace.drivers.tracking import Candidates, CannotFollow, Link, call_spec, is_within_bound
+
+MAX_UNSEEN = 1000  # states that the timers of a node may have reached; with more, all is allowed
 
 
 class ServingCandidates(Candidates):
@@ -120,6 +122,8 @@ class ServingCandidates(Candidates):
     def _compare_replies(self, session: Session) -> None:
         while session.replies:
             number, status, value = session.replies.pop(0)
+            if status == "unknown" and number in self.list_unanswered():
+                self.evidence.given_up.add(self.made[number].name)
             fits = partial(self.requests.has_value, value)
             shown = "no value" if value is None else show_plain(value)
             kept = []
@@ -146,6 +150,44 @@ class ServingCandidates(Candidates):
         """
         session.replies[:] = [x for x in session.replies if x[0] in due and x[1] != "unknown"]
         self._compare_replies(session)
+
+    def list_stages(self) -> list[tuple[str, bool]]:
+        """For each call that a time-out could end: its request, and whether it has been taken."""
+        opened = self.links[0].calls
+        assert opened
+        return [] if opened.due else [(x.name, x.is_taken) for x in opened.calls]
+
+    def check_timeouts(self, session: Session) -> None:
+        """Compares the replies that timers have brought, after any steps that these may have taken.
+
+        A timer can take an action of its node, but cannot deliver a message. So a write that waits
+        for an acknowledgement can neither succeed nor fail by a time-out, unless the spec says so.
+        """
+        owners = {self.made[number].owner for number, _, _ in session.replies}
+        seen = {(link.node, link.calls) for link in self.links}
+        for link in self.links:  # a breadth-first search, which appends to this list
+            if len(seen) > MAX_UNSEEN or not is_within_bound(link):
+                raise CannotFollow
+            for after in self._list_own_steps(link, owners):
+                if (after.node, after.calls) not in seen:
+                    seen.add((after.node, after.calls))
+                    self.links.append(after)
+        try:
+            self._compare_replies(session)
+        except Mismatch as why:
+            raise WrongTimeout(why.text) from None
+
+    def _list_own_steps(self, link: Link, owners: set[Hashable]) -> Iterator[Link]:
+        """The candidates after a step that these nodes can take without a new input."""
+        yield from self._list_late_receipts(link)
+        methods = self.graph.methods
+        for number, target in call_spec(self.graph.spec.table.expand, link.node.key):
+            label, _ = self.graph.classify(number)
+            step = label.signature
+            is_own = step.process is None or (step.process, label.actor) in owners
+            is_timed = step.kind == "action" and step not in methods.requested
+            if (is_own and is_timed) or step in methods.outputs:
+                yield from self._follow(link, (label, target), link.held)
 
     def require_replies(self, circumstance: str) -> None:
         """Rules out the candidates in which a reply is due, now that no more can come."""

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import json
 import re
-from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import cache
@@ -23,13 +22,12 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.machine import Key
 from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
-from spectrace.drivers.models.machine import DrivenModel, KeyPath, Signature
+from spectrace.drivers.models.machine import DrivenModel, KeyPath
+from spectrace.drivers.replay import ACTION, PICKS, encode_step
 from spectrace.drivers.result import DriveResult
 from spectrace.drivers.runner import DriveOptions, Stopwatch
 from spectrace.drivers.strategies import MAX_NEARBY
 
-ACTION = "mbt::actionTaken"
-PICKS = "mbt::nondetPicks"
 NONE = {"tag": "None", "value": {"#tup": []}}
 FILE_NAME = re.compile(r"tour_\d{6}\.itf\.json")
 
@@ -117,16 +115,14 @@ class TourEncoder:
 
     def __init__(self, spec: DrivenModel, tour: Tour) -> None:
         numbers = {number for edges in tour.edges.values() for number, _ in edges}
-        labels = list(map(spec.make_label, numbers))
-        arguments = {label: spec.encode_arguments(label) for label in labels}
-        no_picks = dict.fromkeys(sorted({n for given in arguments.values() for n in given}), NONE)
-        names = name_actions(spec)
+        steps = {number: encode_step(spec, number) for number in numbers}
+        no_picks = dict.fromkeys(sorted({n for _, picks in steps.values() for n in picks}), NONE)
         self._title = spec.title
         self._start = {ACTION: "init", PICKS: no_picks}
-        self._steps = {}
-        for label, given in arguments.items():
-            picks = {name: {"tag": "Some", "value": value} for name, value in given.items()}
-            self._steps[label.number] = {ACTION: names[label.signature], PICKS: no_picks | picks}
+        self._steps = {
+            number: {ACTION: name, PICKS: no_picks | picks}
+            for number, (name, picks) in steps.items()
+        }
         self._encode_state = cache(
             lambda key: spec.presenter.show(spec.make_trace((key, []))).itf()
         )
@@ -144,17 +140,6 @@ class TourEncoder:
         meta["description"] = f"a part of the tour of {self._title}"
         document = {"#meta": meta, "vars": [*plain["vars"], ACTION, PICKS], "states": states}
         return json.dumps(document) + "\n"
-
-
-def name_actions(spec: DrivenModel) -> dict[Signature, str]:
-    """An identifier for each action, such as `on_Vote`, or `Leader_on_Vote` if there are two."""
-    names = {s: f"on {s.name}" if s.kind == "handler" else s.name for s in spec.actions}
-    counts = Counter(names.values())
-    for signature, name in names.items():
-        if counts[name] > 1 and signature.process:
-            name = f"{signature.process} {name}"
-        names[signature] = re.sub(r"\W", "_", name)
-    return names
 
 
 def write_files(
