@@ -447,7 +447,7 @@ terminal: exists a: Server. life[a] == down
 
 instance election: Server = 2, Command = 1, max_term = 1, max_index = 3
     bound in_flight <= 2
-    not_checked "action", not_checked "CommitsWhatMatches"
+    not_checked "action", not_checked "CommitsWhatMatches", not_checked "StartsAsFollower, StoppedIsIdle"
     expect holds
     states 5099 by "TLC"
     orbits 2551 by "TLC"
@@ -470,7 +470,7 @@ instance forgets: Server = 3, Command = 1, max_term = 1, max_index = 2, fault cr
 
 instance compacted: Server = 2, Command = 1, max_term = 1, max_index = 3, compacts = true, parts = true
     bound in_flight <= 2
-    not_checked "action"
+    not_checked "action", not_checked "StartsAsFollower, StoppedIsIdle"
     expect holds
     states 33989 by "TLC"
     orbits 16996 by "TLC"
@@ -482,14 +482,14 @@ instance premature: Server = 3, Command = 1, max_term = 2, max_index = 3, compac
 
 instance pieced: Server = 2, Command = 1, max_term = 1, max_index = 3, max_pieces = 2
     bound in_flight <= 1
-    not_checked "action", not_checked "CommitsWhatMatches"
+    not_checked "action", not_checked "CommitsWhatMatches", not_checked "StartsAsFollower, StoppedIsIdle"
     expect holds
     states 4811 by "TLC"
     orbits 2406 by "TLC"
 
 instance in_a_tick: Server = 2, Command = 1, max_term = 1, max_index = 3, compacts = true, broken = true
     bound in_flight <= 2
-    not_checked "action"
+    not_checked "action", not_checked "StartsAsFollower, StoppedIsIdle"
     expect holds
     states 321321 by "TLC"
     orbits 160662 by "TLC"
@@ -497,7 +497,7 @@ instance in_a_tick: Server = 2, Command = 1, max_term = 1, max_index = 3, compac
 instance pieces_in_a_tick: Server = 2, Command = 1, max_term = 1, max_index = 3, broken = true, max_pieces = 1
     max_taken = 1
     bound in_flight <= 1
-    not_checked "action", not_checked "CommitsWhatMatches"
+    not_checked "action", not_checked "CommitsWhatMatches", not_checked "StartsAsFollower, StoppedIsIdle"
     expect holds
     states 2057 by "TLC"
     orbits 1029 by "TLC"
@@ -506,7 +506,7 @@ instance in_a_call: Server = 2, Command = 1, max_term = 1, max_index = 3, client
     max_call = 1
     max_queue = 1
     bound in_flight <= 1
-    not_checked "action", not_checked "CommitsWhatMatches"
+    not_checked "action", not_checked "CommitsWhatMatches", not_checked "StartsAsFollower, StoppedIsIdle"
     expect holds
     states 64665 by "TLC"
     orbits 32334 by "TLC"
@@ -524,7 +524,7 @@ instance restarted: Server = 2, Command = 1, max_term = 1, max_index = 3, compac
 
 instance two_terms: Server = 2, Command = 1, max_term = 2, max_index = 3, compacts = true, max_pieces = 2
     bound in_flight <= 1
-    not_checked "action", not_checked "CommitsWhatMatches"
+    not_checked "action", not_checked "CommitsWhatMatches", not_checked "StartsAsFollower, StoppedIsIdle"
     expect holds
     states 115477 by "TLC"
 
@@ -552,13 +552,13 @@ def keeps_role(a: Server) = (vote[a] == a) == (role[a] != follower)     # until 
 
 instance four: Server = 4, Command = 1, max_term = 1, max_index = 2
     bound in_flight == 0 or in_flight' <= in_flight
-    not_checked "action", not_checked "CommitsWhatMatches"
+    not_checked "action", not_checked "CommitsWhatMatches", not_checked "StartsAsFollower, StoppedIsIdle"
     expect holds
     orbits 2299 by "TLC with SYMMETRY"
 
 instance late_votes: Server = 3, Command = 1, max_term = 2, max_index = 2, max_pieces = 1
     bound late_votes_bound()
-    not_checked "action", not_checked "CommitsWhatMatches"
+    not_checked "action", not_checked "CommitsWhatMatches", not_checked "StartsAsFollower"
     expect holds
     orbits 11417 by "TLC with SYMMETRY"
 
@@ -568,7 +568,7 @@ def late_votes_bound() =
 
 instance only_pieces: Server = 2, Command = 1, max_term = 1, max_index = 3, max_pieces = 3, tears = true
     bound in_flight <= 1 and not sent AppendEntries
-    not_checked "action", not_checked "CommitsWhatMatches"
+    not_checked "action", not_checked "CommitsWhatMatches", not_checked "StartsAsFollower, StoppedIsIdle"
     expect holds
     orbits 742 by "TLC with SYMMETRY"
 
@@ -648,7 +648,7 @@ impossible scenario sends_compacted_entry in lagging
 instance reloaded: Server = 2, Command = 1, max_term = 1, max_index = 4, compacts = true
     fault crash(Server) <= 1
     bound reloaded_bound()
-    not_checked "action", not_checked "CommitsWhatMatches"
+    not_checked "action", not_checked "CommitsWhatMatches", not_checked "StartsAsFollower"
     expect holds
     orbits 4129 by "TLC with SYMMETRY"
 
@@ -663,7 +663,7 @@ def reloaded_bound() =
 instance stale_reset: Server = 2, Command = 1, max_term = 1, max_index = 4, compacts = true, max_pieces = 2
     fault loss(AppendEntries) <= 1
     bound stale_reset_bound()
-    not_checked "action"
+    not_checked "action", not_checked "StartsAsFollower"
     expect holds
     orbits 1598 by "TLC with SYMMETRY"
 
@@ -680,7 +680,7 @@ def stale_reset_bound() =
 instance stale_leader: Server = 3, Command = 1, max_term = 2, max_index = 3, compacts = true, max_pieces = 1
     fault loss(RequestVote) <= 2
     bound stale_leader_bound() and (in_flight == 0 or in_flight' <= in_flight)
-    not_checked "action", not_checked "CommitsWhatMatches"
+    not_checked "action", not_checked "CommitsWhatMatches", not_checked "StartsAsFollower"
     expect holds
     orbits 2103 by "TLC with SYMMETRY"
 
@@ -697,7 +697,7 @@ def stale_leader_bound() =
 instance deposed: Server = 3, Command = 1, max_term = 2, max_index = 3, compacts = true, max_pieces = 2
     fault loss(RequestVote) <= 2
     bound deposed_bound() and (in_flight == 0 or in_flight' <= in_flight)
-    not_checked "action", not_checked "CommitsWhatMatches"
+    not_checked "action", not_checked "CommitsWhatMatches", not_checked "StartsAsFollower"
     expect holds
     orbits 10828 by "TLC with SYMMETRY"
 

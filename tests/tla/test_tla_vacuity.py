@@ -284,7 +284,7 @@ MODES = ["python", "native", "threads", "disk", "resume", "depth_first"]
 @pytest.mark.parametrize("chunk", chunks(8))
 @pytest.mark.parametrize("mode", MODES)
 def test_random_models_against_brute_force(check, tmp_path, monkeypatch, mode, chunk):
-    monkeypatch.setattr(witnesses, "MIN_SAMPLE", 1)
+    monkeypatch.setattr(witnesses, "PIECE", 4)
     for seed in range(6):
         rng = random.Random(f"{mode} {chunk} {seed}")
         model = RandomModel(rng)

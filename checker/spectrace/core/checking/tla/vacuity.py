@@ -35,8 +35,8 @@ if TYPE_CHECKING:
 SAMPLE = 24  # states for the reference evaluator
 SAMPLE_UNITS = 2_000  # of work for one predicate, which is about what compiling it costs
 
-Sweep = Callable[[Collection[Term]], set[Term]]
-"""Gives those of some predicates that are false in all stored states."""
+Sweep = Callable[[Collection[Term], bool], set[Term]]
+"""Gives those of some predicates that are false in all stored states; or, if told so, in some."""
 
 
 def check_vacuity(
@@ -45,8 +45,9 @@ def check_vacuity(
     """Adds entries to the conclusion of a reference search."""
     shuffled = Random(0).sample(states, len(states))
 
-    def sweep(predicates: Collection[Term]) -> set[Term]:
-        return {term for term in predicates if not _has_witness(evaluator, term, shuffled)}
+    def sweep(predicates: Collection[Term], is_sample: bool) -> set[Term]:
+        chosen = shuffled[:SAMPLE] if is_sample else shuffled
+        return {term for term in predicates if not _has_witness(evaluator, term, chosen)}
 
     with _keeping_verdict(conclusion), enforce_deadline(end):
         _list_unused(evaluator, sweep, conclusion)
@@ -73,9 +74,11 @@ def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusio
         except WorkLimitExceeded:
             return False
 
-    def sweep(predicates: Collection[Term]) -> set[Term]:
-        rest = [term for term in predicates if not is_in_sample(term)]
-        return find_never_true(machine, search, conclusion.threads, rest) if rest else set()
+    def sweep(predicates: Collection[Term], is_sample: bool) -> set[Term]:
+        rest = [term for term in predicates if not (is_sample and is_in_sample(term))]
+        if not rest:
+            return set()
+        return find_never_true(machine, search, conclusion.threads, rest, is_sample)
 
     with _keeping_verdict(conclusion, NotCompilable):
         _list_unused(evaluator, sweep, conclusion)
@@ -124,23 +127,28 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
 def _examine(
     formulas: Sequence[Parts], predicates: _Predicates, sweep: Sweep
 ) -> dict[Parts, dict[Part, bool]]:
-    """For the parts of each formula that are not within unused ones, whether they are used."""
-    is_used: dict[Parts, dict[Part, bool]] = {parts: {} for parts in formulas}
-    pending = {part: parts for parts in formulas for part in parts.list_outermost([parts.root])}
-    while pending:
-        terms = {part: predicates.make(part, parts) for part, parts in pending.items()}
+    """For the parts of each formula that are not within unused ones, whether they are used.
+
+    Those without a witness in a sample wait, so that they can share one pass over all states.
+    """
+    is_used: dict[Part, bool] = {}
+    owners = {part: parts for parts in formulas for part in parts.list_outermost([parts.root])}
+    waiting: set[Part] = set()
+    while pending := [part for part in owners if part not in is_used]:
+        new = [part for part in pending if part not in waiting]
+        terms = {part: predicates.make(part, owners[part]) for part in new or pending}
         undecided = dict.fromkeys(term for term in terms.values() if term not in (TRUE, FALSE))
-        false = {FALSE, *sweep(undecided)}
-        for part, parts in pending.items():
-            is_used[parts][part] = terms[part] not in false
-        pending = {
-            inner: parts
-            for part, parts in pending.items()
-            if is_used[parts][part]
-            for inner in parts.list_outermost(part.uses)
-            if inner not in is_used[parts]
-        }
-    return is_used
+        false = {FALSE, *sweep(undecided, bool(new))}
+        for part, term in terms.items():
+            if term not in false:
+                is_used[part] = True
+                owners |= dict.fromkeys(owners[part].list_outermost(part.uses), owners[part])
+            elif new:
+                waiting.add(part)
+            else:
+                is_used[part] = False
+    # The order of the entries must not depend on the samples.
+    return {parts: {x: is_used[x] for x in parts.listed if x in is_used} for parts in formulas}
 
 
 class _Predicates:

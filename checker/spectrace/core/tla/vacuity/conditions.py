@@ -18,12 +18,13 @@ from __future__ import annotations
 from collections import Counter
 from contextlib import suppress
 from functools import cache
+from itertools import takewhile
 
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.symmetry import Canonicalizer, permute
-from spectrace.core.tla.semantics.terms import TRUE, Kind, Level, Term, make, walk
+from spectrace.core.tla.semantics.terms import TRUE, Kind, Level, Term, conjuncts, make, walk
 from spectrace.core.tla.semantics.values import LazySet
 
 CONSTANT_UNITS = 20_000  # of work, for the value of a constant
@@ -38,10 +39,12 @@ class Conditions:
         self.is_symmetric = cache(self._is_symmetric)
 
     def make_predicate(self, route: Term) -> Term:
-        condition = self._relax(_drop_time(route), frozenset())
-        if condition.level is not Level.ACTION:
-            return condition
-        return make(Kind.ENABLED, condition, data=tuple(self._evaluator.primed))
+        parts = conjuncts(self._relax(_drop_time(route), frozenset()))
+        guards = list(takewhile(lambda part: part.level is not Level.ACTION, parts))
+        if rest := parts[len(guards) :]:
+            primed = tuple(self._evaluator.primed)
+            guards.append(make(Kind.ENABLED, make(Kind.AND, *rest), data=primed))
+        return guards[0] if len(guards) == 1 else make(Kind.AND, *guards)
 
     def _relax_anew(self, term: Term, shared: frozenset[Term]) -> Term:
         """A formula that the term implies. shared: the NEXT terms that other conjuncts mention."""

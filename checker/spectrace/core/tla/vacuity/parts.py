@@ -53,6 +53,8 @@ class Parts(ABC):
         self._routes_within = cache(self._find_routes)
         for part, route in self._routes_within(root).items():
             part.route = route
+        self.listed = list(self._by_location.values())
+        """All parts, from left to right."""
 
     def list_outermost(self, terms: Sequence[Term]) -> list[Part]:
         """The parts within some terms that are inside no other part there."""
@@ -171,7 +173,7 @@ class Premises(Parts):
                 terms.append(formula.term)
         super().__init__(make(Kind.AND, *terms))
         later = [term for term in walk(terms) if term.kind in (Kind.ALWAYS, Kind.EVENTUALLY)]
-        self.initial = set(self._by_location.values()).difference(*map(self._routes_within, later))
+        self.initial = set(self.listed).difference(*map(self._routes_within, later))
         """The parts that are about initial states, like Q in the property `P => <>Q`."""
         self.initial -= {part for part in self.initial if part.route.level is not Level.STATE}
         for part in self.initial:

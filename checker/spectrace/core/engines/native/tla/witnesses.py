@@ -1,12 +1,12 @@
 """Looks for stored states that satisfy some predicates, with machine code.
 
-Each predicate is dropped at its first witness. Many are true only deep in a search, so thin samples
-of all levels come first, and only rare or false predicates are evaluated in every state.
+Each predicate is dropped at its first witness. Many are true only deep in a search, so it pays to
+try a sample of all levels first. Then only rare or false predicates are evaluated in every state.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import closing
 from functools import partial
 
@@ -14,6 +14,7 @@ import numpy as np
 
 from spectrace.core.engines.native.liveness.chunks import run_in_chunks
 from spectrace.core.engines.native.searching.pool import Pool
+from spectrace.core.engines.native.searching.search import MemorySearch
 from spectrace.core.engines.native.searching.states import StateStore
 from spectrace.core.engines.native.searching.worker import Rows
 from spectrace.core.engines.native.tla.graph import NO_EDGES, ROUND
@@ -21,15 +22,18 @@ from spectrace.core.engines.native.tla.heap import STEPS
 from spectrace.core.engines.native.tla.machine import Machine
 from spectrace.core.tla.semantics.terms import Term
 
-STRIDES = (1021, 31)  # of the samples; primes, since states often come in regular patterns
-MIN_SAMPLE = 64  # states
+STRIDES = (1021, 61)  # of the samples; primes, since states often come in regular patterns
 PIECE = 1 << 12  # states that stay in the processor's cache for all predicates
 
 
 def find_never_true(
-    machine: Machine, search: StateStore, threads: int, predicates: Collection[Term]
+    machine: Machine,
+    search: StateStore,
+    threads: int,
+    predicates: Collection[Term],
+    is_sample: bool = False,
 ) -> set[Term]:
-    """The predicates that are false, without an error, in all stored states.
+    """The predicates that are false, without an error, in all stored states or in a sample.
 
     Raises NotCompilable, TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt.
     """
@@ -47,26 +51,34 @@ def find_never_true(
                         units.pop(predicate, None)
         return chunk.stop
 
-    unoptimised = 0  # states
+    swept = 0
+    due = ROUND  # the number of states after which busy code is optimised next
     with closing(Pool(threads)) as pool, search.halting():
-        for rows in _list_rounds(search):
+        for rows in _list_rounds(_sample(search) if is_sample else search.states()):
             run_in_chunks(pool, range(len(rows)), partial(sweep, rows))
             machine.raise_error()
             search.check_halt(True)
             if not units:
                 break
             machine.heap.make_room()
-            unoptimised += len(rows)
-            if unoptimised >= ROUND:
-                unoptimised = 0
+            swept += len(rows)
+            if swept >= due and not is_sample:
+                due = 2 * swept
                 machine.optimise()
     return set(units)
 
 
-def _list_rounds(search: StateStore) -> Iterator[Rows]:
-    count = sum(search.level_sizes)
-    samples = [search.thin_out(stride) for stride in STRIDES if count >= MIN_SAMPLE * stride]
-    for blocks in (*samples, search.states()):
-        for block in blocks:
-            for first in range(0, len(block), ROUND):
-                yield np.ascontiguousarray(block[first : first + ROUND])
+def _sample(search: StateStore) -> Iterator[Rows]:
+    """The first and the last levels are so small that an even sample would miss them."""
+    yield from search.thin_out(STRIDES[0])
+    if isinstance(search, MemorySearch):
+        states = range(search.partition.count)
+        for end in (states[:PIECE], states[PIECE:][-PIECE:]):
+            yield from search.partition.arena.read_pieces(end) if end else ()
+    yield from search.thin_out(STRIDES[1])
+
+
+def _list_rounds(blocks: Iterable[Rows]) -> Iterator[Rows]:
+    for block in blocks:
+        for first in range(0, len(block), ROUND):
+            yield np.ascontiguousarray(block[first : first + ROUND])
