@@ -319,12 +319,13 @@ class Search:
             session.verdict = "unknown"  # a warning will name the properties
         elif result.stopped_by not in (None, "event"):
             status = self._write_stop(result)
+        has_counts = result.engine == "python"
         if failure:
             status = session.write_failure(failure)
             if failure.kind not in ("error", "postcondition"):
-                session.check_postconditions(failure)  # it does not change the exit code
+                session.check_postconditions(failure, has_counts)  # the exit code stays
         elif result.stopped_by == "time":
-            status = session.check_postconditions(None)
+            status = session.check_postconditions(None, has_counts)
         elif result.verdict is not Verdict.HOLDS and result.stopped_by in (None, "event"):
             status = session.write_stop("an error", result.message)
         return status

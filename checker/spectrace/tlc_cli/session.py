@@ -271,8 +271,11 @@ class Session(TlaLoader):
         if fails:
             self.writer.write_warning("\n".join(format_strict_failure(new)), is_urgent)
 
-    def check_postconditions(self, found: Failure | None) -> int:
-        """Evaluates them where `check` does not: after a violation, a limit or a simulation."""
+    def check_postconditions(self, found: Failure | None, has_counts: bool = True) -> int:
+        """Evaluates the postconditions after a violation, a limit or a simulation, unlike `check`.
+
+        has_counts: has the run counted the predicates of `_POSSIBLE`? They are checked last.
+        """
         self.set_quiet(False)
         if found and found.behaviour and self.evaluator.model.postconditions:
             from spectrace.tlc_cli.trace_files import Counterexample
@@ -283,6 +286,8 @@ class Session(TlaLoader):
             self.evaluator.context.counterexample = graph
         failure = check_postconditions(self.evaluator)
         self._has_checked_postconditions = True
+        if failure and failure.formula and failure.formula.is_possibility and not has_counts:
+            return Status.SUCCESS
         return self.write_failure(failure) if failure else Status.SUCCESS
 
 

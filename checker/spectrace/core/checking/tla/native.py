@@ -13,6 +13,7 @@ from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.audit import audit_model
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.liveness import check_liveness
+from spectrace.core.checking.tla.possibilities import track_witnesses
 from spectrace.core.checking.tla.vacuity import check_vacuity_natively
 from spectrace.core.engines.native.searching.checkpoint import SearchFolder
 from spectrace.core.engines.native.tla.heap import TOO_MANY_ATOMS
@@ -81,7 +82,7 @@ class NativeModelSearch:
             check_vacuity_natively(exploration, conclusion)
         except STOPS as stop:  # while compiling
             conclusion.stop(name_stop(stop))
-        except EvaluationError as error:  # in the SYMMETRY
+        except EvaluationError as error:  # in the SYMMETRY, or in a predicate of _POSSIBLE
             conclusion.failure = Failure("error", error=error)
             conclusion.result.stopped_by = "event"
         finally:
@@ -139,6 +140,9 @@ class NativeModelSearch:
         if outcome.kind:
             with conclusion.catch_limits():  # no limit hides what has been found
                 conclusion.failure = self._replay(outcome, exploration.is_sequential)
+        if conclusion.holds and exploration.model is not self.model:  # it lacks the trackers
+            with conclusion.catch_limits():
+                track_witnesses(self.evaluator, exploration, conclusion.threads)
         if conclusion.holds and may_follow_log(self.model):
             with recording_bugs(conclusion.result.internal_errors, "hint"):
                 conclusion.deepest = exploration.list_deepest(MAX_DEEPEST)

@@ -165,10 +165,13 @@ class ModelSearch:
 
     @contextmanager
     def _open_exploration(self) -> Iterator[TlaExploration]:
+        from spectrace.core.checking.tla.possibilities import drop_trackers
         from spectrace.core.engines.native.tla.run import TlaExploration
 
         if self.options.ray is None:
-            yield TlaExploration(self.model, self.evaluator, self.model.check_deadlock)
+            yield TlaExploration(
+                drop_trackers(self.model), self.evaluator, self.model.check_deadlock
+            )
             return
         with load_hook("connect")(self.options.ray, self.options.threads) as cluster:
             yield load_hook("DistributedTlaExploration")(self.opened, cluster)

@@ -56,7 +56,7 @@ def check_vacuity(
 def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusion) -> None:
     """Adds entries to the conclusion of a search by machine code."""
     from spectrace.core.engines.native.tla.heap import NotCompilable
-    from spectrace.core.engines.native.tla.witnesses import find_never_true
+    from spectrace.core.engines.native.tla.witnesses import find_witnesses
 
     evaluator, machine, search = exploration.evaluator, exploration.machine, exploration.search
     assert search
@@ -76,9 +76,8 @@ def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusio
 
     def sweep(predicates: Collection[Term], is_sample: bool) -> set[Term]:
         rest = [term for term in predicates if not (is_sample and is_in_sample(term))]
-        if not rest:
-            return set()
-        return find_never_true(machine, search, conclusion.threads, rest, is_sample)
+        witnesses = find_witnesses(machine, search, conclusion.threads, rest, is_sample)
+        return set(rest) - witnesses.keys()
 
     with _keeping_verdict(conclusion, NotCompilable):
         _list_unused(evaluator, sweep, conclusion)

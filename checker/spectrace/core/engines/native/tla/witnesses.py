@@ -26,17 +26,20 @@ STRIDES = (1021, 61)  # of the samples; primes, since states often come in regul
 PIECE = 1 << 12  # states that stay in the processor's cache for all predicates
 
 
-def find_never_true(
+def find_witnesses(
     machine: Machine,
     search: StateStore,
     threads: int,
     predicates: Collection[Term],
     is_sample: bool = False,
-) -> set[Term]:
-    """The predicates that are false, without an error, in all stored states or in a sample.
+) -> dict[Term, Rows]:
+    """For each predicate, a stored or sampled state in which it is true or has an error, if any.
 
     Raises NotCompilable, TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt.
     """
+    witnesses: dict[Term, Rows] = {}
+    if not predicates:
+        return witnesses
     units = dict(zip(predicates, machine.add_formulas(predicates), strict=True))
 
     def sweep(rows: Rows, _thread: int, chunk: range) -> int:
@@ -47,7 +50,9 @@ def find_never_true(
                 for predicate, unit in units.copy().items():
                     arrays = rows, states, NO_EDGES, truths
                     done = STEPS.evaluate_formula(context.address, unit, *arrays)
-                    if done < len(states) or truths.any():
+                    hits = np.flatnonzero(truths[:done])
+                    if len(hits) or done < len(states):
+                        witnesses[predicate] = rows[first + min(hits, default=done)].copy()
                         units.pop(predicate, None)
         return chunk.stop
 
@@ -65,7 +70,7 @@ def find_never_true(
             if swept >= due and not is_sample:
                 due = 2 * swept
                 machine.optimise()
-    return set(units)
+    return witnesses
 
 
 def _sample(search: StateStore) -> Iterator[Rows]:
