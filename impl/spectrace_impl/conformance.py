@@ -244,7 +244,7 @@ class FollowedService:
     def _show(self, ending: Ending) -> str:
         if ending.type:
             return self.display.value(ending.value, ending.type)
-        return "without a value" if ending.status == "ok" else f"`{ending.status}`"
+        return "`ok` without a value" if ending.status == "ok" else f"`{ending.status}`"
 
     # ── the history ──
 

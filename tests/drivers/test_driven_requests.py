@@ -71,7 +71,7 @@ def list_subjects(result):
 
 
 @pytest.mark.mostly_slow(every=4)
-@pytest.mark.parametrize("early", ["keep", "refuse", "drop", "give_up"])
+@pytest.mark.parametrize("early", ["keep", "refuse", "give_up"])
 def test_the_code_may_refuse_or_delay_what_the_spec_holds_back(early):
     result = spectrace.drive(vary(early=early), strict=True, **FAST)
     assert result.exit == 0, str(result)
@@ -85,7 +85,7 @@ def test_the_code_may_refuse_or_delay_what_the_spec_holds_back(early):
         ("early_reply", 1, "its reply is due only after on Copied"),
         ("dirty_read", 2, "the spec has not taken its action Read"),
         ("overlapping_write", 2, "other messages"),
-        ("stale_kept", 4, "answered with no value, but its reply should be Value"),
+        ("stale_kept", 4, "answered with None, but its reply should be Value"),
         ("refuses_all", 1, "is refused, but its reply should be none"),
         ("wrong_value", 2, "`Backup: get()` is answered with 'Value"),
         ("refuses_and_keeps", 4, "other messages"),
@@ -186,6 +186,13 @@ def test_giving_up_a_due_reply_is_listed():
     assert list_subjects(spectrace.drive(driver, **FAST)) == {"request get"}
 
 
+@pytest.mark.slow
+def test_held_requests_that_the_code_loses_are_listed():
+    result = spectrace.drive(vary(early="drop"), **FAST)
+    assert result.verdict == "accept"
+    assert list_subjects(result) == {"unanswered read", "unanswered write"}
+
+
 def test_a_driver_without_requests_keeps_its_verdict(tmp_path):
     result = spectrace.drive(vary(Plain, bug="early_reply"), strict=True, **FAST)
     assert (result.verdict, result.exit) == ("accept", 20)
@@ -234,6 +241,18 @@ def test_the_replay_of_a_record_makes_its_requests(tmp_path, name):
     assert result.verdict == "accept" and result.result_count > 5, str(result)
     for wrong in (vary(bug="early_reply"), vary(get=lambda self, reply: reply())):
         assert spectrace.drive(wrong, replay=record).verdict == "reject"
+
+
+@pytest.mark.slow
+def test_the_replay_of_a_record_makes_the_reads_that_had_to_wait(tmp_path):
+    waiting = 'process = "Primary"\nreply = { when = "not dirty", value = "value" }'
+    spec = copy_spec(tmp_path, 'action = "Read"', waiting)
+    record = tmp_path / "run.ndjson"
+    run = spectrace.run(spec, clients=9, duration=0.2, timers={"Read": 9}, record=record)
+    driver = vary(spec=spec, skip=["Read"])
+    result = spectrace.drive(driver, replay=record)
+    assert result.verdict == "accept" and result.result_count == run.outcome.counts["return"]
+    assert spectrace.drive(vary(driver, bug="dirty_read"), replay=record).verdict == "reject"
 
 
 def test_a_request_needs_the_action_of_a_process(tmp_path):

@@ -65,6 +65,20 @@ def test_a_replay_takes_the_steps_that_a_file_names(tmp_path):
     assert spectrace.drive(driver, replay=file).reproduced and asked == {0, 1, 2}
 
 
+def test_a_choice_without_a_pick_is_listed(tmp_path):
+    text = r"""---- MODULE Die ----
+VARIABLE x
+Init == x = 1
+Put(n) == x' = n
+Roll == x = 1 /\ x' \in {1, 2}
+Next == Roll \/ \E n \in {1, 2}: Put(n)
+===="""
+    (tmp_path / "Die.tla").write_text(text)
+    (tmp_path / "Die.cfg").write_text("INIT Init\nNEXT Next\n")
+    result = spectrace.drive(tmp_path / "Die.tla", write_tour=tmp_path)
+    assert [entry.subject for entry in result.not_checked] == ["Roll"]
+
+
 def test_a_tour_replaces_only_an_earlier_one(tmp_path):
     (tmp_path / "mine.itf.json").touch()
     spectrace.drive(MIRROR, write_tour=tmp_path, depth=1)

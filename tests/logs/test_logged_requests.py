@@ -80,6 +80,13 @@ def test_a_read_that_is_not_concurrent_sees_no_running_write(validate, tmp_path)
         assert validate(f"get 2, write 1 a, {steps}, ok 2 a", spec=spec).verdict == verdict
 
 
+@pytest.mark.parametrize(("name", "exit"), [("read", 0), ("get", 20)])
+def test_a_missing_reply_fails_strictly_if_it_was_ready(validate, name, exit):
+    result = validate(f"{RIGHT}, {name} 5", strict=True)
+    assert [entry.subject for entry in result.not_checked] == [f"unanswered {name}"]
+    assert result.exit == exit
+
+
 def test_the_history_is_checked_against_the_object(validate):
     binding = BINDING.replace("waits = true", "waits = false")
     result = validate(INVERSION, binding)

@@ -92,6 +92,10 @@ def _enter_requests(account: Account, player: Player, is_replay: bool) -> None:
     entries = list(list_other_requests(methods.spec.source, followed, how))
     if service and not is_replay:  # a trace need not have a reply to each request
         entries += service.list_omissions()
+    for name in sorted(player.evidence.left_waiting):
+        reason = "the spec no longer holds a call back, but the code is idle and has not taken it"
+        remedy = f"let it take or refuse the call, or {DECLARE}"
+        entries.append(NotChecked(Unchecked.RESULT, f"unanswered {name}", reason, remedy))
     for name in sorted(player.evidence.given_up):
         reason = "the code has given up a call whose reply was due"
         remedy = f"let it answer, or {DECLARE}"

@@ -25,6 +25,8 @@ class Evidence:
     """The inputs that the code got although the spec disables them."""
     late_timers: set[Signature] = field(default_factory=set)
     """The timers that have fired late."""
+    left_waiting: set[str] = field(default_factory=set)
+    """The requests that idle code has not taken although the spec no longer held them back."""
     given_up: set[str] = field(default_factory=set)
     """The requests that the code has given up while their reply was due."""
     outputs: int = 0

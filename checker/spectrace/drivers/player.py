@@ -445,6 +445,7 @@ class _Run:
             self.candidates.compare(self.session, None)
         if self.serving and runtime.idle:
             self.serving.require_replies("the code is idle")
+            self.serving.note_left_waiting()
         situation = self.candidates.find_situation()
         if situation.nodes[0].outputs:
             self.player.evidence.was_output_enabled = True

@@ -40,7 +40,7 @@ RULES = {  # by the kind of a refused input
     "request": "the code has to refuse such a request, or keep it until the spec takes it",
     "action": "a timer that fires late has to change nothing",
 }
-BUSY = "its reply is not ready, or its node has another request and neither is `concurrent`"
+BUSY = "its node has another request and neither is `concurrent`"
 
 
 class Outstanding:
@@ -223,5 +223,6 @@ class Refusals:
         if self.receivers and label.message:
             return self.receivers.explain(label, key)
         if graph.methods.requests and label in graph.calls:
-            return [graph.methods.requests.explain(label, key) or BUSY]
+            is_enabled = graph.calls[label] in graph.expand(graph.node(key))
+            return [BUSY if is_enabled else graph.methods.requests.explain(label, key)]
         return [graph.spec.explain_guard(key, label.signature, graph.list_timer_arguments(label))]

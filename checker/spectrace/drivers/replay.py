@@ -208,15 +208,16 @@ def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
             raise UsageError(f"the trace has the step `{step}`, which the driver skips")
     inputs += reads.get(len(edges), [])
     remaining = inputs[::-1]
-    optional = {read for own in reads.values() for read in own}
+    every_read = {read for own in reads.values() for read in own}
     turns = iter(range(MAX_TURNS))
 
     def choose(situation: Situation, is_busy: bool) -> AbstractInput | None:
         if is_busy and next(turns, None) is not None:
             return TURN
-        # A read that the node has held back changes nothing, so the replay can go on without it.
-        while remaining and remaining[-1] in optional and remaining[-1] not in situation.inputs:
-            remaining.pop()
+        while remaining and remaining[-1] in every_read:  # also if the spec holds it back
+            read = remaining.pop()
+            if read in situation.inputs or read.signature not in graph.methods.unrefused:
+                return read
         return remaining.pop() if remaining and remaining[-1] in situation.inputs else None
 
     behaviour = player.play(Plan(graph.starts.index(first), 0), choose)

@@ -15,6 +15,7 @@ from spectrace.core.interface.machine import Call, OpenCalls, WrongCall, show_pl
 from spectrace.drivers.driver import Session
 from spectrace.drivers.errors import Mismatch, WrongHistory, WrongTimeout
 from spectrace.drivers.graph import AbstractInput, Edge, Node, Receipt, Situation
+from spectrace.drivers.models.recorded import DrivenRecord
 from spectrace.drivers.models.requests import DrivenRequests
 from spectrace.drivers.refusals import MAX_WAITING
 from spectrace.drivers.tracking import Candidates, CannotFollow, Link, call_spec, is_within_bound
@@ -67,8 +68,10 @@ class ServingCandidates(Candidates):
 
     def _list_waiting(self, link: Link) -> list[AbstractInput]:
         assert link.calls
-        calls = dict.fromkeys(Call(x.name, x.me, x.arguments) for x in link.calls.waiting)
-        return [self.graph.calls[self.requests.labels[call]] for call in calls]
+        return list(dict.fromkeys(map(self._find_input, link.calls.waiting)))
+
+    def _find_input(self, call: Call) -> AbstractInput:
+        return self.graph.calls[self.requests.labels[Call(call.name, call.me, call.arguments)]]
 
     def _take_call(self, link: Link, input: AbstractInput) -> Iterator[Link]:
         assert input.label
@@ -105,12 +108,13 @@ class ServingCandidates(Candidates):
         plain = super().find_situation()
         admits = self.requests.service.admits
         opened = [link.calls for link in self.links if link.calls and link.calls.calls]
+        is_full = any(len(calls.waiting) > MAX_WAITING for calls in opened)
+        is_full &= not isinstance(self.graph.spec, DrivenRecord)  # a replay makes every call
         blocked = set()
         for input in plain.inputs if opened else ():
-            if input.label and (call := self.requests.calls.get(input.label)):
-                is_full = any(len(calls.waiting) > MAX_WAITING for calls in opened)
-                if is_full or not all(admits(calls, call) for calls in opened):
-                    blocked.add(input)
+            call = self.requests.calls.get(input.label) if input.label else None
+            if call and (is_full or not all(admits(calls, call) for calls in opened)):
+                blocked.add(input)
         if not blocked:
             return plain
         inputs = tuple(input for input in plain.inputs if input not in blocked)
@@ -125,7 +129,7 @@ class ServingCandidates(Candidates):
             if status == "unknown" and number in self.list_unanswered():
                 self.evidence.given_up.add(self.made[number].name)
             fits = partial(self.requests.has_value, value)
-            shown = "no value" if value is None else show_plain(value)
+            shown = show_plain(value)
             kept = []
             reason = ""
             for link in self.links:
@@ -197,6 +201,24 @@ class ServingCandidates(Candidates):
             call = self.requests.service.describe(self.links[0].calls.due[0])
             raise Mismatch(f"the reply to `{call}` is due, but {circumstance}")
         self.links = kept
+
+    def note_left_waiting(self) -> None:
+        """Notes the requests that idle code could take now. It may have lost them."""
+        self.evidence.left_waiting |= set.intersection(*map(self._list_ready, self.links))
+
+    def _list_ready(self, link: Link) -> set[str]:
+        """The requests of the calls that are first in line at their nodes, and not held back."""
+        assert link.calls
+        first: dict[Hashable, Call] = {}
+        for call in link.calls.waiting if is_within_bound(link) else ():
+            first.setdefault(self._find_input(call).owner, call)
+        return {
+            call.name
+            for call in first.values()
+            if call.id is not None
+            and self.requests.service.admits(link.calls, call)
+            and self._find_input(call) in call_spec(self.graph.expand, link.node)
+        }
 
     def check_history(self) -> None:
         """Checks the history of the clients, which all candidates share."""

@@ -118,6 +118,14 @@ class TourEncoder:
         steps = {number: encode_step(spec, number) for number in numbers}
         no_picks = dict.fromkeys(sorted({n for _, picks in steps.values() for n in picks}), NONE)
         self._title = spec.title
+        self.ambiguous: set[str] = set()
+        """The actions that lead from one state to several, although they have the same picks."""
+        texts = {number: json.dumps(step) for number, step in steps.items()}
+        for edges in tour.edges.values():
+            targets: dict[str, Key] = {}
+            for number, target in edges:
+                if targets.setdefault(texts[number], target) != target:
+                    self.ambiguous.add(steps[number][0])
         self._start = {ACTION: "init", PICKS: no_picks}
         self._steps = {
             number: {ACTION: name, PICKS: no_picks | picks}
@@ -173,6 +181,10 @@ def write_files(
             result.add_not_checked(
                 NotChecked(Unchecked.ACTION, signature.name, "in no file", remedy)
             )
+    for name in sorted(encoder.ambiguous):
+        reason = "it makes a choice that only the next state shows"
+        remedy = "make that choice a parameter of the action"
+        result.add_not_checked(NotChecked(Unchecked.ACTION, name, reason, remedy))
     stopwatch.end_phase("search")
     return result
 

@@ -137,7 +137,7 @@ class Core:
                 action, timer, self.process.vars.keys() & guard_variables(action.action.body)
             )
             for name, action in self.process.spontaneous.items()
-            if (timer := plan.protocol.timer(name)).per and plan.protocol.is_timed(name)
+            if (timer := plan.protocol.timer(name)).per
         }
 
     def boot(self, stored: State | None, boots: int, clock: dict[str, int] | None = None) -> Ready:

@@ -29,7 +29,7 @@ from spectrace.core.interface.machine import (
     WrongCall,
     read_run_table,
 )
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
 from spectrace.core.interface.runtime import replace
 from spectrace.core.interface.spec import Env, State, Transition
 from spectrace.logs.compiled.steps import CompiledMachine
@@ -200,8 +200,18 @@ class RequestRules(SpecRules):
         if decoded.calls and "self" in decoded.env:
             yield self.phrase_reader.names["self"].want
 
-    def list_omissions(self) -> Iterator[NotChecked]:
+    def list_omissions(self, left_open: OpenCalls) -> Iterator[NotChecked]:
         yield from self.service.list_omissions()
+        for name in self.service.requests:
+            calls = [call for call in left_open.calls if call.name == name and call.id is not None]
+            if not calls:
+                continue
+            reason = f"the log ends without a reply to {format_count(len(calls), 'call')}"
+            remedy = "log every reply, or list it in `not_checked`"
+            entry = NotChecked(Unchecked.RESULT, f"unanswered {name}", reason, remedy)
+            # Any log can end while a call is under way, but a reply that was ready may be lost.
+            is_ready = any(x.status != "unknown" for call in calls for x in call.endings)
+            yield replace(entry, intended=not is_ready)
         for section in self._unmatched.values():
             place = f"{self.binding.file}:{section.at}"
             remedy = "correct it, or list it in `not_checked`"
@@ -216,11 +226,12 @@ class RequestSearch(SpecSearch):
 
     rules: RequestRules
     wrong_reply: tuple[int, str] | None = None  # what `check_history` has found in an earlier pass
-    is_finished = False  # it has explained the whole log
+    left_open: OpenCalls | None = None  # once it has explained the whole log
 
     def finish(self, frontier: list[Config]) -> list[Config]:
         ends = super().finish(frontier)
-        self.is_finished = bool(ends)
+        calls = (read_calls(end.state) for end in ends)
+        self.left_open = min(calls, key=lambda opened: len(opened.due), default=None)
         return ends
 
     def make_footprints(self, exact: bool) -> Footprints:

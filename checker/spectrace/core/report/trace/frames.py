@@ -35,7 +35,7 @@ def _read_frame(index: int, state: dict[str, Any]) -> Frame:
     meta = state.get("#meta")
     if not isinstance(meta, dict):
         meta = {}
-    default_label = f"step {index}" if index else "initially"
+    default_label = state.get("mbt::actionTaken", f"step {index}") if index else "initially"
     label = str(meta.get("label") or meta.get("action") or default_label)
     values: dict[str, str] = {}
     for variable, value in state.items():
