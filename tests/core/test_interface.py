@@ -8,7 +8,7 @@ import pytest
 
 import spectrace
 from spectrace.core import interface
-from spectrace.core.base.hooks import HOOKS, load_hook
+from spectrace.core.base import hooks
 from spectrace.core.base.lazy import _read_imports
 
 MAX_NAMES = 462  # lower it when the interface shrinks
@@ -59,7 +59,7 @@ def test_the_interface_does_not_grow():
 
 
 def test_every_hook_exists_and_is_called():
-    """The type checker cannot follow these names."""
     source = "".join(file.read_text("utf-8") for file in PACKAGE.rglob("*.py"))
-    assert set(re.findall(r'load_hook\(\s*"(\w+)"', source)) == set(HOOKS)
-    assert all(callable(load_hook(name)) for name in HOOKS)
+    for name in _read_imports(f"{hooks.__file__}i"):
+        assert f"hooks.{name}(" in source
+        assert callable(getattr(hooks, name))

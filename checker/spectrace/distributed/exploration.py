@@ -11,6 +11,7 @@ from operator import or_
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.engines.native.run import Exploration
 from spectrace.core.engines.native.searching.checkpoint import SHARED, SearchFolder
@@ -36,15 +37,15 @@ def run_locally(
     stays_local = limits.max_states is not None and limits.max_states <= LOCAL_STATES
     local = make_search(limits if stays_local else replace(limits, max_states=LOCAL_STATES))
     outcome = local.run()
-    if outcome.stopped_by == "memory" and local.has_levels and not outcome.events:
+    if outcome.stopped_by == StopCause.MEMORY and local.has_levels and not outcome.events:
         return local, outcome, False
-    if stays_local or outcome.stopped_by != "states":
+    if stays_local or outcome.stopped_by != StopCause.STATES:
         return local, outcome, True
     if local.has_levels:
         return local, outcome, False
     local = make_search(replace(limits, max_depth=0))  # the initial states exceed LOCAL_STATES
     outcome = local.run()
-    return local, outcome, outcome.stopped_by != "depth"
+    return local, outcome, outcome.stopped_by != StopCause.DEPTH
 
 
 @contextmanager
@@ -165,7 +166,7 @@ class DistributedExploration(Exploration):
             return result
         message = f"{name} needs all states on one machine, without --ray"
         return result.with_(
-            verdict=Verdict.UNKNOWN, exhaustive=False, stopped_by="memory", message=message
+            verdict=Verdict.UNKNOWN, exhaustive=False, stopped_by=StopCause.MEMORY, message=message
         )
 
     def true_somewhere(self, conditions: list[Expr]) -> set[Expr]:

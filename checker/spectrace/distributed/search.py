@@ -18,6 +18,7 @@ from typing import Any, Protocol
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.searching.blockfile import pack_rows, sort
@@ -142,9 +143,9 @@ class DistributedSearch(StateStore):
                     )
                 self._save()
         except KeyboardInterrupt:
-            stopped = "interrupt"
+            stopped = StopCause.INTERRUPT
         except OSError:
-            stopped = "disk"
+            stopped = StopCause.DISK
         return self._make_outcome(stopped)
 
     def _distribute(self, level: Iterable[Rows]) -> None:
@@ -156,7 +157,7 @@ class DistributedSearch(StateStore):
                     self.shares.one(owner, "receive", pack_rows(owned))
         self._current.sizes.append(sum(reply.new for reply in self._run_phase("end_level")))
 
-    def _explore_levels(self) -> str:
+    def _explore_levels(self) -> StopCause:
         while True:
             try:
                 stopped = self._reached_limit() or self._explore_level()
@@ -168,14 +169,14 @@ class DistributedSearch(StateStore):
                 if stopped:
                     return stopped
 
-    def _reached_limit(self) -> str | None:
+    def _reached_limit(self) -> StopCause | None:
         if len(self._current.sizes) - 1 == self.limits.max_depth:
-            return "depth"
+            return StopCause.DEPTH
         if self.limits.max_states is not None and self._distinct > self.limits.max_states:
-            return "states"
+            return StopCause.STATES
         return None
 
-    def _explore_level(self) -> str | None:
+    def _explore_level(self) -> StopCause | None:
         """Explores a level. Returns the reason to stop, or None."""
         findings = self._run_level()
         now = self._current
@@ -190,8 +191,8 @@ class DistributedSearch(StateStore):
         if new:
             now.sizes.append(new)
         if self._findings.events:
-            return "event"
-        return "done" if self._exhausted else None
+            return StopCause.EVENT
+        return StopCause.DONE if self._exhausted else None
 
     def _run_level(self) -> list[LevelFindings]:
         self._run_phase("expand", self._findings.want)
@@ -205,7 +206,7 @@ class DistributedSearch(StateStore):
         """
         left = None if self._end is None else self._end - perf_counter()
         if left is not None and left <= 0:
-            raise LimitReached("time")
+            raise LimitReached(StopCause.TIME)
         replies = self.shares.all(step, *args, left, meanwhile=self._report_progress)
         limits_hit = [one.stopped if isinstance(one, LevelFindings) else one for one in replies]
         if any(limits_hit):
@@ -267,11 +268,11 @@ class DistributedSearch(StateStore):
 
     # -- what was found
 
-    def _make_outcome(self, stopped: str) -> SearchOutcome:
+    def _make_outcome(self, stopped: StopCause) -> SearchOutcome:
         now = self._current
         distinct = self._distinct
         max_states = self.limits.max_states
-        if stopped != "interrupt":
+        if stopped != StopCause.INTERRUPT:
             self._loads = self._query("load")
         worker_seconds = sum(load.cpu_seconds for load in self._loads)
         return SearchOutcome(
@@ -282,7 +283,7 @@ class DistributedSearch(StateStore):
             depth=max(0, len(now.sizes) - 1),
             stats=now.stats,
             exhausted=self._exhausted,
-            stopped_by=None if stopped == "done" else stopped,
+            stopped_by=None if stopped == StopCause.DONE else stopped,
             events=self._findings.events,
             witnesses=self._findings.witnesses,
             seconds=perf_counter() - self.clock.began,

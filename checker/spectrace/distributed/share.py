@@ -15,6 +15,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits
 from spectrace.core.engines.native.searching.blockfile import (
     BlockFile,
@@ -75,7 +76,7 @@ class LevelFindings:
     events: the least state for each entry of EVENT_STATES (kernels/fields.py).
     """
 
-    stopped: str | None = None
+    stopped: StopCause | None = None
     new: int = 0
     transitions: int = 0
     cut: int = 0
@@ -133,7 +134,7 @@ class Share(DiskSearch):
             part.recent[:] = seed_row
             part.clear(self._chunk, FIRST_BITS)
 
-    def _run_within(self, seconds: float | None, work: Callable[[], Any]) -> str | None:
+    def _run_within(self, seconds: float | None, work: Callable[[], Any]) -> StopCause | None:
         """Calls a function; returns what stopped it, if anything did."""
         with self._halt(None if seconds is None else perf_counter() + seconds):
             try:
@@ -141,7 +142,7 @@ class Share(DiskSearch):
             except LimitReached as limit:
                 return limit.kind
             except OSError:
-                return "disk"
+                return StopCause.DISK
         return None
 
     def halt(self) -> None:
@@ -150,7 +151,7 @@ class Share(DiskSearch):
 
     # -- a level
 
-    def expand(self, want: int, seconds: float | None) -> str | None:
+    def expand(self, want: int, seconds: float | None) -> StopCause | None:
         """Finds the successors of the last level; returns what stopped it, if anything.
 
         want: the predicates to look for.
@@ -159,7 +160,7 @@ class Share(DiskSearch):
         self._upgrade_if_due()
         return self._run_within(seconds, lambda: self._expand(len(self.levels.sizes) - 1))
 
-    def exchange(self, seconds: float | None) -> str | None:
+    def exchange(self, seconds: float | None) -> StopCause | None:
         """Sends the successors to their owners, without duplicates."""
         stopped = self._run_within(
             seconds, lambda: self._in_ranges(self._take_runs(), self._send_range)

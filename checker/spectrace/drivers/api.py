@@ -9,8 +9,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.interface.commands import load_hook
-from spectrace.core.interface.errors import UsageError, arguments, require_posix
+from spectrace.core.interface.commands import hooks
+from spectrace.core.interface.errors import StopCause, UsageError, arguments, require_posix
 from spectrace.core.interface.reports import CommandResult, DeclaredIn, NotChecked, Unchecked
 from spectrace.core.interface.runtime import limit_loading, perf_counter
 from spectrace.core.interface.search import Trace
@@ -133,8 +133,8 @@ def drive(
         with keeping_random_state():
             if threads:
                 require_posix("drive --threads")
-                runner = load_hook("ConcurrentRunner")(player, options, started, threads, schedules)
-                result: DriveResult = runner.search(store)
+                concurrent = hooks.ConcurrentRunner(player, options, started, threads, schedules)
+                result: DriveResult = concurrent.search(store)
             else:
                 with runtime:
                     runner = Runner(player, options, started)
@@ -148,7 +148,7 @@ def drive(
         result.add_not_checked(*_list_idle_options(idle, "threads" if threads else "replay"))
     else:
         result.add_not_checked(*_list_thread_settings(driver), warns=True)
-    if result.verdict in ("accept", "inconclusive") and result.stopped_by != "interrupt":
+    if result.verdict in ("accept", "inconclusive") and result.stopped_by != StopCause.INTERRUPT:
         result.add_not_checked(*list_unused(result, player, bool(threads)))
     result.declare_intended([*graph.methods.intended, *spec.machine.intended])
     return result

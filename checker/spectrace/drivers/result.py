@@ -10,7 +10,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.interface.errors import VERDICTS, Exit, UsageError
+from spectrace.core.interface.errors import VERDICTS, Exit, StopCause, UsageError
 from spectrace.core.interface.machine import Coverage, ShownTrace
 from spectrace.core.interface.reports import (
     STOPS,
@@ -134,7 +134,7 @@ class DriveResult(CommandResult):
     """The number that the spec has; None if they were not counted, or are too many."""
     exhaustive: bool = False
     """Did the tour try every step of the test, in every state that the code has reached?"""
-    stopped_by: str | None = None
+    stopped_by: StopCause | None = None
     """"time" or "interrupt" if the time limit or Ctrl-C has ended the run."""
     compared: list[str] = field(default_factory=list)
     """The variables of which `observe` has returned a value after a step."""
@@ -185,7 +185,7 @@ class DriveResult(CommandResult):
 
     @property
     def verdict_exit(self) -> int:
-        if self.stopped_by == "interrupt" and self.verdict == "inconclusive":
+        if self.stopped_by == StopCause.INTERRUPT and self.verdict == "inconclusive":
             return Exit.INTERRUPTED
         return self.violation_exit if self.verdict == "violated" else VERDICTS[self.verdict]
 

@@ -8,6 +8,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
 
+from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.errors import DriverError, WrongHistory, WrongTimeout, describe_exception
@@ -56,7 +57,7 @@ def stopping_at_interrupt(result: DriveResult) -> Iterator[None]:
     except KeyboardInterrupt:
         if not REPORTS_INTERRUPT.get():
             raise
-        result.stopped_by = "interrupt"
+        result.stopped_by = StopCause.INTERRUPT
         if not result.found_by:
             result.verdict = "inconclusive"
             result.reason = "was interrupted before it found a failure"
@@ -100,7 +101,7 @@ class Runner:
         self._add_counts()
         if failure:
             self._report(self._shrink(failure, store))
-        elif result.stopped_by != "interrupt":
+        elif result.stopped_by != StopCause.INTERRUPT:
             self._probe_timers()
             Judge(result, self.player).judge_search()
         if store:
@@ -121,7 +122,7 @@ class Runner:
                 if background.failed and (failure := player.find_late_failure()):
                     return failure
                 if name != "saved" and self._stopwatch.has_run_out():
-                    self.result.stopped_by = "time"
+                    self.result.stopped_by = StopCause.TIME
                     break
             if self.result.stopped_by:
                 break

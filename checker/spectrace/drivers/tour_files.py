@@ -18,7 +18,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.errors import StopCause, UsageError
 from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.machine import Key
 from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
@@ -165,7 +165,7 @@ def write_files(
         result.files.append(folder / f"tour_{result.behaviours:06}.itf.json")
         spec_files.write(result.files[-1], encoder.encode(path), verbatim=True)
         if stopwatch.has_run_out():
-            result.verdict, result.stopped_by = "inconclusive", "time"
+            result.verdict, result.stopped_by = "inconclusive", StopCause.TIME
             break
     taken = set()
     for key, edges in tour.edges.items():

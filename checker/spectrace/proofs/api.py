@@ -16,6 +16,7 @@ from spectrace.core.interface.errors import (
     AuditError,
     BindError,
     Exit,
+    StopCause,
     UnsupportedError,
     UsageError,
     arguments,
@@ -401,7 +402,7 @@ def _claim_of_bmc(bounded: Bounded, requested: Instance) -> Claim | None:
     claim = Claim(requested, (result.depth + 1) * len(requested.actions), bounded.options.deadlock)
     if result.verdict is Verdict.HOLDS:
         return claim
-    reached_depth = result.stopped_by in ("depth", "bound") and result.depth >= 0
+    reached_depth = result.stopped_by in (StopCause.DEPTH, StopCause.BOUND) and result.depth >= 0
     if result.verdict is Verdict.UNKNOWN and reached_depth:
         return replace(claim, max_depth=result.depth)
     return None

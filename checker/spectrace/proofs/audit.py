@@ -12,6 +12,7 @@ from dataclasses import dataclass, field, replace
 from itertools import islice
 from random import Random
 
+from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.reports import format_count
 from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
@@ -153,7 +154,7 @@ def audit_claim(
 
 def _audit_encoding(
     proof: Proof, budget: Budget, units: float, end: float | None, max_memory: int | None
-) -> tuple[EncodingAudit, str | None]:
+) -> tuple[EncodingAudit, StopCause | None]:
     """The summary, and the limit that ended the audit if one did. Raises AuditError."""
     further_units = units
     if budget.seconds is None:

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.core.interface.diagrams import JsonEncoder
+from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.reports import (
     STOPS,
     Text,
@@ -39,7 +40,7 @@ def format_claim(report: SpecReport) -> str:
 
 
 def _format_unknown(instance: Instance, result: Result) -> str:
-    if result.stopped_by == "bound":
+    if result.stopped_by == StopCause.BOUND:
         if result.depth < 0:
             return "no initial state is within the bound, so nothing was checked"
         unreached = ", ".join(text.unreached_properties(instance, result))
@@ -47,7 +48,7 @@ def _format_unknown(instance: Instance, result: Result) -> str:
     stop = f"stopped by {STOPS.get(result.stopped_by or '', 'a limit')}"
     if result.depth < 0:
         return f"nothing was decided ({stop})"
-    rest = "longer traces were not checked" if result.stopped_by == "depth" else stop
+    rest = "longer traces were not checked" if result.stopped_by == StopCause.DEPTH else stop
     return f"no counterexample of up to {format_count(result.depth, 'step')}; {rest}"
 
 
@@ -71,7 +72,7 @@ def _list_scope(report: SpecReport) -> Iterator[str]:
     if conditions := text.format_conditions(instance):
         yield conditions
     unreached = text.unreached_properties(instance, result)
-    if result.verdict is Verdict.UNKNOWN and unreached and result.stopped_by != "bound":
+    if result.verdict is Verdict.UNKNOWN and unreached and result.stopped_by != StopCause.BOUND:
         yield f"not reached so far: {', '.join(unreached)}"
 
 
@@ -86,7 +87,7 @@ def to_json(report: SpecReport, total: float) -> dict[str, Any]:
         "depth": result.depth,
         "exhaustive": result.exhaustive,
         "within_bound": report.instance.bound is not None,
-        "stopped_by": None if result.stopped_by == "event" else result.stopped_by,
+        "stopped_by": None if result.stopped_by == StopCause.EVENT else result.stopped_by,
         "deadlock_checked": report.deadlock,
         "witnesses": result.witnesses,
         "seconds": {

@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from spectrace.core.interface.errors import UnsupportedError
+from spectrace.core.interface.errors import StopCause, UnsupportedError
 from spectrace.core.interface.runtime import (
     Limits,
     MemoryLimitExceeded,
@@ -291,12 +291,12 @@ def _find_counterexample(proof: Proof, induction: Induction) -> None:
     settings = proof.settings
     if settings.k > 1:
         instance, base = _check_base_case(proof.instance, settings)
-        if base.stopped_by == "interrupt":
+        if base.stopped_by == StopCause.INTERRUPT:
             raise KeyboardInterrupt
         if base.trace is not None:
             proof.counterexample = SpecReport(instance, base, settings.deadlock).explain()
             return
-        if base.verdict is Verdict.UNKNOWN and base.stopped_by not in ("depth", None):
+        if base.verdict is Verdict.UNKNOWN and base.stopped_by not in (StopCause.DEPTH, None):
             proof.answered.append(Answered(Query(p.INITIALLY), "unknown", base.seconds["total"]))
     refuted = proof.status("refuted")
     if not refuted:

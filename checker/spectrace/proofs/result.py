@@ -9,7 +9,7 @@ from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.diagrams import JsonEncoder
-from spectrace.core.interface.errors import VERDICTS, Exit, format_bugs
+from spectrace.core.interface.errors import VERDICTS, Exit, StopCause, format_bugs
 from spectrace.core.interface.reports import (
     CommandResult,
     NotChecked,
@@ -146,7 +146,7 @@ class Bounded(ProofResult):
 
     def mark_interrupted(self) -> None:
         self.report.result = self.report.result.with_(
-            verdict=Verdict.UNKNOWN, stopped_by="interrupt", exhaustive=False
+            verdict=Verdict.UNKNOWN, stopped_by=StopCause.INTERRUPT, exhaustive=False
         )
 
     @property

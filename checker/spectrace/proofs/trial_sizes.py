@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from spectrace.core.base.errors import UnsupportedError
 from spectrace.core.engines.results import Limits
+from spectrace.core.interface.errors import StopCause
 from spectrace.core.sizing.exploring import explore_with
 from spectrace.core.sizing.widening import Capacities, capacities_of, measure_usage, rebind
 from spectrace.core.spec.typed.capacities import LOWER_PREFIX, Capacity
@@ -36,7 +37,7 @@ def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
         suppress(UnsupportedError),
         explore_with(instance, SIZING_LIMITS, deadlock=False) as (exploration, result),
     ):
-        if result.stopped_by not in (None, "event"):
+        if result.stopped_by not in (None, StopCause.EVENT):
             return exploration.instance, False
         needed, _ = measure_usage(exploration, result)
         return _shrink_capacities(exploration.instance, needed)

@@ -13,7 +13,7 @@ from spectrace.core.base.arguments import validate_arguments
 from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.errors import Error, UsageError
-from spectrace.core.base.exits import Exit, describe_error
+from spectrace.core.base.exits import Exit, StopCause, describe_error
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.version import __version__
@@ -163,7 +163,7 @@ def _run(
 
             run.status = Walks(session).run()
     except KeyboardInterrupt:
-        run.status = session.write_stop("interrupt")
+        run.status = session.write_stop(StopCause.INTERRUPT)
     except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         run.status = session.write_stop(limit.kind)
     except BrokenPipeError:

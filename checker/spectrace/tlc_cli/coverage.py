@@ -10,6 +10,7 @@ from contextlib import suppress
 from dataclasses import astuple, replace
 from functools import cached_property
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.engines.profiles import ActionCounts
 from spectrace.core.report.tla.check import TlaReport
@@ -46,8 +47,10 @@ class Coverage:
         """TLC stops counting at a violation, but machine code finishes the level."""
         result = report.result
         counts = self._counts if result.engine == "native" else None
-        is_exact = result.stopped_by != "event" or result.distinct_states > MAX_REPEATED_STATES
-        if (counts is None or not is_exact) and result.stopped_by != "interrupt":
+        is_exact = (
+            result.stopped_by != StopCause.EVENT or result.distinct_states > MAX_REPEATED_STATES
+        )
+        if (counts is None or not is_exact) and result.stopped_by != StopCause.INTERRUPT:
             counts = prepare_repetition(report).count_actions()
         if counts and report.model.init:
             self._write(counts)

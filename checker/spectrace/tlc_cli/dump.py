@@ -17,7 +17,7 @@ from typing import TypeVar
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.escaping import escape_controls
-from spectrace.core.base.exits import describe_error
+from spectrace.core.base.exits import StopCause, describe_error
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.report.tla.check import TlaReport
 from spectrace.core.tla.replay import Inspector
@@ -57,7 +57,7 @@ def create_dump(dump: Dump, metadir: Path | None) -> Dump:
 @with_deep_stack
 def write_dump(dump: Dump, report: TlaReport, settings: Settings, writer: MessageWriter) -> None:
     """Raises OSError, and KeyboardInterrupt."""
-    is_interrupted = report.result.stopped_by == "interrupt"
+    is_interrupted = report.result.stopped_by == StopCause.INTERRUPT
     limit = _TimeLimit(INTERRUPTED_SECONDS if is_interrupted else settings.time_limit)
     if not Inspector(report.model, report.evaluator).is_repeatable():
         text = "The dump repeats the search, and may differ: the spec uses chance or registers."

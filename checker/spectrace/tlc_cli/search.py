@@ -9,7 +9,7 @@ from typing import cast
 
 from spectrace.core.base.deadline import enforce_deadline
 from spectrace.core.base.errors import AssumptionFails, UsageError
-from spectrace.core.base.exits import Exit
+from spectrace.core.base.exits import Exit, StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.stops import format_bugs
 from spectrace.core.checking.auditing.budget import Budget
@@ -121,7 +121,7 @@ class Search:
         report = cast(TlaReport, make_report(result))
         if not (report.failure and is_initial(report.failure, report.model)):
             self._write_initial()
-        if self.options.save and (report.failure or result.stopped_by in (None, "effects")):
+        if self.options.save and (report.failure or result.stopped_by in (None, StopCause.EFFECTS)):
             self._remove_checkpoint(Path(self.options.save))
         return result, report
 
@@ -161,9 +161,9 @@ class Search:
             assert failure.formula
             shown.add(failure.formula.name)
             self.session.write_failure(failure)
-        if stopped_by == "interrupt":
+        if stopped_by == StopCause.INTERRUPT:
             raise KeyboardInterrupt
-        return stopped_by in (None, "exit")
+        return stopped_by in (None, StopCause.EXIT)
 
     def _list_violations(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
         """Also returns the limit that has stopped that search."""
@@ -182,9 +182,9 @@ class Search:
     def _ends_soon(self, evaluator: Evaluator) -> bool:
         with CpuMeter(TRIAL_SECONDS, evaluator.statistics).running():
             stopped_by = self._list_with_reference(evaluator)[1]
-        if stopped_by == "interrupt":
+        if stopped_by == StopCause.INTERRUPT:
             raise KeyboardInterrupt
-        return stopped_by != "work"
+        return stopped_by != StopCause.WORK
 
     def _list_with_reference(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
         failures: list[Failure] = []
@@ -315,18 +315,18 @@ class Search:
     def _write_findings(self, result: Result, failure: Failure | None) -> int:
         session = self.session
         status: int = Status.SUCCESS
-        if result.stopped_by == "effects":
+        if result.stopped_by == StopCause.EFFECTS:
             session.verdict = "unknown"  # a warning will name the properties
-        elif result.stopped_by not in (None, "event"):
+        elif result.stopped_by not in (None, StopCause.EVENT):
             status = self._write_stop(result)
         has_counts = result.engine == "python"
         if failure:
             status = session.write_failure(failure)
             if failure.kind not in ("error", "postcondition"):
                 session.check_postconditions(failure, has_counts)  # the exit code stays
-        elif result.stopped_by == "time":
+        elif result.stopped_by == StopCause.TIME:
             status = session.check_postconditions(None, has_counts)
-        elif result.verdict is not Verdict.HOLDS and result.stopped_by in (None, "event"):
+        elif result.verdict is not Verdict.HOLDS and result.stopped_by in (None, StopCause.EVENT):
             status = session.write_stop("an error", result.message)
         return status
 

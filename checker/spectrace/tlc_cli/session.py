@@ -11,6 +11,7 @@ from typing import Any
 
 from spectrace.core.base.arguments import choose_seed
 from spectrace.core.base.errors import SpecErrors, UsageError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.not_checked import (
@@ -42,7 +43,7 @@ from spectrace.tlc_cli.sany import render_parsing
 from spectrace.tlc_cli.traces import TracePrinter
 
 INTERRUPTED = 130
-PLANNED_STOPS = ("time", "exit")  # TLC ends with 0 after these
+PLANNED_STOPS = (StopCause.TIME, StopCause.EXIT)  # TLC ends with 0 after these
 FIRST_PROGRESS_SECONDS = 3
 BATCH_LINES = 1000  # of the spec's output. The first so many are written one by one.
 
@@ -245,9 +246,9 @@ class Session(TlaLoader):
             reason = f"beyond {STOPS.get(cause, cause)}"
             entry = NotChecked(Unchecked.STATES, "states", reason, "let it finish")
             self._omissions.append(entry)
-        if cause in (*PLANNED_STOPS, "interrupt"):
+        if cause in (*PLANNED_STOPS, StopCause.INTERRUPT):
             self.writer.write(Code.GENERAL, text)
-            return INTERRUPTED if cause == "interrupt" else Status.SUCCESS
+            return INTERRUPTED if cause == StopCause.INTERRUPT else Status.SUCCESS
         self.writer.write_error(Code.GENERAL, text)
         return Status.ERROR
 

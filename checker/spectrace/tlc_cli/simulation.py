@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any, cast
 
 from spectrace.core.base.arguments import MAX_COUNT
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.spec_files import write
 from spectrace.core.checking.options import loading_within
 from spectrace.core.checking.simulation import walk_model
@@ -127,10 +128,10 @@ class Walks:
         if failure:
             status = session.write_failure(failure)
         elif session.evaluator.context.exit_requested:
-            status = session.write_stop("exit")
+            status = session.write_stop(StopCause.EXIT)
         elif result.stopped_by or self.options.traces is None:
-            status = session.write_stop(result.stopped_by or "time")
-        if result.stopped_by != "interrupt":
+            status = session.write_stop(result.stopped_by or StopCause.TIME)
+        if result.stopped_by != StopCause.INTERRUPT:
             self._write_files(simulation)
             status = max(status, session.check_postconditions(failure))
         self._write_progress(walks, result.transitions)

@@ -13,6 +13,7 @@ from functools import cache
 from itertools import count, islice
 
 from spectrace.core.base.errors import Disagreement
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits
 from spectrace.core.engines.native.kernels.heap.heap_fields import INVARIANT
 from spectrace.core.engines.native.tla.run import NotCompilable as NotCompilable
@@ -35,7 +36,7 @@ def list_violations(
     with closing(exploration):
         outcome = exploration.run(limits)
         stopped_by = None if outcome.kind else outcome.search.stopped_by
-        if stopped_by not in (None, "states", "exit"):
+        if stopped_by not in (None, StopCause.STATES, StopCause.EXIT):
             return [], stopped_by
         with rehearse(evaluator):
             return list(_replay(exploration)), stopped_by

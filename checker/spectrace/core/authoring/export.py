@@ -10,11 +10,10 @@ from typing import Unpack
 
 import msgspec
 
-from spectrace.core.base import arguments, spec_files
+from spectrace.core.base import arguments, hooks, spec_files
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.hooks import load_hook
+from spectrace.core.base.exits import Exit, StopCause
 from spectrace.core.checking.api import check, explore
 from spectrace.core.checking.interface import make_report
 from spectrace.core.checking.loading import choose_loader
@@ -46,10 +45,10 @@ def _find_depths(instance: Instance) -> tuple[Instance, bool]:
     """
     if not instance.view:
         with explore_with(instance, DEPTH_SEARCH_LIMITS, False) as (exploration, result):
-            return exploration.instance, result.stopped_by in (None, "event")
+            return exploration.instance, result.stopped_by in (None, StopCause.EVENT)
     result = explore(replace(instance, scenarios=()), DEPTH_SEARCH_LIMITS, deadlock=False)
     explored: Instance = result.reporter.instance  # type: ignore[union-attr]
-    complete = result.stopped_by in (None, "event", "view")
+    complete = result.stopped_by in (None, StopCause.EVENT, StopCause.VIEW)
     return replace(explored, scenarios=instance.scenarios), complete
 
 
@@ -191,7 +190,7 @@ def export(
             raise UsageError("--to tla does not work for TLA+", "all other formats do")
         if to == "smt2":
             names = [invariants] if isinstance(invariants, str) else invariants
-            files = load_hook("export_tla_smt2")(module, names, unbounded, seconds, warnings)
+            files = hooks.export_tla_smt2(module, names, unbounded, seconds, warnings)
         else:
             files = export_itf(check(spec, instance, sizes, **tla))
     elif to == "itf":
@@ -200,7 +199,7 @@ def export(
             explore(bind(spec, instance, sizes), witnesses=witnesses, deepest=True), witness
         )
     elif to == "smt2":
-        files = load_hook("export_smt2")(spec, instance, sizes, unbounded, seconds)
+        files = hooks.export_smt2(spec, instance, sizes, unbounded, seconds)
     else:
         files = export_tla(bind(spec, instance, sizes), warnings)
     written = spec_files.write_all(files, file) if file else []

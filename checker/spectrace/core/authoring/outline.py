@@ -5,10 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING, Unpack
 
-from spectrace.core.base import arguments, spec_files
+from spectrace.core.base import arguments, hooks, spec_files
 from spectrace.core.base.command_result import to_lines
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.hooks import load_hook
 from spectrace.core.checking.loading import choose_loader
 from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.report import text as report
@@ -57,7 +56,7 @@ def show(
     if isinstance(spec, str | Path) and str(spec) != "-":
         path = spec_files.find(str(spec))
     if form and path is not None:
-        diagram = load_hook("draw_record")(path)
+        diagram = hooks.draw_record(path)
         if diagram:
             return _draw(diagram, form, file_of(output))
     if path is not None and _is_trace(path):

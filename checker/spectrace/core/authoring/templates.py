@@ -9,9 +9,8 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Unpack
 
-from spectrace.core.base import arguments, spec_files
+from spectrace.core.base import arguments, hooks, spec_files
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.spec_files import ENDINGS, is_named_spec
 from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
 from spectrace.core.report.document import TextDocument, file_of
@@ -184,7 +183,7 @@ def _create_binding(
 ) -> Created:
     from spectrace.core.report.diagrams.text import escape_invisible
 
-    guess = load_hook("draft_binding")(log, spec, loading, str(file or "binding.toml"))
+    guess = hooks.draft_binding(log, spec, loading, str(file or "binding.toml"))
     text = guess.text + "\n" + "".join(f"# {escape_invisible(line)}\n" for line in guess.lines())
     trial = {"verdict": guess.verdict, "summary": guess.summary, "to_edit": guess.to_edit}
     data = {"file": str(file) if file else None, "text": text, "trial": trial}
@@ -197,7 +196,7 @@ def _create_binding(
 def _create_driver(spec: str | Path, instance: str | None, file: Path | None) -> Created:
     if file and os.path.exists(file):
         raise UsageError(f"{file} is there already", "take another name, or remove it first")
-    text = load_hook("write_outline")(spec, instance, file.parent if file else Path())
+    text = hooks.write_outline(spec, instance, file.parent if file else Path())
     data = {"file": str(file) if file else None, "text": text}
     if file is None:
         return Created(text, data, None, file=None)

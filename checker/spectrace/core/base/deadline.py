@@ -17,7 +17,7 @@ from contextlib import AbstractContextManager, ExitStack, contextmanager
 from itertools import islice
 from types import FrameType
 
-from spectrace.core.base.exits import Error, Exit
+from spectrace.core.base.exits import Error, Exit, StopCause
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.system import signals
 from spectrace.core.system.clocks import perf_counter
@@ -48,7 +48,7 @@ class TimeLimitExceeded(Error):
     """A time limit was reached."""
 
     exit = Exit.UNKNOWN
-    kind = "time"
+    kind = StopCause.TIME
 
     def __init__(self) -> None:
         super().__init__("time limit reached before the search started")
@@ -61,7 +61,7 @@ class MemoryLimitExceeded(Error):
     """A memory limit was reached."""
 
     exit = Exit.UNKNOWN
-    kind = "memory"
+    kind = StopCause.MEMORY
 
     def __init__(self) -> None:
         super().__init__("memory limit reached before the search started")
@@ -304,9 +304,9 @@ def _swallows(frame: FrameType) -> bool:
 
 def raise_if_stopped(stopped_by: str | None) -> None:
     """Raises the exception for a search that Ctrl-C, the time limit or the memory limit ended."""
-    if stopped_by == "interrupt":
+    if stopped_by == StopCause.INTERRUPT:
         raise KeyboardInterrupt
-    if stopped_by == "time":
+    if stopped_by == StopCause.TIME:
         raise TimeLimitExceeded
-    if stopped_by == "memory":
+    if stopped_by == StopCause.MEMORY:
         raise MemoryLimitExceeded

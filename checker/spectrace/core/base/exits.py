@@ -1,14 +1,43 @@
-"""Exit codes, and the base classes of the errors that end a command with one."""
+"""How a command ends: exit codes, the causes of an early stop, and the base classes of errors."""
 
 from __future__ import annotations
 
 import errno
 import os
-from enum import IntEnum
+from enum import IntEnum, StrEnum
 from functools import cache
 
 from spectrace.core.base.escaping import printable, shorten_lines
 from spectrace.core.system import IS_WINDOWS
+
+
+class StopCause(StrEnum):
+    """Why a search has ended early: the values of `stopped_by`, which are stable."""
+
+    __repr__ = str.__repr__  # `data()` prints like the JSON that it stands for
+
+    EVENT = "event"  # a violation, a deadlock or an evaluation error
+    INTERRUPT = "interrupt"  # Ctrl-C
+    EXIT = "exit"  # the spec has evaluated `TLCSet("exit", TRUE)`
+    OUT_OF_REACH = "out_of_reach"  # a walk has found a failure far beyond the search
+
+    # A limit was reached.
+    STATES = "states"
+    DEPTH = "depth"
+    MEMORY = "memory"
+    TIME = "time"
+    DISK = "disk"
+    SIZE = "size"  # an inferred capacity keeps growing
+
+    # The search is complete, but this leaves a property undecided.
+    BOUND = "bound"
+    VIEW = "view"
+    EFFECTS = "effects"
+
+    # The engines use these among themselves.
+    DONE = "done"  # no state is left; results have None instead
+    LAYOUT = "layout"  # the search starts again with variables in parts
+    WORK = "work"  # the limit of a `Meter`
 
 
 class Exit(IntEnum):

@@ -7,14 +7,14 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
-from spectrace.core.base.exits import Error
+from spectrace.core.base.exits import Error, StopCause
 
 STOPS = (TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt)
 
 
-def name_stop(stop: TimeLimitExceeded | MemoryLimitExceeded | KeyboardInterrupt) -> str:
+def name_stop(stop: TimeLimitExceeded | MemoryLimitExceeded | KeyboardInterrupt) -> StopCause:
     """The value of `stopped_by` for one of STOPS."""
-    return "interrupt" if isinstance(stop, KeyboardInterrupt) else stop.kind
+    return StopCause.INTERRUPT if isinstance(stop, KeyboardInterrupt) else stop.kind
 
 
 @contextmanager

@@ -14,6 +14,7 @@ from contextlib import suppress
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any, Self
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.base.threads import start_thread, wait_for_item
@@ -49,7 +50,7 @@ HOPELESS_SECONDS = 300.0  # a depth that takes longer is out of reach
 LEAST_SECONDS = 4.0
 WAIT_SECONDS = 20.0  # for that, at most
 PROCESS_BYTES = 192 << 20  # that the walks need to start
-LIMITS = ("states", "depth", "memory", "disk", "size")
+LIMITS = (StopCause.STATES, StopCause.DEPTH, StopCause.MEMORY, StopCause.DISK, StopCause.SIZE)
 
 ALLOWANCE = struct.Struct("d")  # the message to the process: the CPU time that it may have used
 CHILD_SCRIPT = """
@@ -247,12 +248,16 @@ class BackgroundWalks:
             self._receive(self._messages.get())
         if self.discovery is None or self._summary is None:
             return None
-        cause = result.stopped_by if result.stopped_by in (*LIMITS, "time", "interrupt") else None
+        cause = (
+            result.stopped_by
+            if result.stopped_by in (*LIMITS, StopCause.TIME, StopCause.INTERRUPT)
+            else None
+        )
         if self.is_abandoned:
-            cause = "out_of_reach"
+            cause = StopCause.OUT_OF_REACH
         remark = result.message if cause else ""
         result.swarm = replace(self._summary, search_stopped_by=cause, remark=remark)
-        result.stopped_by = "event"
+        result.stopped_by = StopCause.EVENT
         result.exhaustive = False
         result.audit = None
         result.message = ""

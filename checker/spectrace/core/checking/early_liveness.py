@@ -13,6 +13,7 @@ from contextlib import contextmanager, nullcontext, suppress
 from typing import Generic
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.checking.background_walks import LIMITS, SearchAbandoned
@@ -136,7 +137,12 @@ class EarlyLiveness(Generic[C]):
         """The conclusion of the search, with a lasso if it has no verdict and there is one."""
         result = conclusion.result
         cause = result.stopped_by
-        if not self._is_wanted or cause not in (*LIMITS, "time", "interrupt", "exit"):
+        if not self._is_wanted or cause not in (
+            *LIMITS,
+            StopCause.TIME,
+            StopCause.INTERRUPT,
+            StopCause.EXIT,
+        ):
             return conclusion
         if not self.found:
             with suppress(KeyboardInterrupt):  # the search has its result
@@ -147,7 +153,7 @@ class EarlyLiveness(Generic[C]):
         if result.message.startswith("--resume"):
             remarks.append(result.message)
         conclusion.result = result.with_(
-            stopped_by="event", exhaustive=False, message="", advice="; ".join(remarks)
+            stopped_by=StopCause.EVENT, exhaustive=False, message="", advice="; ".join(remarks)
         )
         return self.model.adopt_lasso(conclusion, self.found)
 

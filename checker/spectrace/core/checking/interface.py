@@ -12,6 +12,7 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar, cast
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.engines.results import Limits, Result, SwarmSummary, Trace, Verdict
@@ -37,7 +38,7 @@ class Conclusion(ABC):
     def has_safety_failure(self) -> bool:
         """Is there a failure of a kind that random walks can find, too?"""
 
-    def stop(self, cause: str) -> None:
+    def stop(self, cause: StopCause) -> None:
         """Records that a limit or Ctrl-C has ended the check before its verdict."""
         self.result = self.result.with_(verdict=Verdict.UNKNOWN, stopped_by=cause, exhaustive=False)
 

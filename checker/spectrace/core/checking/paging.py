@@ -8,6 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Progress
 from spectrace.core.checking.interface import C
@@ -36,7 +37,7 @@ def repeat_with_paging(
 ) -> C:
     """The conclusion of a second search, if memory has ended the first and files can help."""
     result = first.result
-    if result.stopped_by != "memory" or not may_page(options):
+    if result.stopped_by != StopCause.MEMORY or not may_page(options):
         return first
     has_begun = result.peak_memory_bytes or result.distinct_states or options.resume
     if not has_begun or (result.levels and not needs_all_states):
@@ -63,8 +64,8 @@ def repeat_with_paging(
             with suppress(MemoryError):
                 conclusion = search(replace(options, disk=False, resume=resume, progress=report))
             gc.collect()  # frees the disk
-        if conclusion.result.stopped_by == "memory" and pager.is_full:
-            conclusion.stop("disk")
+        if conclusion.result.stopped_by == StopCause.MEMORY and pager.is_full:
+            conclusion.stop(StopCause.DISK)
             if not conclusion.result.message.startswith("--resume"):
                 conclusion.result.message = ""
     return conclusion

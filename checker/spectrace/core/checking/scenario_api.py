@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Unpack
 from spectrace.core.base import arguments
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
+from spectrace.core.base.exits import Exit, StopCause
 from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked
 from spectrace.core.base.styled_text import Text
 from spectrace.core.checking.loading import LoadOptions, TlaKeywords, choose_loader
@@ -64,7 +64,7 @@ class Scenarios(CommandResult):
 
     @property
     def verdict_exit(self) -> int:
-        if any(outcome.stopped_by == "interrupt" for outcome in self.found):
+        if any(outcome.stopped_by == StopCause.INTERRUPT for outcome in self.found):
             return Exit.INTERRUPTED
         if any(outcome.status != "unknown" and not outcome.expected for outcome in self.found):
             return Exit.VIOLATED

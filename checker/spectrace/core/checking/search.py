@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.checking.background_walks import BackgroundWalks
 from spectrace.core.checking.early_liveness import EarlyLiveness
@@ -27,7 +28,7 @@ def _search(model: CheckedModel[C], options: SearchOptions, end: float | None) -
     with BackgroundWalks(model, liveness.search_options, end) as walks:
         conclusion = model.search(walks.search_options, end)
         is_abandoned = walks.is_abandoned or liveness.found is not None
-        was_interrupted = conclusion.result.stopped_by == "interrupt" and not is_abandoned
+        was_interrupted = conclusion.result.stopped_by == StopCause.INTERRUPT and not is_abandoned
         is_decided = conclusion.has_safety_failure or liveness.found is not None
         discovery = None if is_decided else walks.conclude(conclusion.result)
     if discovery:

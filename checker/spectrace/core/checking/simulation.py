@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Literal, Unpack
 
 from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.checking.interface import C, CheckedModel, make_report
 from spectrace.core.checking.loading import LoadOptions, TlaKeywords, choose_loader
 from spectrace.core.checking.options import SearchOptions, find_end, loading_within
@@ -117,7 +118,7 @@ def walk_model(model: CheckedModel[C], options: WalkOptions, end: float | None) 
     conclusion, traces = walked or model.walk_with_reference(options, end)
     result = model.report(conclusion, SearchOptions(options.limits, deadlock=options.deadlock))
     result.exhaustive = False
-    if options.traces is None and result.stopped_by == "time" and result.transitions:
+    if options.traces is None and result.stopped_by == StopCause.TIME and result.transitions:
         result.stopped_by = None  # without a number of walks, the time limit is their planned end
     if result.swarm and result.trace is not None:
         traces = [result.trace]

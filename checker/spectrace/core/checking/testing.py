@@ -12,9 +12,10 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
+from spectrace.core.base import hooks
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
 from spectrace.core.base.errors import AuditError, Diagnostic, SpecErrors, UsageError
-from spectrace.core.base.hooks import load_hook
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
 from spectrace.core.base.spec_files import is_tla
 from spectrace.core.base.stops import STOPS, format_bugs
@@ -122,7 +123,7 @@ def run_cases(
     """
     loaded = (load_tests(spec, limits, loading, ray) for spec in specs)
     if ray is not None:
-        yield from load_hook("run_tests_remotely")(list(loaded), slow, threads, limits, ray)
+        yield from hooks.run_tests_remotely(list(loaded), slow, threads, limits, ray)
         return
     for tests in loaded:
         if isinstance(tests, Case):
@@ -219,7 +220,7 @@ def _search_for_test(
         return check_model(model, options, end)
     trial_limits = replace(options.limits, max_states=MIN_STATES_TO_REDUCE)
     result = check_model(model, replace(options, limits=trial_limits), end)
-    if result.stopped_by != "states":
+    if result.stopped_by != StopCause.STATES:
         return result
     return check_model(model, replace(options, reduce=True), end)
 
@@ -255,10 +256,10 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     else:
         case.states = result.distinct_states
         case.transitions = result.transitions
-    case.interrupted = result.stopped_by == "interrupt"
+    case.interrupted = result.stopped_by == StopCause.INTERRUPT
     if (
         result.verdict is Verdict.UNKNOWN
-        and result.stopped_by in ("time", "memory", "interrupt")
+        and result.stopped_by in (StopCause.TIME, StopCause.MEMORY, StopCause.INTERRUPT)
         and not case.problems
     ):
         case.status = "unknown"

@@ -6,6 +6,7 @@ from collections import deque
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.engines.replay import (
@@ -38,7 +39,7 @@ def remaining_limits(result: Result, limits: Limits | None) -> Limits:
     )
 
 
-def mark_unfinished(result: Result, stopped_by: str | None) -> Result:
+def mark_unfinished(result: Result, stopped_by: StopCause | None) -> Result:
     """The result when a limit prevented the liveness check from finishing."""
     return result.with_(verdict=Verdict.UNKNOWN, stopped_by=stopped_by, exhaustive=False)
 
@@ -60,7 +61,7 @@ def report_liveness_violation(
         property=prop.name,
         message=message,
         trace=trace,
-        stopped_by="event",
+        stopped_by=StopCause.EVENT,
     )
 
 
@@ -134,4 +135,4 @@ def conclude_liveness(result: Result) -> Result:
     """The result without a liveness violation: unknown if one may lie beyond the bound."""
     if not (result.cut or result.excluded):
         return result
-    return mark_unfinished(result, "bound")
+    return mark_unfinished(result, StopCause.BOUND)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.spec.typed.instance import Instance
 
@@ -13,7 +14,7 @@ Check = Callable[[Result], Result]
 def nothing_failed(result: Result) -> bool:
     """Did everything hold within the bound? Then the remaining properties are checked, too."""
     if result.verdict is Verdict.UNKNOWN:
-        return result.stopped_by == "bound"
+        return result.stopped_by == StopCause.BOUND
     return result.verdict is Verdict.HOLDS
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.liveness import confirm_fair_lasso, mark_unfinished
 from spectrace.core.engines.replay import Disagreement, confirm_trace, extend_trace
 from spectrace.core.engines.results import Result, State, Trace, Verdict
@@ -25,7 +26,7 @@ def refinements_to_check(instance: Instance, result: Result) -> tuple[BoundRefin
     All, if it holds or hit the limit on states or depth. After a violation or deadlock, only those
     that the instance asks for by name.
     """
-    if result.verdict is Verdict.HOLDS or result.stopped_by in ("states", "depth"):
+    if result.verdict is Verdict.HOLDS or result.stopped_by in (StopCause.STATES, StopCause.DEPTH):
         return instance.refinements
     declared = instance.model.instances.get(instance.name)
     if declared is None or result.verdict not in (Verdict.VIOLATED, Verdict.DEADLOCK):
@@ -59,7 +60,7 @@ def run_refinement_check(
     except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         stopped_by = limit.kind
     except KeyboardInterrupt:
-        stopped_by = "interrupt"
+        stopped_by = StopCause.INTERRUPT
     if result.verdict is not Verdict.HOLDS:
         return result
     names = ", ".join(refinement.name for refinement in refinements)
@@ -77,7 +78,7 @@ def report_refinement_violation(
         verdict=Verdict.VIOLATED,
         property=refinement.name,
         trace=trace,
-        stopped_by="event",
+        stopped_by=StopCause.EVENT,
         exhaustive=False,
     )
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, overload
 
 from spectrace.core.base.arguments import InvalidArgumentError
 from spectrace.core.base.command_result import CommandResult, embed_page
-from spectrace.core.base.exits import VERDICTS, Exit
+from spectrace.core.base.exits import VERDICTS, Exit, StopCause
 from spectrace.core.base.fast_dataclass import dataclass, field, replace, strict_dataclass
 from spectrace.core.base.limits import Limits as Limits
 from spectrace.core.base.limits import Progress as Progress
@@ -177,7 +177,7 @@ class AuditSummary:
     """Were these all reachable states?"""
     liveness: bool = False
     """Were the verdicts on liveness and fairness compared, too?"""
-    stopped_by: str | None = None
+    stopped_by: StopCause | None = None
     """"time" or "memory" if a limit ended the audit before its budget was spent."""
     spliced: int = 0
     """The states, made of parts of stored ones, in which the properties were compared."""
@@ -204,7 +204,7 @@ class SwarmSummary:
     """The `reachable` properties that were not evaluated, because there are very many."""
     found_steps: int | None = None
     """The length of the counterexample before it was minimised."""
-    search_stopped_by: str | None = None
+    search_stopped_by: StopCause | None = None
     """In `check`, why the search ended first: "out_of_reach", "interrupt" or a limit."""
     remark: str = ""
     """What has limited the walks; in `check`, how to resume the search."""
@@ -236,11 +236,8 @@ class Result(LazilyReported):
     """The number of initial states that the bound left out."""
     symmetry: bool = False
     """Was symmetry reduction used?"""
-    stopped_by: str | None = None
-    """Why the search ended early: "event" (a violation, deadlock or evaluation error), "interrupt",
-    a limit ("states", "depth", "memory", "time", "disk", "size"), or "bound", "view" or "effects"
-    if these leave a property undecided.
-    """
+    stopped_by: StopCause | None = None
+    """Why the search ended early, or has left a property undecided."""
     trace: Trace | None = None
     """The counterexample."""
     witnesses: dict[str, int] = field(default_factory=dict)
@@ -346,7 +343,7 @@ class Result(LazilyReported):
             return self.with_(verdict=Verdict.UNKNOWN, message=why)
         missing = [name for name in reachable if name not in self.witnesses]
         if missing and self.viewed:
-            return self.with_(verdict=Verdict.UNKNOWN, stopped_by="view")
+            return self.with_(verdict=Verdict.UNKNOWN, stopped_by=StopCause.VIEW)
         if missing:
             return self.with_(
                 verdict=Verdict.VIOLATED,

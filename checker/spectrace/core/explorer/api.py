@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Unpack
+from typing import Any, Unpack
 
-from spectrace.core.base import arguments
+from spectrace.core.base import arguments, hooks
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.spec_files import load_bytes
 from spectrace.core.base.toml_file import TomlFile
 from spectrace.core.checking.any_spec import AnySpec
@@ -60,7 +59,8 @@ def explorer(
     if isinstance(presenter, SpecPresenter):
         model = presenter.bound.model
         with locating_errors(model, given=True):
-            if resumption := load_hook("resume_log")(model, str(start), step, binding, instance):
+            rules: Any = binding  # a TomlFile is a Binding, which the core cannot name
+            if resumption := hooks.resume_log(model, str(start), step, rules, instance):
                 return Explorer(*resumption)
     data = read_itf(load_bytes(Path(start)), str(start))
     if step is not None:

@@ -1,7 +1,7 @@
 """Flags, printing, and calls into another part.
 
 A command declares its `Flag`s, gets them from `derive_flags`, and prints through a `Printer`.
-`load_hook` calls a part that this one must not import.
+`hooks` has the functions of parts that this one must not import.
 """
 
 from typing import TYPE_CHECKING
@@ -9,8 +9,7 @@ from typing import TYPE_CHECKING
 from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
-    from spectrace.core.base import RESULT_OBSERVERS
-    from spectrace.core.base.hooks import load_hook
+    from spectrace.core.base import hooks
     from spectrace.core.base.version import __version__
     from spectrace.core.commands.deriving import derive_flags
     from spectrace.core.commands.flags import REPORT_FLAGS, SHARED, Flag, reword, split_commas

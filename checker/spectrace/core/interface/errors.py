@@ -24,6 +24,7 @@ if TYPE_CHECKING:
         VERDICTS,
         Error,
         Exit,
+        StopCause,
         UsageError,
         describe_error,
         not_a_file,

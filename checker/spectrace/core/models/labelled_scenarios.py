@@ -19,6 +19,7 @@ from spectrace.core.base.deadline import (
     memory_limit,
 )
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.results import Limits, State
 from spectrace.core.models.machine import Property
 from spectrace.core.models.outcomes import UNDECLARED, ScenarioOutcome, list_violations
@@ -65,7 +66,7 @@ def follow_labels(
     except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         return search.stop(limit.kind)
     except KeyboardInterrupt:
-        return search.stop("interrupt")
+        return search.stop(StopCause.INTERRUPT)
 
 
 def _parse_lines(
@@ -113,7 +114,7 @@ class LabelSearch:
             if node.done == len(self.lines):
                 return self._with_trace(self._make_outcome("possible"), node)
             if len(self.nodes) == max_states:
-                return self.stop("states")
+                return self.stop(StopCause.STATES)
         if not self.nodes:
             return replace(self._make_outcome("unknown"), text="there is no initial state")
         closest = max(self.nodes, key=lambda node: node.done)
@@ -128,7 +129,7 @@ class LabelSearch:
         )
         return self._with_trace(outcome, closest)
 
-    def stop(self, cause: str) -> ScenarioOutcome:
+    def stop(self, cause: StopCause) -> ScenarioOutcome:
         text = f"stopped after {format_count(len(self.nodes), 'state')}"
         return replace(self._make_outcome("unknown"), text=text, stopped_by=cause)
 

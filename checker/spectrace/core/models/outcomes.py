@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import strict_dataclass
 from spectrace.core.engines.results import Trace
 from spectrace.core.models.machine import ModelError, Property, State, StateMachine
@@ -45,7 +46,7 @@ class ScenarioOutcome:
     """Whether the instance's bound excluded some states."""
     states: int = 0
     """The number of states that were explored."""
-    stopped_by: str | None = None
+    stopped_by: StopCause | None = None
     """The limit that was hit, as in `Result`."""
     violations: tuple[Violation, ...] = ()
     """The properties that fail along the trace."""

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.spec_files import as_argument
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.report.needed_sizes import unbounded_growth_hint
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import ErrorKind
 
-LIMITS = ("states", "depth", "memory", "time")
+LIMITS = (StopCause.STATES, StopCause.DEPTH, StopCause.MEMORY, StopCause.TIME)
 
 
 def suggest_next_step(instance: Instance, result: Result) -> str | None:

@@ -13,6 +13,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import asdict
 from spectrace.core.base.not_checked import (
     DeclaredIn,
@@ -273,7 +274,7 @@ class SearchReport(CommandResult, ABC):
             estimate = None
             with recording_bugs(result.internal_errors, "hint"):
                 estimate = forecast(result.levels, result.bytes_per_state)
-            if estimate and result.stopped_by not in ("view", "effects"):
+            if estimate and result.stopped_by not in (StopCause.VIEW, StopCause.EFFECTS):
                 yield str(estimate)
         yield from verdicts.format_origin(result)
         yield from self.list_conditions(verbose)
@@ -325,7 +326,7 @@ class SearchReport(CommandResult, ABC):
             "obstacles": result.obstacles,
             "advice": result.advice,
             "deadlock_checked": self.checks_deadlock,
-            "stopped_by": None if result.stopped_by == "event" else result.stopped_by,
+            "stopped_by": None if result.stopped_by == StopCause.EVENT else result.stopped_by,
             "limits": limits_data(self.limits),
             "engine": result.engine,
             "threads": self.threads,

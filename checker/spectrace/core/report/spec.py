@@ -7,7 +7,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.core.base.exits import VERDICTS, Exit
+from spectrace.core.base.exits import VERDICTS, Exit, StopCause
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.not_checked import DeclaredIn, NotChecked
 from spectrace.core.base.source import LINES_PER_MODULE
@@ -87,7 +87,7 @@ class SpecReport(SearchReport):
     def verdict_exit(self) -> int:
         if self.cross and self.cross.disagreements:
             return Exit.DISAGREE
-        if self.result.stopped_by == "interrupt":
+        if self.result.stopped_by == StopCause.INTERRUPT:
             return Exit.INTERRUPTED
         return Exit.NEVER if self._violates_liveness else VERDICTS[self.result.verdict]
 
@@ -298,7 +298,7 @@ class SpecReport(SearchReport):
 
     def pictured(self) -> bool:
         result = self.result
-        has_counterexample = result.stopped_by == "event" and result.trace is not None
+        has_counterexample = result.stopped_by == StopCause.EVENT and result.trace is not None
         return has_counterexample or any(name in result.witness_traces for name in self.witnesses)
 
     def picture(self) -> Diagram:
@@ -308,7 +308,7 @@ class SpecReport(SearchReport):
         instance = self.instance
         result = self.result
         heading = self.make_captions()
-        if result.trace is not None and result.stopped_by == "event":
+        if result.trace is not None and result.stopped_by == StopCause.EVENT:
             why = [line.plain for line in self.why()[1:]]
             return diagram_from_trace(instance, result.trace, **heading, wrong=True, why=why)
         for name in self.witnesses:

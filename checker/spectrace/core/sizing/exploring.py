@@ -7,6 +7,7 @@ from contextlib import ExitStack, contextmanager
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.errors import UnsupportedError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.results import Limits, Result
 from spectrace.core.sizing import widening
 from spectrace.core.spec.typed.instance import Instance
@@ -52,7 +53,8 @@ def explore_with(
         with reporting_unsupported():
             if grows:
                 _, result = widening.explore_with_widening(instance, limits, explore)
-                if result.stopped_by == "interrupt":  # it is meant for the caller's whole work
+                # it is meant for the caller's whole work
+                if result.stopped_by == StopCause.INTERRUPT:
                     raise KeyboardInterrupt
             else:
                 result = explore(instance, limits)

@@ -23,6 +23,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base import cache
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.engines.results import Limits, Result, State, Verdict
 from spectrace.core.spec.language import model_cache
@@ -314,8 +315,8 @@ def explore_with_widening(
         if needed := needed_capacities(instance, result):
             unbounded = {name: size for name, size in needed.items() if _is_unbounded(name, size)}
             if unbounded:
-                return instance, give_up(result, "size", unbounded)
-            overflowed = instance, give_up(result, "time", needed)
+                return instance, give_up(result, StopCause.SIZE, unbounded)
+            overflowed = instance, give_up(result, StopCause.TIME, needed)
             if limits.time_limit == 0:
                 return overflowed
             if is_trial:
@@ -324,7 +325,7 @@ def explore_with_widening(
                 instance = widen(instance, _nearly_full(instance, result.needed) | needed)
         elif is_trial and _hit_trial_limit(result, limits, trial):
             if limits.time_limit == 0:
-                return instance, result.with_(stopped_by="time")
+                return instance, result.with_(stopped_by=StopCause.TIME)
             is_trial = False
             needed = {name: n for name, n in _extrapolate(result).items() if name not in masks}
             instance = _with_larger_capacities(instance, instance.depths | masks, needed)
@@ -348,7 +349,7 @@ def _is_unbounded(name: str, size: int) -> bool:
     return abs(size) > (MAX_MAGNITUDE if is_number else MAX_ELEMENTS)
 
 
-def give_up(result: Result, stopped_by: str, growing: dict[str, int]) -> Result:
+def give_up(result: Result, stopped_by: StopCause, growing: dict[str, int]) -> Result:
     """Turns the result of a search that overflowed into `unknown`."""
     return result.with_(
         verdict=Verdict.UNKNOWN,
@@ -365,7 +366,12 @@ def _choose_result(
     instance: Instance, result: Result, overflowed: tuple[Instance, Result] | None
 ) -> tuple[Instance, Result]:
     """The last search, or the one that overflowed if a limit kept the last from getting as far."""
-    hit_limit = result.stopped_by in ("time", "memory", "disk", "interrupt")
+    hit_limit = result.stopped_by in (
+        StopCause.TIME,
+        StopCause.MEMORY,
+        StopCause.DISK,
+        StopCause.INTERRUPT,
+    )
     if not overflowed or result.verdict is not Verdict.UNKNOWN or not hit_limit:
         return instance, result
     earlier_instance, earlier = overflowed
@@ -394,7 +400,9 @@ def _hit_trial_limit(result: Result, limits: Limits, trial: Limits) -> bool:
     """Did a search end at the limits of the trial, before the given ones?"""
     assert trial.max_states is not None
     # A refinement is also checked after a limit; its violation then replaces `stopped_by`.
-    stopped_by = "states" if result.distinct_states >= trial.max_states else result.stopped_by
+    stopped_by = (
+        StopCause.STATES if result.distinct_states >= trial.max_states else result.stopped_by
+    )
     ends = {
         "states": (limits.max_states, trial.max_states),
         "memory": (limits.max_memory, trial.max_memory),

@@ -9,6 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.searching.external import LimitReached
@@ -87,7 +88,9 @@ class TlaCoordinator(DistributedSearch):
             except ShareLost:
                 self._restore()
             except LimitReached as limit:
-                raise TimeLimitExceeded if limit.kind == "time" else MemoryLimitExceeded from None
+                raise (
+                    TimeLimitExceeded if limit.kind == StopCause.TIME else MemoryLimitExceeded
+                ) from None
         raise StatesLost("workers keep dying after the search")
 
 

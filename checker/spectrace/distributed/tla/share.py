@@ -10,6 +10,7 @@ from collections.abc import Callable
 import numpy as np
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.searching.blockfile import AppendFile
 from spectrace.core.engines.native.searching.checkpoint import SearchFolder
@@ -111,7 +112,7 @@ class TlaShare:
         self._expander = Expander(machine, self._threads, self._memory, levels, self._take)
         return self._expander
 
-    def _run_within(self, seconds: float | None, work: Callable[[], None]) -> str | None:
+    def _run_within(self, seconds: float | None, work: Callable[[], None]) -> StopCause | None:
         self._end = math.inf if seconds is None else perf_counter() + seconds
         stopped = catch_limits(work)
         reject_data(self._model)
@@ -119,7 +120,7 @@ class TlaShare:
 
     def _check_time(self) -> None:
         if perf_counter() > self._end:
-            raise LimitReached("time")
+            raise LimitReached(StopCause.TIME)
 
     def halt(self) -> None:
         """Ends the running phase; called from another thread."""
@@ -129,7 +130,7 @@ class TlaShare:
 
     def list_keys(
         self, counts: Counts, atoms: Atoms, dictionary: tuple[str, int], seconds: float | None
-    ) -> str | None:
+    ) -> StopCause | None:
         """Begins anew with these levels. It takes the place of `expand`."""
         self._dictionary = dictionary
         self._states.truncate(sum(level[self._me] for level in counts))
@@ -146,7 +147,7 @@ class TlaShare:
             seconds, lambda: expander.process("keys", self._states, ids, self._end)
         )
 
-    def expand(self, counts: Counts, atoms: Atoms, seconds: float | None) -> str | None:
+    def expand(self, counts: Counts, atoms: Atoms, seconds: float | None) -> StopCause | None:
         expander = self._prepare(atoms)
         if self._batches:
             expander.forget_successors()
@@ -171,7 +172,7 @@ class TlaShare:
         starts = [self._spool.append(np.frombuffer(part, np.uint8)) for part in parts]
         self._batches.append([*starts, self._spool.size])
 
-    def exchange(self, seconds: float | None) -> str | None:
+    def exchange(self, seconds: float | None) -> StopCause | None:
         return self._run_within(seconds, self._add_keys)
 
     def _add_keys(self) -> None:

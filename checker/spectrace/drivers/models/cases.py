@@ -111,7 +111,7 @@ def _relate(left: Value, right: Value) -> Hashable:
     if left == right:
         return "equal"
     if type(left) is not type(right):
-        return (type(left), type(right))  # such as `none` and a number
+        return type(left).__name__, type(right).__name__  # such as `none` and a number
     if isinstance(left, int | frozenset):
         return (left < right, left > right)
     if isinstance(left, dict):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.loading import LoadOptions, find_tla_options, model_of
 from spectrace.core.interface.machine import Key
 from spectrace.core.interface.search import Trace
@@ -40,5 +40,5 @@ def load_record(spec: Any, file: str, has_own_sizes: bool) -> DrivenRecord | Non
     if find_tla_options(spec, LoadOptions()):
         return None
     model = (spec.unhidden or spec.model) if isinstance(spec, Instance) else model_of(spec)
-    run = load_hook("open_record")(model, file, has_own_sizes)
+    run = hooks.open_record(model, file, has_own_sizes)
     return DrivenRecord(run) if run else None

@@ -11,7 +11,7 @@ from itertools import product
 from math import prod
 from typing import Any
 
-from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import UnsupportedError
 from spectrace.core.interface.machine import Call, ConversionError, Ending, Key, Service, Value
 from spectrace.core.interface.spec import types
@@ -30,7 +30,7 @@ class DrivenRequests:
     def __init__(self, spec: DrivenModel, names: Collection[str]) -> None:
         assert isinstance(spec, DrivenSpec)
         self.spec = spec
-        self.service: Service = load_hook("FollowedService")(spec.instance, names)
+        self.service: Service = hooks.FollowedService(spec.instance, names)
         self._receivers = Receivers(spec)
         self._bounds = ModelBounds(self._receivers)
         self.calls: dict[Label, Call] = {}

@@ -15,10 +15,10 @@ from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from spectrace.core.interface.commands import RESULT_OBSERVERS, print_failure, print_json
+from spectrace.core.interface.commands import print_failure, print_json
 from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.loading import LoadOptions, find_tla_options
-from spectrace.core.interface.runtime import with_deep_stack
+from spectrace.core.interface.runtime import RESULT_OBSERVERS, with_deep_stack
 from spectrace.core.interface.tla import (
     LITERALS,
     EvaluationError,

@@ -20,6 +20,7 @@ from spectrace.core.base.deadline import (
 )
 from spectrace.core.base.errors import UsageError
 from spectrace.core.engines.results import Limits
+from spectrace.core.interface.errors import StopCause
 from spectrace.core.models.loading.api import bind, bind_within, model_of
 from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
 from spectrace.core.sizing.exploring import reporting_unsupported
@@ -135,10 +136,10 @@ def _collect(
     end: float | None,
     max_memory: int | None,
     progress: Callable[[int, int, str], None] | None,
-) -> tuple[list[MutantOutcome], str | None]:
+) -> tuple[list[MutantOutcome], StopCause | None]:
     """The outcomes in the order of the mutants, and the limit that has stopped them, if any."""
     outcomes: list[MutantOutcome] = []
-    stopped: str | None = None
+    stopped: StopCause | None = None
     try:
         with (
             enforce_limits(end, memory_limit(max_memory)),
@@ -153,7 +154,7 @@ def _collect(
     except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         stopped = limit.kind
     except KeyboardInterrupt:
-        stopped = "interrupt"
+        stopped = StopCause.INTERRUPT
     positions = {id(mutant): i for i, mutant in enumerate(mutants)}
     outcomes.sort(key=lambda outcome: positions[id(outcome.change)])
     return outcomes, stopped
@@ -189,7 +190,7 @@ def _check_original(instance: Instance, findings: VariantFindings) -> None:
         raise UsageError(
             f"{name} does not hold ({', '.join(findings.false)}), so no change can be noticed", hint
         )
-    if findings.stopped == "bound":
+    if findings.stopped == StopCause.BOUND:
         raise UsageError(
             f"{name} has no verdict, as its bound cuts steps that liveness may need",
             "choose another instance with -i",

@@ -25,6 +25,7 @@ from spectrace.core.engines.native.searching.calls import wrap_function
 from spectrace.core.engines.native.searching.search import MemorySearch, SearchEvent
 from spectrace.core.engines.native.searching.worker import Rows, first_cap
 from spectrace.core.engines.results import Limits
+from spectrace.core.interface.errors import StopCause
 from spectrace.core.spec.lower.packing import StateLayout
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import ErrorKind
@@ -139,7 +140,7 @@ class Observation:
 
     failures: dict[str, int]
     """What ended it, or which `reachable` properties lack a witness, each with its depth."""
-    stopped_by: str | None
+    stopped_by: StopCause | None
     """The limit that ended it, or "event" after a failure."""
     rows: Rows
     transitions: int

@@ -10,6 +10,7 @@ from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked, mark_intended
 from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.reports import Text
 from spectrace.core.report import text as report
 from spectrace.core.report.account import NO_DEADLOCK, list_omitted_properties
@@ -55,7 +56,7 @@ class Weakening(CommandResult):
         instance: Instance,
         trials: list[MutantOutcome],
         changes: int,
-        stopped_by: str | None,
+        stopped_by: StopCause | None,
         seconds: float,
     ) -> None:
         self.instance = instance
@@ -112,7 +113,7 @@ class Weakening(CommandResult):
 
     @property
     def verdict_exit(self) -> int:
-        return Exit.INTERRUPTED if self.stopped_by == "interrupt" else super().verdict_exit
+        return Exit.INTERRUPTED if self.stopped_by == StopCause.INTERRUPT else super().verdict_exit
 
     @property
     def unnoticed(self) -> list[MutantOutcome]:

@@ -20,6 +20,7 @@ from spectrace.core.checking.tla.assumptions import check_assumptions
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.model import TlaModel
 from spectrace.core.engines.results import Limits, Result, Verdict
+from spectrace.core.interface.errors import StopCause
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.report.tla.check import TlaReport
@@ -52,7 +53,7 @@ class TlaMutantRunner:
         self.options = options
         self.opened = _open_model(loading, options.deadlock)
         self.model = self.opened.model
-        self._original = TlaConclusion(Result(Verdict.UNKNOWN, stopped_by="time"))
+        self._original = TlaConclusion(Result(Verdict.UNKNOWN, stopped_by=StopCause.TIME))
         self._seconds: float | None = None  # for one search
 
     def report_original(self) -> TlaReport:
@@ -82,7 +83,7 @@ class TlaMutantRunner:
     def _check_original(self) -> None:
         name = " · ".join(self.report_original().names)
         result = self._original.result
-        if result.stopped_by == "states":
+        if result.stopped_by == StopCause.STATES:
             hint = "choose smaller constants with --config or -D, or raise --max-states"
             raise UsageError(f"{name} has more than {self.options.max_states:,} states", hint)
         if failure := self._original.failure:
@@ -111,7 +112,7 @@ class TlaMutantRunner:
         search = GraphSearch(model.opened, options, end)
         search.graph = graph
         conclusion = model.complete(search.run(), options, end)
-        is_own_limit = conclusion.result.stopped_by == "time" and seconds == self._seconds
+        is_own_limit = conclusion.result.stopped_by == StopCause.TIME and seconds == self._seconds
         if not is_own_limit:
             raise_if_stopped(conclusion.result.stopped_by)
         return conclusion

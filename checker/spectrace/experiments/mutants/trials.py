@@ -10,6 +10,7 @@ from spectrace.core.base.deadline import cap_timeout
 from spectrace.core.base.errors import AssumptionFails, BindError, UsageError
 from spectrace.core.checking.api import explore
 from spectrace.core.engines.results import Limits, Result, Verdict
+from spectrace.core.interface.errors import StopCause
 from spectrace.core.models.spec.scenarios import follow_scenario
 from spectrace.core.report.display import Display
 from spectrace.core.sizing.exploring import explore_with
@@ -72,7 +73,7 @@ class MutantRunner:
         self.end = end
         self.variants = Variants(instance, deadlock)
         self.original = self.variants.original.explore_all(self._limits())
-        if self.original.stopped == "size":
+        if self.original.stopped == StopCause.SIZE:
             self.variants.close()
             with explore_with(instance, self._limits(), deadlock) as (exploration, _):
                 self.instance = instance = replace(exploration.instance, unhidden=instance.unhidden)
@@ -101,7 +102,7 @@ class MutantRunner:
             for scenario in instance.scenarios:
                 outcome = follow_scenario(instance, scenario, self._limits())
                 if outcome.status == "unknown":
-                    findings.stopped = findings.stopped or outcome.stopped_by or "event"
+                    findings.stopped = findings.stopped or outcome.stopped_by or StopCause.EVENT
                 elif not outcome.expected:
                     findings.false.append(scenario.name)
         else:
@@ -110,7 +111,7 @@ class MutantRunner:
                 findings.stopped = result.stopped_by
             elif result.verdict is not Verdict.HOLDS:
                 findings.false.append(failure_name(result))
-        if findings.stopped == "interrupt":
+        if findings.stopped == StopCause.INTERRUPT:
             raise KeyboardInterrupt
 
     def run(self, change: SpecMutant) -> MutantOutcome:

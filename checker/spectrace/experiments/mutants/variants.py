@@ -27,6 +27,7 @@ from spectrace.core.engines.native.searching.search import MemorySearch, SearchE
 from spectrace.core.engines.native.traces import unpack_row
 from spectrace.core.engines.replay import find_errors
 from spectrace.core.engines.results import Limits
+from spectrace.core.interface.errors import StopCause
 from spectrace.core.spec.lower.lowering import Lowering, lower
 from spectrace.core.spec.lower.packing import StateLayout
 from spectrace.core.spec.lower.program import ErrorSite, Program
@@ -46,7 +47,7 @@ class VariantFindings:
     states: int
     false: list[str] = field(default_factory=list)
     """The violated properties, unreached `reachable` ones, "deadlock" and "spec fault"."""
-    stopped: str | None = None
+    stopped: StopCause | None = None
     """The limit that ended it early, if any."""
 
 
@@ -75,9 +76,9 @@ class Variant(Exploration):
             replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits
         )
         outcome = self.identify_properties(self.search.run(), limits)
-        if outcome.stopped_by == "interrupt":
+        if outcome.stopped_by == StopCause.INTERRUPT:
             raise KeyboardInterrupt
-        if outcome.stopped_by == "time":
+        if outcome.stopped_by == StopCause.TIME:
             raise TimeLimitExceeded
         overflows = [e for e in outcome.events if self._is_overflow(e)]
         false = [self._event_name(e) for e in outcome.events if e not in overflows]
@@ -88,13 +89,13 @@ class Variant(Exploration):
                     false.append(predicate.name)
             elif witness and predicate.kind == "fault":
                 if self._property_overflows(witness[0]):
-                    return VariantFindings(outcome.distinct, [], "size")
+                    return VariantFindings(outcome.distinct, [], StopCause.SIZE)
                 false.append("spec fault")
             elif witness:
                 false.append(predicate.name)
         stopped = outcome.stopped_by
-        if stopped == "event":
-            stopped = "size" if overflows else None
+        if stopped == StopCause.EVENT:
+            stopped = StopCause.SIZE if overflows else None
         return VariantFindings(outcome.distinct, list(dict.fromkeys(false)), stopped)
 
     def _is_overflow(self, event: SearchEvent) -> bool:

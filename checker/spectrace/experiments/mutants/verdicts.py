@@ -10,6 +10,7 @@ from spectrace.core.base.errors import AssumptionFails, BindError, UsageError
 from spectrace.core.checking.api import explore
 from spectrace.core.checking.testing import symmetry_settings
 from spectrace.core.engines.results import Limits, Result, Verdict
+from spectrace.core.interface.errors import StopCause
 from spectrace.core.report.expectations import find_mismatches
 from spectrace.core.sizing.exploring import explore_with
 from spectrace.core.spec.instantiate.bind import bind
@@ -165,7 +166,7 @@ class InstanceJudge:
         return bool(self.instance.temporal or self.instance.refinements or self.instance.scenarios)
 
     def _verify_original(self, original: Observation) -> None:
-        if original.stopped_by not in (None, "event"):
+        if original.stopped_by not in (None, StopCause.EVENT):
             raise TooManyStates
         may_fail_otherwise = self.expected_failure and self._has_further_properties
         is_unexpected = original.failures and self.expected_failure not in original.failures
@@ -207,9 +208,9 @@ class InstanceJudge:
         has_length = "length" in self.counts and not self._has_further_properties
         max_depth = self.counts["length"] + 1 if has_length else None
         changed = schema.observe(n, self._limits(self._max_changed_states(None), max_depth))
-        if changed.stopped_by == "depth":
+        if changed.stopped_by == StopCause.DEPTH:
             return self._outcome(mutant, "noticed", "length")
-        if changed.stopped_by == "states":
+        if changed.stopped_by == StopCause.STATES:
             return self._outcome(mutant, "undecided")
         if changed.failures == original.failures:
             return self._outcome(mutant, "unnoticed")
@@ -230,7 +231,10 @@ class InstanceJudge:
         changed = schema.observe(n, self._limits(self._max_changed_states(declared)))
         if OVERFLOW in changed.failures:
             return self._outcome(mutant, POSTPONED)
-        if changed.failures.keys() != original.failures.keys() and changed.stopped_by != "states":
+        if (
+            changed.failures.keys() != original.failures.keys()
+            and changed.stopped_by != StopCause.STATES
+        ):
             if self.expected_failure and (
                 self._has_further_properties or self.expected_failure in changed.failures
             ):
@@ -301,7 +305,8 @@ class InstanceJudge:
             if result.verdict is Verdict.UNKNOWN and declared is not None:
                 if result.distinct_states > declared:
                     return "noticed", counted
-                if result.stopped_by == "states":  # a scenario may need more than the instance has
+                # a scenario may need more than the instance has
+                if result.stopped_by == StopCause.STATES:
                     result = self._explore(instance, symmetry, None)
             if result.verdict is Verdict.UNKNOWN:
                 return "undecided", ""

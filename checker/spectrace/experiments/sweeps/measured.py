@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.diagrams import JsonEncoder
-from spectrace.core.interface.errors import UsageError, arguments, suggest_name
+from spectrace.core.interface.errors import StopCause, UsageError, arguments, suggest_name
 from spectrace.core.interface.files import count_writes
 from spectrace.core.interface.loading import with_faults
 from spectrace.core.interface.reports import SearchReport
@@ -50,7 +50,7 @@ def _list_sizes(report: SearchReport, run: SweepRun) -> Row:
 
 def _limit_hit(result: Result) -> str | None:
     """The limit that stopped a search; None if it finished or found a violation."""
-    return None if result.stopped_by == "event" else result.stopped_by
+    return None if result.stopped_by == StopCause.EVENT else result.stopped_by
 
 
 # ── check ──

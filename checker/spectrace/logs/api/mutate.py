@@ -7,7 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Unpack
 
-from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import UsageError, arguments, suggest_name
 from spectrace.core.interface.loading import LoadOptions, TlaKeywords
 from spectrace.core.interface.runtime import perf_counter
@@ -118,7 +118,7 @@ def _prepare_record(model: Model, files: list[list[LogLine]], horizon: int) -> M
     """Validates the original record. Raises UsageError if it is not accepted."""
 
     def make_validators() -> list[Validator]:
-        return [load_hook("make_record_validator")(model, files)]
+        return [hooks.make_record_validator(model, files)]
 
     mutation = Mutation(make_validators, files, horizon)
     if rejected := mutation.run_original():

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Unpack
 
-from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import UsageError, arguments
 from spectrace.core.interface.loading import LoadOptions, TlaKeywords, locating_errors
 from spectrace.core.interface.reports import format_count
@@ -129,8 +129,7 @@ def _validate(options: ValidateOptions) -> Validated:
             raise UsageError("-D takes a log of events, not a record, which has its own sizes")
         if has_records:
             model = options.spec.require_model("a record of `spectrace run`")
-            result: Validated = load_hook("report_record")(model, traces, logs)
-            return result
+            return hooks.report_record(model, traces, logs)
         if itf:
             model = options.spec.require_model("a trace of states")
             if len(logs) > 1:
@@ -151,7 +150,7 @@ def _validate_itf(model: Model, itf: Log, options: ValidateOptions) -> Validated
     """The trace of a run has the sizes of that run, unless the user chooses others."""
     spec = options.spec
     if not (spec.instance or spec.sizes):
-        result: Validated | None = load_hook("report_itf_of_run")(model, options.traces, itf)
+        result: Validated | None = hooks.report_itf_of_run(model, options.traces, itf)
         if result is not None:
             return result
     with locating_errors(model, given=True):

@@ -10,8 +10,8 @@ from spectrace.core.interface.commands import (
     Flag,
     Printer,
     derive_flags,
+    hooks,
     is_stdout,
-    load_hook,
     write_output,
 )
 from spectrace.core.interface.errors import UsageError
@@ -67,7 +67,7 @@ def command(
             raise UsageError(
                 "--history takes neither --binding, --follow, --coverage nor --max-memory"
             )
-        return printer.print(load_hook("linearizable")(traces, spec, **keywords))
+        return printer.print(hooks.linearizable(traces, spec, **keywords))
     if follow and not exists(traces[0]) and traces != ["-"]:
         write_stderr(f"waiting for {traces[0]}\n")
     answer = validate(spec, traces, follow=follow, progress=_show_progress, **keywords)

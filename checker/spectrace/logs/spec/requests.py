@@ -15,7 +15,7 @@ from collections.abc import Hashable, Iterable, Iterator, Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
-from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.machine import (
     STATUSES,
@@ -73,7 +73,7 @@ class RequestRules(SpecRules):
                 what = f"the `.run.toml` of {machine.name} has no request `{section.name}`"
                 raise binding.error(what, section.at, suggest_name(section.name, declared))
         names = dict.fromkeys(section.name for section in binding.request)
-        self.service: Service = load_hook("FollowedService")(self.instance, names)
+        self.service: Service = hooks.FollowedService(self.instance, names)
         self._requests = [(x, self._list_arguments(x)) for x in binding.request]
         sections: list[RequestSection | ReplySection] = [*binding.request, *binding.reply]
         texts = [text for x in sections for text in (x.when, x.id) if text is not None]

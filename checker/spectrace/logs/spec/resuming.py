@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import NamedTuple
 
-from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.spec import Model, SpecPresenter, State, present_instance
 from spectrace.logs.events.binding import Binding, load_binding
@@ -39,8 +39,7 @@ def resume_log(
     if binding is None and is_itf(log):
         return None
     if binding is None and is_record(log):
-        resumption: Resumption = load_hook("resume_record")(model, log, line)
-        return resumption
+        return hooks.resume_record(model, log, line)
     if not isinstance(binding, Binding):
         binding = load_binding(binding or find_binding(model.source.name, [file]))
     validation = SpecValidation(model, binding, [log], instance)

@@ -11,7 +11,7 @@ from collections.abc import Callable
 
 import z3
 
-from spectrace.core.interface.errors import STOPS, Disagreement, name_stop
+from spectrace.core.interface.errors import STOPS, Disagreement, StopCause, name_stop
 from spectrace.core.interface.runtime import (
     Progress,
     TimeLimitExceeded,
@@ -82,7 +82,7 @@ class Bmc:
         Verdict.HOLDS only if no behaviour has more steps.
         """
         checked_depth = -1
-        stopped_by: str | None = "depth"
+        stopped_by: StopCause | None = StopCause.DEPTH
         finding = None
         try:
             with enforce_deadline(self.end):
@@ -91,7 +91,7 @@ class Bmc:
                 for n in range(depth + 1):
                     finding = self._check_level(n)
                     if finding:
-                        stopped_by = "event"
+                        stopped_by = StopCause.EVENT
                         break
                     if not self._sat():  # no behaviour has n steps
                         stopped_by = None
@@ -212,7 +212,9 @@ class Bmc:
 
     # the result
 
-    def _build_result(self, depth: int, stopped: str | None, finding: BmcFinding | None) -> Result:
+    def _build_result(
+        self, depth: int, stopped: StopCause | None, finding: BmcFinding | None
+    ) -> Result:
         total = perf_counter() - self.started
         result = Result(Verdict.UNKNOWN, engine="smt", depth=depth, stopped_by=stopped)
         result.exhaustive = stopped is None and not self.cut
@@ -230,7 +232,7 @@ class Bmc:
         missing = [n for n in self.template.reachable if n not in self.witnesses]
         # a witness may lie beyond the bound, or no state is within it
         if self.cut and (missing or depth < 0):
-            return result.with_(stopped_by="bound")
+            return result.with_(stopped_by=StopCause.BOUND)
         if depth < 0:
             return result.with_(message=NO_START)
         if missing:

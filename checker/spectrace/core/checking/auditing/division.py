@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.errors import AuditError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.meter import Meter
 from spectrace.core.checking.auditing.budget import FINISHING_FACTOR
 from spectrace.core.checking.auditing.interface import AuditedModel, Engine
@@ -58,7 +59,7 @@ class DividedAudit(SearchAudit):
             with enforce_deadline(end):
                 self._sample  # noqa: B018  the threads that draw it do not exist in a child
         except TimeLimitExceeded:
-            self._stopped_by = "time"
+            self._stopped_by = StopCause.TIME
             return
         # The first error is reported, and the breadth-first search has the best traces.
         parts = [BREADTH_FIRST, *range(SAMPLE_PARTS), FLAGS, HIDDEN]

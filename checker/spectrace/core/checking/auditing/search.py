@@ -31,6 +31,7 @@ from spectrace.core.base.deadline import (
     enforce_limits,
     memory_limit,
 )
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.checking.auditing.budget import FINISHING_FACTOR, Budget, deadline
@@ -80,7 +81,7 @@ class SearchAudit(ReferenceSearch):
         self._wrong_step: Refuted | None = None  # it is raised last, as any other finding says more
         self._walks = self._sampled = self._spliced = self._rechecked = 0
         self._liveness = False
-        self._stopped_by: str | None = None
+        self._stopped_by: StopCause | None = None
 
     def run(self, end: float | None, max_memory: int | None) -> Result:
         """The result with a summary of its audit. `end` is the time limit. Raises AuditError."""
@@ -91,7 +92,9 @@ class SearchAudit(ReferenceSearch):
         except Refuted as refuted:
             raise report_refutation(self.machine, refuted, "the search") from None
         except KeyboardInterrupt:
-            return result.with_(verdict=Verdict.UNKNOWN, stopped_by="interrupt", exhaustive=False)
+            return result.with_(
+                verdict=Verdict.UNKNOWN, stopped_by=StopCause.INTERRUPT, exhaustive=False
+            )
         summary = AuditSummary(
             states=len(self.checked),
             depth=self.depth,
@@ -360,7 +363,7 @@ class SearchAudit(ReferenceSearch):
         try:
             self._require_stored()
         except TimeLimitExceeded:
-            self._stopped_by = "time"
+            self._stopped_by = StopCause.TIME
         if self.complete:
             self._require_witnesses("in every reachable state")
             self._compare_counts()

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.spec.conclusion import SpecConclusion
 from spectrace.core.checking.spec.search import run_search
@@ -101,7 +102,7 @@ def _check_fair_behaviours(
     from spectrace.core.spec.instantiate.bind import bind
 
     if end is not None and perf_counter() >= end:
-        return instance, Result(Verdict.UNKNOWN, exhaustive=False, stopped_by="time")
+        return instance, Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=StopCause.TIME)
     other = bind(model, instance.name, instance.sizes)
     names = {t.name for t in instance.temporal} | {r.name for r in instance.refinements}
     other = replace(

@@ -9,6 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
+from spectrace.core.base import hooks
 from spectrace.core.base.deadline import (
     enforce_limits,
     memory_limit,
@@ -16,7 +17,6 @@ from spectrace.core.base.deadline import (
 )
 from spectrace.core.base.errors import AuditError
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFailure
@@ -113,7 +113,7 @@ class SpecModel(CheckedModel[SpecConclusion]):
         result = conclusion.result
         cross = None
         if options.crosscheck:
-            cross = load_hook("crosscheck")(instance)
+            cross = hooks.crosscheck(instance)
         reporter = SpecReporter(
             instance,
             options.deadlock,

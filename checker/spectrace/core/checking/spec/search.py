@@ -13,8 +13,9 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from spectrace.core.base import hooks
 from spectrace.core.base.errors import Disagreement, UsageError
-from spectrace.core.base.hooks import load_hook
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.core.checking.options import SearchOptions, shorten_limits
 from spectrace.core.checking.paging import repeat_with_paging
@@ -34,7 +35,14 @@ if TYPE_CHECKING:
     from spectrace.core.spec.typed.model import Model
 
 ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
-RESUMABLE_STOPS = ("states", "depth", "memory", "time", "disk", "interrupt")
+RESUMABLE_STOPS = (
+    StopCause.STATES,
+    StopCause.DEPTH,
+    StopCause.MEMORY,
+    StopCause.TIME,
+    StopCause.DISK,
+    StopCause.INTERRUPT,
+)
 
 
 def find_saved_model(model: Model, folder: str | Path) -> Model | None:
@@ -81,7 +89,7 @@ def run_search(instance: Instance, options: SearchOptions, end: float | None) ->
     stopped_by = conclusion.result.stopped_by
     if spilled and spilled.temporary and stopped_by not in RESUMABLE_STOPS:
         spilled.remove()
-    if options.engine != "python" and stopped_by != "size":
+    if options.engine != "python" and stopped_by != StopCause.SIZE:
         widening.cache_capacities(conclusion.instance)
     return conclusion
 
@@ -138,7 +146,7 @@ def search_for_lasso(
             closing(Exploration(instance, options.symmetry, False)) as exploration,
         ):
             result = exploration.run(limits)
-            if result.stopped_by not in (None, "states", "depth"):
+            if result.stopped_by not in (None, StopCause.STATES, StopCause.DEPTH):
                 return result
             assert exploration.search
             has_expanded = exploration.search.partition.source > 0
@@ -191,8 +199,7 @@ def _connect(options: SearchOptions) -> AbstractContextManager[Any]:
     """A context that gives the Ray cluster, or None without `--ray`."""
     if options.ray is None:
         return nullcontext()
-    cluster: AbstractContextManager[Any] = load_hook("connect")(options.ray, options.threads)
-    return cluster
+    return hooks.connect(options.ray, options.threads)
 
 
 def _interrupt(result: Result) -> Result:
@@ -200,7 +207,7 @@ def _interrupt(result: Result) -> Result:
     if result.trace is not None and not widening.has_overflowed(result):
         return result
     message = "" if result.verdict is not Verdict.UNKNOWN else result.message
-    return widening.give_up(result, "interrupt", {}).with_(property=None, message=message)
+    return widening.give_up(result, StopCause.INTERRUPT, {}).with_(property=None, message=message)
 
 
 class PythonSearch:
@@ -226,7 +233,7 @@ class NativeSearch:
     def __init__(
         self,
         options: SearchOptions,
-        cluster: object | None,
+        cluster: Any,
         checkpoints: SearchFolder | None,
         spill: Callable[[], SearchFolder] | None,
     ) -> None:
@@ -318,8 +325,7 @@ class NativeSearch:
 
             return ViewExploration(instance, symmetry, deadlock)
         if self.cluster:
-            distributed: Callable[..., Exploration] = load_hook("DistributedExploration")
-            return distributed(instance, self.cluster, symmetry, deadlock)
+            return hooks.DistributedExploration(instance, self.cluster, symmetry, deadlock)
         return Exploration(instance, symmetry, deadlock)
 
     def _conclude(

@@ -13,6 +13,7 @@ from functools import cached_property
 from typing import Any
 
 from spectrace.core.base import cache
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.checking.auditing.budget import Budget
@@ -91,7 +92,7 @@ class _SmallSearch(ReferenceSearch):
         """The result, if it is that of the native search. Raises WorkLimitExceeded."""
         with self._meter.running():
             result = self.run()
-            if result.stopped_by == "interrupt":
+            if result.stopped_by == StopCause.INTERRUPT:
                 return result
             if self.excluded:
                 return None
@@ -104,7 +105,7 @@ class _SmallSearch(ReferenceSearch):
 
                 self._meter.limit = self._meter.spent + WORK  # it builds the graph again
                 result = check_liveness(self.instance, result, LIMITS)
-        if result.stopped_by == "interrupt":
+        if result.stopped_by == StopCause.INTERRUPT:
             return result
         if result.verdict is not Verdict.HOLDS:
             return None

@@ -14,6 +14,7 @@ import numpy as np
 from spectrace.core.base import arguments
 from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.errors import UnsupportedError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.source import Span
 from spectrace.core.engines.native.run import Exploration
@@ -131,7 +132,7 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
                 explore_with(instance, limits, False) as (exploration, result),
             ):
                 unseen.mark_reached(exploration, result.fired)
-                if result.stopped_by not in (None, "event"):
+                if result.stopped_by not in (None, StopCause.EVENT):
                     report.partly.append(decl.name)
     findings = sorted(
         [*unseen.report(), *_find_unneeded_discards(model, end)],

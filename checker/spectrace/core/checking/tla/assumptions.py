@@ -6,6 +6,7 @@ from contextlib import suppress
 from functools import partial
 
 from spectrace.core.base.deadline import MemoryLimitExceeded
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
@@ -92,7 +93,7 @@ def _decide_natively(
             Limits(time_limit=limits.time_limit, max_memory=limits.max_memory)
         )
         exploration.close()
-        if outcome.search.stopped_by == "interrupt":
+        if outcome.search.stopped_by == StopCause.INTERRUPT:
             raise KeyboardInterrupt
         if outcome.kind == "invariant" and outcome.states[0][0] is values.FALSE:
             evaluator.context.registers = registers  # the reason is sought with these

@@ -13,6 +13,7 @@ from itertools import pairwise
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, raise_if_stopped
 from spectrace.core.base.errors import BindError, Disagreement
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.temporal.tableau import FormulaTooLarge
@@ -161,7 +162,7 @@ class WalkLiveness:
             return
         result = conclusion.result
         if not self.is_interrupted:
-            is_late = result.stopped_by in ("time", "interrupt")
+            is_late = result.stopped_by in (StopCause.TIME, StopCause.INTERRUPT)
             end = shorten_end(None, GRACE_SECONDS) if is_late else self.end
             self._check_walks(take, end, is_last=True)
         if self.found:
@@ -169,7 +170,7 @@ class WalkLiveness:
             conclusion.adopt_lasso(self.found)
             return
         if self.is_interrupted:
-            result.stopped_by = "interrupt"
+            result.stopped_by = StopCause.INTERRUPT
         formulas = self._check.model.temporal_properties
         names = {each.name: each.location.place for each in formulas}
         if self._is_sample:

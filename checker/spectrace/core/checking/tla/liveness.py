@@ -12,6 +12,7 @@ from spectrace.core.base.deadline import (
     memory_limit,
 )
 from spectrace.core.base.errors import AuditError, Disagreement
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.stops import recording_bugs
@@ -55,8 +56,8 @@ def check_liveness(
     conclusion.caveats = outcome.caveats
     conclusion.fairness = outcome.reasons
     conclusion.unfair = outcome.unfair
-    if outcome.failure and conclusion.result.stopped_by == "exit":
-        conclusion.result.stopped_by = "event"
+    if outcome.failure and conclusion.result.stopped_by == StopCause.EXIT:
+        conclusion.result.stopped_by = StopCause.EVENT
     if outcome.stopped_by:
         conclusion.stop(outcome.stopped_by)
         conclusion.result.message = "while checking temporal properties"

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from spectrace.core.base.deadline import seconds_left
 from spectrace.core.base.errors import Disagreement
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.audit import audit_model
@@ -65,7 +66,7 @@ class NativeModelSearch:
             conclusion.result.advice = describe_slowness(
                 exploration.machine, outcome.search.cpu_seconds
             )
-            is_full = conclusion.result.stopped_by == "memory"
+            is_full = conclusion.result.stopped_by == StopCause.MEMORY
             self.needs_paging = is_full or exploration.disk_obstacle is not None
             if is_full and exploration.machine.heap.has_too_many_atoms:  # files cannot help
                 self.needs_paging = False
@@ -84,7 +85,7 @@ class NativeModelSearch:
             conclusion.stop(name_stop(stop))
         except EvaluationError as error:  # in the SYMMETRY, or in a predicate of _POSSIBLE
             conclusion.failure = Failure("error", error=error)
-            conclusion.result.stopped_by = "event"
+            conclusion.result.stopped_by = StopCause.EVENT
         finally:
             exploration.close()
         return conclusion
@@ -102,7 +103,7 @@ class NativeModelSearch:
             depth=search.depth,
             cut=search.cut,
             excluded=search.outside,
-            stopped_by="event" if outcome.kind else search.stopped_by,
+            stopped_by=StopCause.EVENT if outcome.kind else search.stopped_by,
             fired=dict(fired),
             seconds={"compile": outcome.compile_seconds, "explore": search.seconds},
             cpu_seconds=search.cpu_seconds,
@@ -111,9 +112,9 @@ class NativeModelSearch:
             levels=[] if self.options.depth_first else list(outcome.levels),
             depth_first=self.options.depth_first,
         )
-        if result.stopped_by not in (None, "event") and outcome.resumable:
+        if result.stopped_by not in (None, StopCause.EVENT) and outcome.resumable:
             result.message = f"--resume {outcome.resumable} continues the search"
-        elif result.stopped_by == "memory" and (obstacle := exploration.disk_obstacle):
+        elif result.stopped_by == StopCause.MEMORY and (obstacle := exploration.disk_obstacle):
             result.message = f"{obstacle} needs all states in memory"
         result.threads = search.threads
         if outcome.threads < self.options.threads and not self.options.all_cores:
@@ -148,10 +149,10 @@ class NativeModelSearch:
                 conclusion.deepest = exploration.list_deepest(MAX_DEEPEST)
         if conclusion.holds and self.model.temporal_properties and exploration.serialised_search:
             name = self.model.temporal_properties[0].name
-            conclusion.stop("memory")
+            conclusion.stop(StopCause.MEMORY)
             conclusion.result.message = f"{name} needs all states on one machine, without --ray"
         elif conclusion.holds or (
-            conclusion.result.stopped_by == "exit" and not self.model.symmetry
+            conclusion.result.stopped_by == StopCause.EXIT and not self.model.symmetry
         ):
             check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
         budget = self.options.audit

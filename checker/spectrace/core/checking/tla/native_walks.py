@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, enforce_deadline
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.tla.periodic import PeriodicCheck
@@ -165,7 +166,7 @@ class PlainWalks:
         has_start = draws_start or simulator.initial_count > 0
         while has_start and simulator.finished != options.traces and not simulator.has_exited:
             if options.limits.max_memory and simulator.machine.heap.has_too_many_atoms:
-                self.result.stopped_by = "memory"
+                self.result.stopped_by = StopCause.MEMORY
                 self.result.advice = TOO_MANY_ATOMS
                 return
             simulator.run_round(options.traces)

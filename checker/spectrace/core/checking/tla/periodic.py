@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Progress
 from spectrace.core.checking.options import SearchOptions
@@ -52,6 +53,6 @@ class PeriodicCheck:
                 raise KeyboardInterrupt  # every engine then returns its counts
 
         conclusion = search(replace(options, progress=watch))
-        if self.is_exit_requested and conclusion.result.stopped_by == "interrupt":
-            conclusion.stop("exit")
+        if self.is_exit_requested and conclusion.result.stopped_by == StopCause.INTERRUPT:
+            conclusion.stop(StopCause.EXIT)
         return conclusion

@@ -13,10 +13,11 @@ from contextlib import contextmanager, nullcontext
 from random import Random
 from typing import TYPE_CHECKING, cast
 
+from spectrace.core.base import hooks
 from spectrace.core.base.deadline import enforce_limits, memory_limit
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.checking.options import SearchOptions
@@ -118,7 +119,7 @@ class ModelSearch:
             return first
         conclusion = repeat_with_paging(first, repeat, self.options, self._needs_all_states)
         folder = self._overflowed
-        if folder and folder.temporary and conclusion.result.stopped_by in (None, "event"):
+        if folder and folder.temporary and conclusion.result.stopped_by in (None, StopCause.EVENT):
             folder.remove()
         return conclusion
 
@@ -173,8 +174,8 @@ class ModelSearch:
                 drop_trackers(self.model), self.evaluator, self.model.check_deadlock
             )
             return
-        with load_hook("connect")(self.options.ray, self.options.threads) as cluster:
-            yield load_hook("DistributedTlaExploration")(self.opened, cluster)
+        with hooks.connect(self.options.ray, self.options.threads) as cluster:
+            yield hooks.DistributedTlaExploration(self.opened, cluster)
 
     @property
     def _is_saved(self) -> bool:
@@ -218,7 +219,7 @@ class ModelSearch:
         finally:
             context.options = settings
         has_time = self.end is None or perf_counter() < self.end
-        if conclusion.result.stopped_by in ("work", "time") and has_time:
+        if conclusion.result.stopped_by in (StopCause.WORK, StopCause.TIME) and has_time:
             context.registers = registers
             context.exit_requested = False
             return None
@@ -250,7 +251,7 @@ class ModelSearch:
         if conclusion.holds:
             check_and_audit_liveness(self.evaluator, found, conclusion, self.options, self.end)
             check_vacuity(self.evaluator, found.states, conclusion, self.end)
-        elif conclusion.result.stopped_by == "exit" and not self.model.symmetry:
+        elif conclusion.result.stopped_by == StopCause.EXIT and not self.model.symmetry:
             # A trace spec that stops itself may still reject its log by a temporal property.
             expanded = found.keep_expanded()
             check_liveness(self.evaluator, expanded, conclusion, self.options, self.end)
@@ -293,7 +294,7 @@ class ModelSearch:
         behaviour = Behaviour(trace[0].state, tuple(trace[1:])) if trace else None
         kind = cast(FailureKind, found.outcome)
         conclusion.failure = Failure(kind, behaviour, found.violated, found.error)
-        conclusion.result.stopped_by = "event"
+        conclusion.result.stopped_by = StopCause.EVENT
 
     def _count_excluded(self, found: reference.TlaSearchResult) -> int:
         """The number of initial states outside the constraints."""
@@ -325,12 +326,12 @@ def complete_search(
         result.omit(NotChecked(Unchecked.STATES, "states", reason, remedy, warning=reason))
     elif is_whole and (warning := format_never_enabled(result)):
         result.warnings.append(warning)
-    has_passed = conclusion.failure is None and result.stopped_by in (None, "exit")
+    has_passed = conclusion.failure is None and result.stopped_by in (None, StopCause.EXIT)
     if has_passed and model.postconditions:
         with conclusion.catch_limits(), enforce_limits(end, memory_limit(limits.max_memory)):
             conclusion.failure = check_postconditions(evaluator)
     if conclusion.holds and model.temporal_properties and EffectRule(model).obstacles:
-        conclusion.stop("effects")
+        conclusion.stop(StopCause.EFFECTS)
     if conclusion.holds:
         # A premise that is never true is also not true in a fair behaviour.
         listed = {entry.subject for entry in result.omissions}

@@ -21,6 +21,7 @@ from spectrace.core.base.deadline import (
     enforce_limits,
     memory_limit,
 )
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.meter import active_meter
@@ -78,7 +79,7 @@ class TemporalOutcome:
 
     failure: Failure | None = None
     """A violation that the reference evaluator has confirmed, or an evaluation error."""
-    stopped_by: str | None = None
+    stopped_by: StopCause | None = None
     """The limit that left the verdict unknown, or "view"."""
     caveats: tuple[str, ...] = ()
     """Sentences on the scope of the verdict."""
@@ -188,11 +189,11 @@ class TemporalCheck:
         except _SearchStopped as stopped:
             return stopped.outcome
         except TimeLimitExceeded:
-            return TemporalOutcome(stopped_by="time")
+            return TemporalOutcome(stopped_by=StopCause.TIME)
         except (MemoryLimitExceeded, MemoryError):
-            return TemporalOutcome(stopped_by="memory")
+            return TemporalOutcome(stopped_by=StopCause.MEMORY)
         except KeyboardInterrupt:
-            return TemporalOutcome(stopped_by="interrupt")
+            return TemporalOutcome(stopped_by=StopCause.INTERRUPT)
 
     def run(self, searched: TlaSearchResult | TlaExploration, may_compile: bool) -> TemporalOutcome:
         fairness, properties = self._translate_all()
@@ -211,7 +212,7 @@ class TemporalCheck:
         fairness, properties = self._translate_all()
         if searched is None or self.has_symmetry:
             searched = search(self.evaluator, TlaSearchOptions(keep_graph=True))
-        if searched.stopped_by == "interrupt":
+        if searched.stopped_by == StopCause.INTERRUPT:
             raise KeyboardInterrupt
         if searched.outcome != "complete":
             return False
@@ -271,7 +272,7 @@ class TemporalCheck:
             if outcome is not None:
                 return outcome
         if unconfirmed:
-            return TemporalOutcome(None, "view", tuple(unconfirmed))
+            return TemporalOutcome(None, StopCause.VIEW, tuple(unconfirmed))
         return TemporalOutcome(unfair=tuple(self._list_unfair(formula_search, properties)))
 
     def _list_unfair(

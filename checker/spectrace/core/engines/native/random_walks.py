@@ -20,6 +20,7 @@ from spectrace.core.base.deadline import (
     enforce_limits,
     memory_limit,
 )
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.native.codegen.property_bits import (
     has_shared_bits,
     predicate_bits,
@@ -111,7 +112,7 @@ class WalkingExploration(Exploration):
             search.close()
         if searched.error_kind is ErrorKind.OVERFLOW:  # the capacities are only those of the walks
             return result
-        self.is_shortest = searched.stopped_by in (None, "event", "depth")
+        self.is_shortest = searched.stopped_by in (None, StopCause.EVENT, StopCause.DEPTH)
         if searched.trace is None or len(searched.trace) >= len(result.trace):
             return result
         names = ("verdict", "property", "message", "place", "error_kind", "trace")
@@ -172,7 +173,7 @@ class NativeWalker(WalkingExploration):
 
     def _run_walks(
         self, loop: WalkKernel, watchers: list[WitnessWatcher], number: int, end: float | None
-    ) -> tuple[str | None, int]:
+    ) -> tuple[StopCause | None, int]:
         """Calls the kernel in chunks. Returns the limit that was hit, if any, and its status."""
         KERNELS.load()  # now, not within the time limit
         halt = HaltFlag()
@@ -207,7 +208,7 @@ class NativeWalker(WalkingExploration):
                 if halt.cell[0]:
                     status = k.HALTED
         if status == k.HALTED:
-            return ("interrupt" if halt.interrupted else "time"), status
+            return (StopCause.INTERRUPT if halt.interrupted else StopCause.TIME), status
         return None, status
 
     def _add_statistics(

@@ -21,6 +21,7 @@ from spectrace.core.base.deadline import (
     memory_limit,
     seconds_left,
 )
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.core.engines.native import vacuous
 from spectrace.core.engines.native.codegen.property_bits import (
@@ -142,7 +143,7 @@ class Exploration(NativeInstance):
 
         @self._cleanup.callback
         def wait_unless_stopped() -> None:
-            if self.outcome and self.outcome.stopped_by in (None, "event"):
+            if self.outcome and self.outcome.stopped_by in (None, StopCause.EVENT):
                 optimiser.wait()
 
         def upgrade(spent: float, remaining: float) -> Kernel | None:
@@ -157,7 +158,7 @@ class Exploration(NativeInstance):
         if not (self.outcome and isinstance(self.search, MemorySearch)):
             return False
         growth = self.search.guess_growth()
-        if self.is_trial and self.outcome.stopped_by == "states" and growth > LONG_GROWTH:
+        if self.is_trial and self.outcome.stopped_by == StopCause.STATES and growth > LONG_GROWTH:
             return True
         seconds = self.outcome.cpu_seconds * (1 + growth)
         return seconds > estimate_seconds(sum(self.compiled.lines), Effort.QUICK)
@@ -235,9 +236,9 @@ class Exploration(NativeInstance):
         for index, (state_id, depth) in outcome.witnesses.items():
             result.witnesses[predicates[index].name] = depth
             self._witness_ids[predicates[index].name] = state_id
-        if outcome.stopped_by not in (None, "event") and self._resumable_folder:
+        if outcome.stopped_by not in (None, StopCause.EVENT) and self._resumable_folder:
             result.message = f"--resume {self._resumable_folder} continues the search"
-        elif outcome.stopped_by == "memory" and self._graph_property:
+        elif outcome.stopped_by == StopCause.MEMORY and self._graph_property:
             result.message = f"{self._graph_property} needs all states in memory"
         if outcome.events:
             return self._report_events(result, outcome.events)
@@ -249,7 +250,7 @@ class Exploration(NativeInstance):
             except TimeLimitExceeded:
                 pass
             except KeyboardInterrupt:
-                result = result.with_(stopped_by="interrupt", exhaustive=False)
+                result = result.with_(stopped_by=StopCause.INTERRUPT, exhaustive=False)
         return result.concluded(p.name for p in predicates if p.kind == "reachable")
 
     def _collect_statistics(self, outcome: SearchOutcome) -> Result:

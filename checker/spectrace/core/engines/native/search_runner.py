@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.engines.native.searching.checkpoint import (
     FORMAT,
@@ -140,7 +141,7 @@ class SearchRunner:
             limits = replace(limits, time_limit=seconds_until(self.end))
             return self._run_search(limits, threads, progress, folder, disk, None)
 
-        is_full = outcome.stopped_by == "memory"
+        is_full = outcome.stopped_by == StopCause.MEMORY
         if not is_full or disk is None or not search.has_levels or not self._prepare_spill(search):
             return outcome
         try:
@@ -203,7 +204,9 @@ class SearchRunner:
         outcome = search.run()
         if search.levels.committed and folder.resumable:
             self._resumable_folder = folder.path
-        if folder.temporary and (outcome.stopped_by in (None, "event") or not folder.resumable):
+        if folder.temporary and (
+            outcome.stopped_by in (None, StopCause.EVENT) or not folder.resumable
+        ):
             self._cleanup.callback(lambda: None if self.keeps_folder else folder.remove())
         return outcome
 

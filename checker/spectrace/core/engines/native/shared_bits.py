@@ -12,6 +12,7 @@ from functools import cached_property
 
 import numpy as np
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.native.codegen.compile import compile_program
 from spectrace.core.engines.native.codegen.property_bits import (
     predicate_bits,
@@ -98,7 +99,7 @@ class RepeatedSearch:
         self.bits = bits
         self.first = first
         self.make_search = make_search
-        self._stopped_by: str | None = None  # a limit that left a predicate undecided
+        self._stopped_by: StopCause | None = None  # a limit that left a predicate undecided
 
     def resolve(self, outcome: SearchOutcome) -> SearchOutcome:
         """The outcome of the first search, with indices of properties in place of bits."""
@@ -112,7 +113,7 @@ class RepeatedSearch:
             else:
                 undecided += members
         self._stopped_by = None
-        if outcome.stopped_by not in ("time", "interrupt"):
+        if outcome.stopped_by not in (StopCause.TIME, StopCause.INTERRUPT):
             witnesses |= self._find_witnesses(
                 undecided, None if outcome.stopped_by is None else outcome.depth
             )

@@ -16,6 +16,7 @@ from spectrace.core.base.deadline import (
     enforce_limits,
     memory_limit,
 )
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.replay import as_step
 from spectrace.core.engines.results import (
     Finding,
@@ -101,21 +102,21 @@ class ReferenceSearch:
         started = perf_counter()
         seconds = self.limits.time_limit
         deadline = None if seconds is None else started + seconds
-        stopped: str | None = None
+        stopped: StopCause | None = None
         try:
             with enforce_limits(deadline, memory_limit(self.limits.max_memory)):
                 stopped = self._explore_levels()
         except TimeLimitExceeded:
-            stopped = "time"
+            stopped = StopCause.TIME
         except MemoryLimitExceeded:
-            stopped = "memory"
+            stopped = StopCause.MEMORY
         except KeyboardInterrupt:
-            stopped = "interrupt"
+            stopped = StopCause.INTERRUPT
         if self.findings:
-            stopped = "event"
+            stopped = StopCause.EVENT
         return self._build_result(stopped, self.exhausted, perf_counter() - started)
 
-    def _explore_levels(self) -> str | None:
+    def _explore_levels(self) -> StopCause | None:
         """Explores all levels. Returns the limit that was reached, if any."""
         frontier: list[State] = []
         for s in initial_states(self.instance):
@@ -124,16 +125,16 @@ class ReferenceSearch:
             if inside and self._visit(s, None, None, 0):
                 frontier.append(s)
                 if self._has_max_states():
-                    return "states"
+                    return StopCause.STATES
         while frontier and not self.findings:
             if self.limits.max_depth is not None and self.depth >= self.limits.max_depth:
-                return "depth"
+                return StopCause.DEPTH
             next_level: list[State] = []
             for state in frontier:
                 next_level += self._expand(state)
                 if self._has_max_states():
                     self.depth += bool(next_level)
-                    return "states"
+                    return StopCause.STATES
             self.depth += bool(next_level)
             frontier = next_level
         self.exhausted = not frontier
@@ -228,7 +229,7 @@ class ReferenceSearch:
 
     # the result
 
-    def _build_result(self, stopped: str | None, exhaustive: bool, seconds: float) -> Result:
+    def _build_result(self, stopped: StopCause | None, exhaustive: bool, seconds: float) -> Result:
         result = Result(
             Verdict.HOLDS,
             engine="python",

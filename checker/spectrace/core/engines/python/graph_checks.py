@@ -15,6 +15,7 @@ from spectrace.core.base.deadline import (
     enforce_limits,
     memory_limit,
 )
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.temporal.tableau import name_formula
 from spectrace.core.engines.liveness import (
     conclude_liveness,
@@ -136,11 +137,11 @@ def check_liveness(instance: Instance, result: Result, limits: Limits | None = N
         with _enforce_remaining(result, limits):
             return _check_properties(instance, result)
     except TimeLimitExceeded:
-        return mark_unfinished(result, "time")
+        return mark_unfinished(result, StopCause.TIME)
     except MemoryLimitExceeded:
-        return mark_unfinished(result, "memory")
+        return mark_unfinished(result, StopCause.MEMORY)
     except KeyboardInterrupt:
-        return mark_unfinished(result, "interrupt")
+        return mark_unfinished(result, StopCause.INTERRUPT)
 
 
 def _check_properties(instance: Instance, result: Result) -> Result:

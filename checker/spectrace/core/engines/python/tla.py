@@ -8,6 +8,7 @@ from collections.abc import Callable, Hashable, Iterable
 from heapq import nlargest
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.limits import Progress
 from spectrace.core.base.meter import WorkLimitExceeded
@@ -19,12 +20,12 @@ from spectrace.core.tla.semantics.symmetry import Canonicalizer
 from spectrace.core.tla.semantics.values import State
 
 _PROGRESS_SECONDS = 0.25
-_LIMITS: dict[type[BaseException], str] = {
-    TimeLimitExceeded: "time",
-    MemoryLimitExceeded: "memory",
-    MemoryError: "memory",
-    KeyboardInterrupt: "interrupt",
-    WorkLimitExceeded: "work",
+_LIMITS: dict[type[BaseException], StopCause] = {
+    TimeLimitExceeded: StopCause.TIME,
+    MemoryLimitExceeded: StopCause.MEMORY,
+    MemoryError: StopCause.MEMORY,
+    KeyboardInterrupt: StopCause.INTERRUPT,
+    WorkLimitExceeded: StopCause.WORK,
 }
 
 
@@ -49,7 +50,7 @@ class TlaSearchOptions:
 class TlaSearchResult:
     outcome: str = "complete"
     """Or "invariant", "action_property", "initial_property", "deadlock", "error" or "limit"."""
-    stopped_by: str | None = None
+    stopped_by: StopCause | None = None
     """The limit: "time", "memory", "interrupt", "work", "states", "depth", or "exit" if the spec
     has evaluated `TLCSet("exit", TRUE)`."""
     violated: Formula | None = None
@@ -166,7 +167,7 @@ class _Search:
         while self.queue:
             self.depth = self.depths[self.queue[0]]
             if self.depth == self.options.max_depth:
-                self._stop_at_limit("depth")
+                self._stop_at_limit(StopCause.DEPTH)
             if self.options.depth_first:
                 self.expanded.append(self.queue[0])
             self._expand(self.queue.popleft())
@@ -195,7 +196,7 @@ class _Search:
         self.evaluator.visit_successors(result.states[source], self._visit)
         result.generated += self.context.intermediate_states
         if self.context.exit_requested:
-            self._stop_at_limit("exit")
+            self._stop_at_limit(StopCause.EXIT)
         is_stuck = result.generated == before + self.context.intermediate_states
         if is_stuck and self.model.check_deadlock:
             result.outcome = "deadlock"
@@ -230,7 +231,7 @@ class _Search:
             self._require("action_property", model.action_properties, source, state)
         self.step = None
         if self.options.max_states is not None and result.distinct > self.options.max_states:
-            self._stop_at_limit("states")
+            self._stop_at_limit(StopCause.STATES)
 
     def _insert(self, step: Step) -> bool:
         """Is the state new?"""
@@ -295,7 +296,7 @@ class _Search:
         statistics.queue = len(self.queue)
         statistics.diameter = len(self.result.levels)
 
-    def _stop_at_limit(self, limit: str) -> None:
+    def _stop_at_limit(self, limit: StopCause) -> None:
         self.result.outcome = "limit"
         self.result.stopped_by = limit
         raise _Stop

@@ -14,6 +14,7 @@ from spectrace.core.base.deadline import (
     memory_limit,
     seconds_left,
 )
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.engines.native.run import Exploration
@@ -82,7 +83,7 @@ def explore_reduced(
         result = exploration.run(remaining_limits, threads, progress, None, disk)
         depth = len(result.trace.steps) if result.trace else None
         result = result.with_(reduced=True, obstacles=obstacles)
-        if strict or not exploration.search or result.stopped_by == "interrupt":
+        if strict or not exploration.search or result.stopped_by == StopCause.INTERRUPT:
             break
         try:
             if not exploration.needs_stuttering_steps(depth):

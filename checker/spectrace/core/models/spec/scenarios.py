@@ -12,6 +12,7 @@ from itertools import islice
 from typing import Any
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.engines.python.explore import ReferenceSearch
 from spectrace.core.engines.results import Limits, Result, State, Step, Trace, Verdict
@@ -55,10 +56,10 @@ def check_scenarios(instance: Instance, result: Result, limits: Limits) -> Resul
         if outcome.status == "unknown":
             return result.with_(
                 verdict=Verdict.UNKNOWN,
-                stopped_by=outcome.stopped_by or "event",
+                stopped_by=outcome.stopped_by or StopCause.EVENT,
                 message=f"the scenario {scenario.name}: {outcome.message}",
             )
-        violated = result.with_(verdict=Verdict.VIOLATED, stopped_by="event")
+        violated = result.with_(verdict=Verdict.VIOLATED, stopped_by=StopCause.EVENT)
         # With a view, the search may have missed a violation on this trace.
         if violation := next((v for v in outcome.violations if not v.is_fault), None):
             assert outcome.trace is not None
@@ -84,7 +85,7 @@ def follow_scenario(
     except _Overflow as overflow:
         if overflow.is_final:
             text = "a value grows without bound"
-            return ScenarioOutcome(scenario, "unknown", text=text, stopped_by="size")
+            return ScenarioOutcome(scenario, "unknown", text=text, stopped_by=StopCause.SIZE)
         return follow_scenario(rebind(instance, UNLIMITED_CAPACITIES), scenario, limits, start)
 
 
@@ -122,7 +123,7 @@ def _follow(
 
     max_states = min(COMPILED_FROM, limits.max_states or COMPILED_FROM)
     search = search_in_python(product, replace(limits, max_states=max_states))
-    if search.result.stopped_by != "states" or max_states == limits.max_states:
+    if search.result.stopped_by != StopCause.STATES or max_states == limits.max_states:
         return _interpret(instance, scenario, steps, search)
 
     fallback_seconds = FALLBACK_SECONDS

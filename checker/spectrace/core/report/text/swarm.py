@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import asdict
 from spectrace.core.engines.results import Result, SwarmSummary
 from spectrace.core.report.forecast import round_estimate
@@ -44,7 +45,7 @@ def describe_origin(result: Result, cause: str) -> Iterator[str]:
     if swarm is None:
         return
     yield f"found by swarm walks (seed {swarm.seed}) in {format_count(swarm.steps, 'step')}"
-    if swarm.search_stopped_by == "out_of_reach":
+    if swarm.search_stopped_by == StopCause.OUT_OF_REACH:
         yield (
             f"the search was ended at depth {result.depth}, since it would take too long to get "
             "there; --no-swarm lets it go on"

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.report.text.instances import (
@@ -32,17 +33,17 @@ if TYPE_CHECKING:
 SAMPLED_FROM = 1 << 22  # with more states, the engine measures sizes on a sample of them
 MAX_PROPERTIES = 20  # that a pass names without --verbose
 DEADLOCK = "no action is enabled"
-STOPS = {  # by `Result.stopped_by`
-    "states": "the state limit",
-    "depth": "the depth limit",
-    "memory": "the memory limit",
-    "time": "the time limit",
-    "interrupt": "Ctrl-C",
-    "disk": "a full disk or another storage error",
-    "exit": 'TLCSet("exit", TRUE)',
-    "size": "a size that seems to be unbounded",
-    "view": "the view, which may hide a witness",
-    "bound": "the bound, beyond which infinite behaviours may continue",
+STOPS: dict[str, str] = {  # by `Result.stopped_by`
+    StopCause.STATES: "the state limit",
+    StopCause.DEPTH: "the depth limit",
+    StopCause.MEMORY: "the memory limit",
+    StopCause.TIME: "the time limit",
+    StopCause.INTERRUPT: "Ctrl-C",
+    StopCause.DISK: "a full disk or another storage error",
+    StopCause.EXIT: 'TLCSet("exit", TRUE)',
+    StopCause.SIZE: "a size that seems to be unbounded",
+    StopCause.VIEW: "the view, which may hide a witness",
+    StopCause.BOUND: "the bound, beyond which infinite behaviours may continue",
 }
 
 
@@ -77,7 +78,7 @@ def describe_stop(result: Result) -> str:
     """Why a search ended without a verdict."""
     if result.stopped_by is None:
         return f"nothing was explored: {result.message}"
-    if result.stopped_by == "effects":
+    if result.stopped_by == StopCause.EFFECTS:
         return "an effect leaves a temporal property undecided"
     return f"stopped by {STOPS.get(result.stopped_by, result.stopped_by)}, not exhaustive"
 

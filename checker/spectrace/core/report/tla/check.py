@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.core.base.exits import VERDICTS, Exit
+from spectrace.core.base.exits import VERDICTS, Exit, StopCause
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import DeclaredIn, NotChecked
@@ -76,7 +76,7 @@ class TlaReport(SearchReport):
 
     @property
     def verdict_exit(self) -> int:
-        if self.result.stopped_by == "interrupt":
+        if self.result.stopped_by == StopCause.INTERRUPT:
             return Exit.INTERRUPTED
         kind = self.failure.kind if self.failure else ""
         return EXITS.get(kind) or VERDICTS[self.result.verdict]
@@ -290,7 +290,7 @@ class TlaReport(SearchReport):
             text.format_count(result.distinct_states, "distinct state"),
             f"depth {result.depth}",
         ]
-        if result.stopped_by not in (None, "effects"):
+        if result.stopped_by not in (None, StopCause.EFFECTS):
             counts[1] += " so far"
         if result.cut:
             counts.append(f"{text.format_count(result.cut, 'transition')} cut")

@@ -8,6 +8,7 @@ from functools import cache, cached_property
 import numpy as np
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.temporal.formulas import Atom
 from spectrace.core.base.temporal.tableau import name_formula
 from spectrace.core.engines.liveness import (
@@ -60,7 +61,7 @@ def check_liveness(exploration: Exploration, result: Result) -> Result:
     except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         return mark_unfinished(result, limit.kind)
     except KeyboardInterrupt:
-        return mark_unfinished(result, "interrupt")
+        return mark_unfinished(result, StopCause.INTERRUPT)
 
 
 def _check_without_symmetry(exploration: Exploration, result: Result) -> Result:

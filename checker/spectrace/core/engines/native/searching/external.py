@@ -23,6 +23,7 @@ from typing import Any, Protocol
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.base.threads import start_pool
 from spectrace.core.engines.native.kernels import fields as k
@@ -79,20 +80,20 @@ class SearchClock:
 class LimitReached(Exception):
     """A limit was reached in the middle of a level."""
 
-    def __init__(self, kind: str) -> None:
+    def __init__(self, kind: StopCause) -> None:
         self.kind = kind
 
 
-def catch_limits(work: Callable[[], str | None]) -> str | None:
+def catch_limits(work: Callable[[], StopCause | None]) -> StopCause | None:
     """The result of the work, or what stopped it."""
     try:
         return work()
     except LimitReached as limit:
         return limit.kind
     except KeyboardInterrupt:
-        return "interrupt"
+        return StopCause.INTERRUPT
     except OSError:
-        return "disk"
+        return StopCause.DISK
 
 
 class MemoryRun:
@@ -144,7 +145,7 @@ class SpilledSearch(Search):
 
     levels: Levels
 
-    def take_over(self, search: MemorySearch | DiskSearch) -> str | None:
+    def take_over(self, search: MemorySearch | DiskSearch) -> StopCause | None:
         """Stores the finished levels of a search. Returns what stopped that, or None."""
         raise NotImplementedError
 
@@ -215,7 +216,7 @@ class DiskSearch(SpilledSearch):
 
     # -- running
 
-    def take(self, levels: Iterable[Iterable[Rows]]) -> str | None:
+    def take(self, levels: Iterable[Iterable[Rows]]) -> StopCause | None:
         """Stores the first levels, and may sort their rows in place.
 
         Returns the limit or interrupt that stopped it, or None.
@@ -223,14 +224,14 @@ class DiskSearch(SpilledSearch):
         with self._halt(self._end):
             return catch_limits(partial(self._store_levels, levels))
 
-    def take_over(self, search: MemorySearch | DiskSearch) -> str | None:
+    def take_over(self, search: MemorySearch | DiskSearch) -> StopCause | None:
         return self.take(search.hand_over())
 
     def run(self) -> SearchOutcome:
         with self._halt(self._end):
             incomplete = catch_limits(partial(self._store_levels, self.first_levels))
             stopped = incomplete or catch_limits(self._explore_levels)
-        if not incomplete and stopped not in ("done", "event"):
+        if not incomplete and stopped not in (StopCause.DONE, StopCause.EVENT):
             self._collect_events(len(self.levels.sizes) - 1)
             self._save()
         self._runs.truncate()
@@ -239,23 +240,23 @@ class DiskSearch(SpilledSearch):
             outcome.distinct = min(outcome.distinct, self.limits.max_states)
         return outcome
 
-    def _explore_levels(self) -> str:
+    def _explore_levels(self) -> StopCause:
         for part in self._parts:
             part.recent[:] = self.levels.file.rows(self.levels.level(0)[:1])[0]  # any known state
             part.clear(self._chunk, FIRST_BITS)
         while True:
             level = len(self.levels.sizes) - 1
             if self.limits.max_depth is not None and level >= self.limits.max_depth:
-                return "depth"
+                return StopCause.DEPTH
             if self.limits.max_states is not None and self.levels.distinct > self.limits.max_states:
-                return "states"
+                return StopCause.STATES
             self._upgrade_if_due()
             self._expand(level)
             index = self._merge(self._take_runs())
             if stopped := self._end_level(level, index):
                 return stopped
 
-    def _end_level(self, level: int, index: Index) -> str | None:
+    def _end_level(self, level: int, index: Index) -> StopCause | None:
         self._collect_events(level)
         if self._findings.events:  # if it is an overflow, a wider search continues from here
             with suppress(OSError):
@@ -267,9 +268,9 @@ class DiskSearch(SpilledSearch):
         for part in self._parts:
             part.clear(self._chunk, FIRST_BITS)
         if self._findings.events:
-            return "event"
+            return StopCause.EVENT
         if self._exhausted:
-            return "done"
+            return StopCause.DONE
         if self.levels.due():
             self.levels.commit(vars(self._at_level_end))
         return None
@@ -340,7 +341,7 @@ class DiskSearch(SpilledSearch):
             if status == k.ARENA_FULL:
                 self._spill(part)
             elif status == k.BUFFER_FULL and not part.enlarge():
-                raise LimitReached("memory")
+                raise LimitReached(StopCause.MEMORY)
             self._check_halt()
         self._take_events(part)
         with self._lock:
@@ -349,9 +350,9 @@ class DiskSearch(SpilledSearch):
     def _check_halt(self) -> None:
         """Raises LimitReached if the search has to end."""
         if self._halt.interrupted:
-            raise LimitReached("interrupt")
+            raise LimitReached(StopCause.INTERRUPT)
         if self._halt.cell[0]:
-            raise LimitReached("time")
+            raise LimitReached(StopCause.TIME)
 
     def _take_events(self, part: Partition) -> None:
         """Keeps the events that the kernels recorded, before their rows are overwritten."""
@@ -365,7 +366,7 @@ class DiskSearch(SpilledSearch):
         self._take_events(part)
         rows = part.rows()[self._chunk :]
         if not len(rows):
-            raise LimitReached("memory")
+            raise LimitReached(StopCause.MEMORY)
         sort(rows)
         self._run_indices.append(self._put(self._runs, rows))
         part.clear(self._chunk, part.bits)

@@ -12,6 +12,7 @@ from itertools import pairwise
 
 import numpy as np
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.kernels.event_fields import ERROR_SITE, EVENT_WORDS
 from spectrace.core.engines.native.searching.calls import allocate_successors, wrap_function
@@ -30,7 +31,8 @@ from spectrace.core.engines.native.searching.worker import Cells, Rows, first_ca
 from spectrace.core.system.clocks import perf_counter
 
 RESTORE_CHUNK = 1 << 18  # states that are read at once
-LIMITS = {k.ARENA_FULL: "memory", k.STATE_LIMIT: "states"}  # by the status of a kernel
+# by the status of a kernel
+LIMITS = {k.ARENA_FULL: StopCause.MEMORY, k.STATE_LIMIT: StopCause.STATES}
 
 
 class MemoryLevels(Search):
@@ -53,10 +55,10 @@ class MemoryLevels(Search):
         """The last level to expand."""
         return NO_LIMIT if self.limits.max_depth is None else self.limits.max_depth - 1
 
-    def _halt_reason(self) -> str | None:
+    def _halt_reason(self) -> StopCause | None:
         if self._halt.interrupted:
-            return "interrupt"
-        return "time" if self._end is not None and perf_counter() >= self._end else None
+            return StopCause.INTERRUPT
+        return StopCause.TIME if self._end is not None and perf_counter() >= self._end else None
 
     # -- the first levels
 
@@ -100,14 +102,14 @@ class MemoryLevels(Search):
         words = self.kernel.compared or self.kernel.words
         return len(np.unique(self._canonical(rows)[:, :words], axis=0)) > max_states
 
-    def _restore(self, checkpoint: Checkpoint, saved: SavedLevels) -> str | None:
+    def _restore(self, checkpoint: Checkpoint, saved: SavedLevels) -> StopCause | None:
         """Loads the saved states in their original order.
 
         Raises CheckpointError if another version has stored them differently.
         """
         rows, _ = self._generate_initial()
         if rows is None:
-            return self._halt_reason() or "memory"
+            return self._halt_reason() or StopCause.MEMORY
         saved_rows, _ = checkpoint.read(0, saved.ends[0])
         words = self.kernel.compared or self.kernel.words
         initial = np.unique(rows[:, :words], axis=0)
@@ -121,11 +123,11 @@ class MemoryLevels(Search):
         )
         return self._load(pieces, saved) or self._resume(saved)
 
-    def _load(self, pieces: Iterable[tuple[Rows, Ids]], saved: SavedLevels) -> str | None:
+    def _load(self, pieces: Iterable[tuple[Rows, Ids]], saved: SavedLevels) -> StopCause | None:
         """Stores the rows and parents of these levels. Returns what stopped that."""
         raise NotImplementedError
 
-    def _resume(self, saved: SavedLevels) -> str | None:
+    def _resume(self, saved: SavedLevels) -> StopCause | None:
         """Makes the last of these levels the next one to expand."""
         part = self.partition
         first = saved.ends[-2] if len(saved.ends) > 1 else 0
@@ -140,7 +142,7 @@ class MemoryLevels(Search):
             DEPTH=len(saved.ends) - 1,
             LAST=self._last_level,
         )
-        return "depth" if self._last_level < len(saved.ends) - 1 else None
+        return StopCause.DEPTH if self._last_level < len(saved.ends) - 1 else None
 
     # -- saving
 

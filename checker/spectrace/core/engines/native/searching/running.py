@@ -11,6 +11,7 @@ from collections.abc import Callable, Sequence
 import numpy as np
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.engines.native.searching.checkpoint import SavedLevels
@@ -43,8 +44,8 @@ class SearchOutcome:
     """The number of transitions of each action."""
     exhausted: bool
     """Did the last level add no state?"""
-    stopped_by: str | None
-    """None, "event", "states", "depth", "memory", "time", "disk" or "interrupt"."""
+    stopped_by: StopCause | None
+    """None if the search is complete."""
     events: list[SearchEvent]
     """After a limit, these may be events of the unfinished level."""
     witnesses: dict[int, tuple[int, int]]
@@ -97,7 +98,7 @@ class Search(StateStore):
     def _update_peak(self, more: int = 0) -> None:
         self._peak = max(self._peak, more + self.used_bytes)
 
-    def _make_outcome(self, stopped: str | None, stored_bytes: int) -> SearchOutcome:
+    def _make_outcome(self, stopped: StopCause | None, stored_bytes: int) -> SearchOutcome:
         self._update_peak()
         counters = self._sum_counters()
         return SearchOutcome(
@@ -108,7 +109,7 @@ class Search(StateStore):
             depth=max(0, len(self.level_sizes) - 1),
             stats=counters[2:],
             exhausted=self._exhausted,
-            stopped_by=None if stopped == "done" else stopped,
+            stopped_by=None if stopped == StopCause.DONE else stopped,
             events=self._findings.events,
             witnesses=self._findings.witnesses,
             seconds=perf_counter() - self._began,

@@ -23,6 +23,7 @@ from itertools import pairwise
 
 import numpy as np
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.kernels.event_fields import CUT, ERROR_SITE
@@ -99,7 +100,7 @@ def path_backwards(
 def _retrace_path(kernel: Kernel, memory: int, row: Rows, depth: int) -> Rows | None:
     """The path to a row at this depth, found by a new search; None if memory runs out."""
     search = MemorySearch(kernel, Limits(max_depth=depth, max_memory=memory))
-    if search.run().stopped_by == "interrupt":
+    if search.run().stopped_by == StopCause.INTERRUPT:
         raise KeyboardInterrupt
     state_id = search.find(row)
     path = None if state_id is None else search.path(state_id)
@@ -175,13 +176,14 @@ class MemorySearch(MemoryLevels):
             try:
                 stopped = self._start() or self._explore_levels()
             except KeyboardInterrupt:
-                stopped = "interrupt"
+                stopped = StopCause.INTERRUPT
             except OSError:
                 if not self._checkpoint:
                     raise
-                stopped = "disk"
-        if stopped not in ("done", "event"):  # events of an unfinished level are valid, too
-            if stopped != "disk":
+                stopped = StopCause.DISK
+        # events of an unfinished level are valid, too
+        if stopped not in (StopCause.DONE, StopCause.EVENT):
+            if stopped != StopCause.DISK:
                 self._save_all()
             self._collect_events(self._depth if self._ends else -1)
         if (cap := max(worker.cap for worker in self._workers)) > self.partition.cap:
@@ -197,7 +199,7 @@ class MemorySearch(MemoryLevels):
         self._durations = outcome.seconds, outcome.cpu_seconds
         return outcome
 
-    def _start(self) -> str | None:
+    def _start(self) -> StopCause | None:
         """Stores level 0, or the saved or carried levels.
 
         Returns what stopped the search there, if anything did.
@@ -211,7 +213,7 @@ class MemorySearch(MemoryLevels):
         part = self.partition
         rows, event = self._generate_initial()
         if rows is None:
-            return self._halt_reason() or "memory"
+            return self._halt_reason() or StopCause.MEMORY
         part.put(WANT=self._findings.want, LAST=self._last_level, QUOTA=self._quota)
         self._outside = int(event[CUT])
         if event[ERROR_SITE]:
@@ -219,11 +221,15 @@ class MemorySearch(MemoryLevels):
         parents = np.full(len(rows), k.NO_PARENT, np.uint32)
         return self._explain(part.absorb(rows, parents)) or self._end_level(-1)
 
-    def _explain(self, status: int) -> str | None:
+    def _explain(self, status: int) -> StopCause | None:
         """What has stopped an insertion with this status, if anything has."""
-        return None if status == k.RUNNING else LIMITS.get(status) or self._halt_reason() or "time"
+        return (
+            None
+            if status == k.RUNNING
+            else LIMITS.get(status) or self._halt_reason() or StopCause.TIME
+        )
 
-    def _carry(self, carried: CarriedLevels) -> str | None:
+    def _carry(self, carried: CarriedLevels) -> StopCause | None:
         """Loads the states of a search with smaller capacities."""
         saved = carried.saved
         self._began -= carried.levels.durations[0]  # the time of the earlier search counts
@@ -233,7 +239,7 @@ class MemorySearch(MemoryLevels):
         if self._checkpoint:
             pieces = self._checkpoint.take(pieces, saved.witnesses)
         stopped = self._load(pieces, saved) or self._halt_reason()
-        if stopped == "memory":
+        if stopped == StopCause.MEMORY:
             raise CarryFailed
         if stopped:
             return stopped
@@ -249,7 +255,7 @@ class MemorySearch(MemoryLevels):
         is_large = saved.ends[-1] > SERIAL_LEVELS * PARALLEL_LEVEL
         return self._rounds.take_workers(self.kernel, self.threads if is_large else 1)
 
-    def _load(self, pieces: Iterable[tuple[Rows, Ids]], saved: SavedLevels) -> str | None:
+    def _load(self, pieces: Iterable[tuple[Rows, Ids]], saved: SavedLevels) -> StopCause | None:
         part = self.partition
         workers = self._take_loaders(saved)
         insert = partial(self._rounds.append, workers) if len(workers) > 1 else part.absorb
@@ -260,7 +266,7 @@ class MemorySearch(MemoryLevels):
             self._compress(min(part.count, expanded))
         return None
 
-    def _explore_levels(self) -> str:
+    def _explore_levels(self) -> StopCause:
         part = self.partition
         part.put(QUOTA=self._quota)
         for worker in self._workers:  # a row of zeros in a cache might be a new state
@@ -321,29 +327,29 @@ class MemorySearch(MemoryLevels):
 
     # -- the end of a level
 
-    def _end_level(self, level: int) -> str | None:
+    def _end_level(self, level: int) -> StopCause | None:
         """Handles the events of the level, and starts the next one.
 
         Returns what stopped the search, or None.
         """
         # After a halt, the last states may be unchecked.
         if self._halt.cell[0]:
-            return self._halt_reason() or "time"
+            return self._halt_reason() or StopCause.TIME
         self._collect_events(level)
         distinct = self._distinct
         self._exhausted = distinct == (self._ends[-1] if self._ends else 0)
         if not self._exhausted:
             self._ends.append(distinct)
         if self._findings.events:
-            return "event"
+            return StopCause.EVENT
         if self._exhausted:
-            return "done"
+            return StopCause.DONE
         part = self.partition
         part.put(END=part.count, DEPTH=level + 1)
         part.level_counters[:] = part.counters
         last = level + 1 == self.limits.max_depth
         self._save()
-        return "depth" if last else None
+        return StopCause.DEPTH if last else None
 
     def _collect_events(self, level: int) -> None:
         """Turns the events that the kernels recorded in `level` into events and witnesses."""

@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 from itertools import islice
 from typing import TypeVar
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.threads import start_pool
 from spectrace.core.engines.native.searching.halt import HaltFlag
 from spectrace.core.engines.native.swarm.space import StateSpace
@@ -39,11 +40,11 @@ class Pace:
     halt: HaltFlag = field(default_factory=HaltFlag)
 
     @property
-    def stopped_by(self) -> str | None:
+    def stopped_by(self) -> StopCause | None:
         """ "interrupt" or "time" if the flag is set."""
         if self.halt.interrupted:
-            return "interrupt"
-        return "time" if self.halt.cell[0] else None
+            return StopCause.INTERRUPT
+        return StopCause.TIME if self.halt.cell[0] else None
 
 
 class Crew:

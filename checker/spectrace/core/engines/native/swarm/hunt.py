@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from itertools import count, islice
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.native.kernels.walks import swarm_fields as f
 from spectrace.core.engines.native.swarm.crew import Crew, Pace
 from spectrace.core.engines.native.swarm.shortening import FailingPath, shorten, shorten_thoroughly
@@ -69,7 +70,7 @@ class Hunt:
         self.is_halted = False
         """Did the halt flag or the state space end it?"""
         self.is_paused = False
-        self.stopped_by: str | None = None
+        self.stopped_by: StopCause | None = None
         """"interrupt" or "time", once that has happened."""
 
     @contextmanager

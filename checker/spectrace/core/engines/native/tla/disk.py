@@ -28,6 +28,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.core.base.deadline import MemoryLimitExceeded
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.base.threads import start_pool
 from spectrace.core.engines.native.kernels import fields as k
@@ -104,7 +105,7 @@ class SortedSearch(DiskSearch):
 
     def _explore(self, part: Partition, n: int) -> None:
         if self._heap.has_too_many_atoms:
-            raise LimitReached("memory")
+            raise LimitReached(StopCause.MEMORY)
         super()._explore(part, n)
 
     def _expand(self, level: int) -> None:
@@ -113,7 +114,7 @@ class SortedSearch(DiskSearch):
         if failed := self._event_rows.get(int(k.FAULTS)):
             self._base_counters += counters - self._sum_counters()
             self._findings.add(int(k.FAULTS), self._new_id(failed, level), level)
-            raise LimitReached("event")
+            raise LimitReached(StopCause.EVENT)
 
 
 class TlaDiskSearch(SpilledSearch):
@@ -161,7 +162,7 @@ class TlaDiskSearch(SpilledSearch):
 
     # -- running
 
-    def take_over(self, search: MemorySearch | DiskSearch) -> str | None:
+    def take_over(self, search: MemorySearch | DiskSearch) -> StopCause | None:
         def store() -> None:
             parents = search.list_parents() if isinstance(search, MemorySearch) else None
             with self._machine.borrow() as context:
@@ -186,7 +187,7 @@ class TlaDiskSearch(SpilledSearch):
                 self.levels.reached.update(self._list_actions(rows).ravel().tolist())
                 return
         if len(rows) == 1:
-            raise LimitReached("memory")
+            raise LimitReached(StopCause.MEMORY)
         for half in np.array_split(rows, 2):
             self._copy_rows(half, all_parents, context)
 
@@ -200,14 +201,14 @@ class TlaDiskSearch(SpilledSearch):
             self._findings.add(index, state, len(self._ends) - 1)
         outcome = self._make_outcome(stopped, self._disk_bytes)
         outcome.distinct = min(outcome.distinct, self.limits.max_states or outcome.distinct)
-        if stopped not in ("done", "event"):
+        if stopped not in (StopCause.DONE, StopCause.EVENT):
             with suppress(OSError):  # what was saved before is still valid
                 self._remove_keys()  # first, in case the disk is full
                 self.levels.commit(vars(self._at_level_end))
         self._start_afresh()
         return outcome
 
-    def _explore_levels(self) -> str:
+    def _explore_levels(self) -> StopCause:
         ends = self._ends
         self._keys = KeySet(self.levels.folder, int(KEY_SHARE * self._memory), ends[-1])
         self._run_rounds(self._list_keys, 0, ends[-1])
@@ -217,17 +218,17 @@ class TlaDiskSearch(SpilledSearch):
             self._run_rounds(self._expand, ends[-2] if len(ends) > 1 else 0, ends[-1])
             self._exhausted = self._distinct == ends[-1]
             if self._events or self._exhausted:
-                return "event" if self._events else "done"
+                return StopCause.EVENT if self._events else StopCause.DONE
             self.levels.end_level()
             transitions, cut, *stats = self._sum_counters().tolist()
             self._at_level_end = SearchCounters(transitions, stats, cut, self._outside)
-        return "depth"
+        return StopCause.DEPTH
 
     def _check_limits(self) -> None:
         if self._halt.interrupted or self._machine.fallback.error:
-            raise LimitReached("interrupt")
+            raise LimitReached(StopCause.INTERRUPT)
         if self._end is not None and perf_counter() >= self._end:
-            raise LimitReached("time")
+            raise LimitReached(StopCause.TIME)
 
     # -- rounds
 
@@ -247,7 +248,7 @@ class TlaDiskSearch(SpilledSearch):
                 self._start_afresh()
                 self._check_limits()
             if is_full and is_last_try:
-                raise LimitReached("memory")
+                raise LimitReached(StopCause.MEMORY)
             is_last_try = is_full and self._chunk == 1
             if is_full:
                 self._chunk = max(1, self._chunk // 4)
@@ -324,11 +325,11 @@ class TlaDiskSearch(SpilledSearch):
             batch.events[int(k.PREDICATES)] = first + batch.violation
         self._events = batch.events | self._events
         if self.limits.max_states is not None and self._distinct > self.limits.max_states:
-            raise LimitReached("states")
+            raise LimitReached(StopCause.STATES)
         if k.FAULTS in self._events:  # the counts end here, though other threads have gone on
-            raise LimitReached("event")
+            raise LimitReached(StopCause.EVENT)
         if self._machine.heap.has_too_many_atoms:
-            raise LimitReached("memory")
+            raise LimitReached(StopCause.MEMORY)
         return True
 
     @property
@@ -468,7 +469,9 @@ class TlaDiskSearch(SpilledSearch):
             return int(found.args[0])
         except LimitReached as limit:
             self._machine.raise_error()
-            raise MemoryLimitExceeded if limit.kind == "memory" else KeyboardInterrupt from None
+            raise (
+                MemoryLimitExceeded if limit.kind == StopCause.MEMORY else KeyboardInterrupt
+            ) from None
         finally:
             self._start_afresh()
         raise AssertionError("a state has no predecessor")

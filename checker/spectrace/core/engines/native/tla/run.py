@@ -16,6 +16,7 @@ import numpy as np
 
 from spectrace.core.base.deadline import enforce_deadline
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
@@ -183,7 +184,9 @@ class TlaExploration(SearchRunner):
         else:
             searched = self._search(limits, threads, progress, None, disk)
         self._split_after = None
-        if searched.stopped_by != "layout" and (not folder or searched.stopped_by == "interrupt"):
+        if searched.stopped_by != StopCause.LAYOUT and (
+            not folder or searched.stopped_by == StopCause.INTERRUPT
+        ):
             return searched
         assert isinstance(self.search, TlaMemorySearch)
         if self.search.partitions or self.machine.heap.words[h.HALT]:
@@ -238,7 +241,7 @@ class TlaExploration(SearchRunner):
             searched = self._run_search(
                 limits, threads, report, saved, find_disk if disk else None, None
             )
-        if self.on_actions and searched.stopped_by != "layout":
+        if self.on_actions and searched.stopped_by != StopCause.LAYOUT:
             on_disk = self._serialised
             counts = on_disk.count_actions() if on_disk else tally.finish(self.search)
             machine.stop_naming_actions()
@@ -369,7 +372,7 @@ class TlaExploration(SearchRunner):
         if machine.fallback.error:
             machine.raise_error()
         if machine.heap.words[h.FULL]:
-            searched = replace(searched, stopped_by="memory", exhausted=False)
+            searched = replace(searched, stopped_by=StopCause.MEMORY, exhausted=False)
         machine.heap.words[h.HALT] = 0
         if machine.initial_generated is None and searched.distinct:  # an earlier release saved it
             TlaMemorySearch(machine, self._make_kernel(), Limits()).initial_states()

@@ -9,6 +9,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.kernels.event_fields import CUT
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
@@ -61,7 +62,7 @@ class TlaMemorySearch(MemorySearch):
             fallback.synchronise = outer
             self.split_after = None
 
-    def _resume(self, saved: SavedLevels) -> str | None:
+    def _resume(self, saved: SavedLevels) -> StopCause | None:
         if self._machine.bank is not None:  # the initial predicate has been evaluated again
             self._machine.bank.update(self._machine.saved_registers)
         return super()._resume(saved)
@@ -82,26 +83,30 @@ class TlaMemorySearch(MemorySearch):
     def _last_level(self) -> int:
         return self.partition.depth if self._context.exit_requested else super()._last_level
 
-    def _end_level(self, level: int) -> str | None:
+    def _end_level(self, level: int) -> StopCause | None:
         stopped = super()._end_level(level)
-        if self._context.exit_requested and level >= 0 and stopped in (None, "done", "depth"):
-            return "exit"
+        if (
+            self._context.exit_requested
+            and level >= 0
+            and stopped in (None, StopCause.DONE, StopCause.DEPTH)
+        ):
+            return StopCause.EXIT
         return stopped
 
-    def _halt_reason(self) -> str | None:
+    def _halt_reason(self) -> StopCause | None:
         machine = self._machine
         if machine.fallback.error:
-            return "interrupt"
+            return StopCause.INTERRUPT
         if self._context.exit_requested:
             self._exit_time = self._exit_time or perf_counter() + EXIT_SECONDS
             if perf_counter() > self._exit_time:
-                return "exit"
+                return StopCause.EXIT
         machine.heap.make_room()
         if self._chooses_partitions():
-            return "layout"
+            return StopCause.LAYOUT
         is_full = machine.heap.words[h.FULL] or machine.heap.has_too_many_atoms
         if is_full or self.used_bytes + machine.used_bytes > self.memory:
-            return super()._halt_reason() or "memory"
+            return super()._halt_reason() or StopCause.MEMORY
         return super()._halt_reason()
 
     def _chooses_partitions(self) -> bool:

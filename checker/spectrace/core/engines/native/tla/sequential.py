@@ -16,6 +16,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.kernels.heap import sequential_fields as fields
@@ -112,16 +113,16 @@ class SequentialSearch(TlaMemorySearch):
         self._context.exit_requested &= self.heeds_exit
         self._own[fields.MUST_EXIT] = self._context.exit_requested
 
-    def _start(self) -> str | None:
+    def _start(self) -> StopCause | None:
         with closing(self.run_slices()) as slices:
             while not (stopped := next(slices)):
                 self._report_progress()
-        self._exhausted = stopped == "done"
+        self._exhausted = stopped == StopCause.DONE
         if stopped not in fields.ENDINGS[fields.PREDICATE :]:
-            return stopped
+            return StopCause(stopped)
         state = self._distinct - 1 if stopped == "predicate" else self.partition.source
         self._findings.events.append(SearchEvent(stopped, 0, state, self._depth))
-        return "event"
+        return StopCause.EVENT
 
     def _explore(self, budget: int) -> str | None:
         """Takes about so many steps. Returns what has ended the search, if anything has."""
@@ -136,16 +137,16 @@ class SequentialSearch(TlaMemorySearch):
                 self.edges.append(edges[: size // edges.strides[0]].copy())
                 self.memory -= size
             if self._halt.cell[0]:  # the last results are invalid
-                return self._halt_reason() or "time"
+                return self._halt_reason() or StopCause.TIME
             if status == k.BUDGET_SPENT:
                 return fields.ENDINGS[own[fields.ENDING]] or self._halt_reason()
             if status == k.BUFFER_FULL:
                 SEQUENTIAL.undo_expansion(*self._arguments)
                 part.put(NEED=2 * part.cap)
             if not (part.enlarge() if status == k.BUFFER_FULL else part.grow(part.cap)):
-                return "memory"
+                return StopCause.MEMORY
 
-    def _make_outcome(self, stopped: str | None, stored_bytes: int) -> SearchOutcome:
+    def _make_outcome(self, stopped: StopCause | None, stored_bytes: int) -> SearchOutcome:
         self._context.statistics.queue = self._frontier
         self._ends = np.bincount(self.depths).cumsum().tolist()
         return super()._make_outcome(stopped, stored_bytes)
