@@ -9,7 +9,7 @@ from __future__ import annotations
 import sys
 import warnings
 from collections.abc import Generator, Iterator, Sequence
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, nullcontext
 from importlib.machinery import ModuleSpec, PathFinder
 from itertools import chain
 from pathlib import Path
@@ -118,6 +118,7 @@ class Checker:
         import spectrace
 
         __tracebackhide__ = True
+        options.setdefault("progress", self._show_progress)
         try:
             return _require_pass(spectrace.race(setup, *calls, **self._add_folder(options)))
         except spectrace.Error as error:
@@ -160,6 +161,12 @@ class Checker:
             return api.drive(driver, *args, **self._add_folder(options))
         except Error as error:
             raise error.with_traceback(None) from None  # the frames of spectrace say nothing
+
+    def _show_progress(self, line: str) -> None:
+        """Writes to the terminal, although pytest captures the output of a test."""
+        capture = self._request and self._request.config.pluginmanager.getplugin("capturemanager")
+        with capture.global_and_fixture_disabled() if capture else nullcontext():
+            print(f"\n{line}", end=" ", file=sys.stderr, flush=True)
 
     def _add_folder(self, options: dict[str, Any]) -> dict[str, Any]:
         """Failures are saved in pytest's root folder."""

@@ -74,7 +74,7 @@ def test_every_opcode_that_stores_or_calls_is_classified():
     assert all(name.startswith(("STORE_FAST", "STORE_NAME", "CALL_INTRINSIC")) for name in others)
     for line in ("a.b += 1", "a[0] += 1", "a[:] = a + b", "f(a + 1)", "f(b=a + 1)", "f(*a + b)"):
         assert len(lines._find_uses(compile(line, "", "exec"))) == 1, line
-    assert lines._find_exits(compile("with a:\n b", "", "exec"))
+    assert lines.find_exits(compile("with a:\n b", "", "exec"))
 
 
 @pytest.mark.parametrize(

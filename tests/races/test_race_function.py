@@ -275,8 +275,10 @@ def test_the_responses_of_test_clients_are_compared(tmp_path, framework, begin):
         return {"booked": bool(free)}
 
     post = make_client(framework, book)
-    result = race(reset, post, post, schedules=20, strict=True)
+    intended = ["first_use:framework", "schedules"]  # a request has more than 20 points
+    result = race(reset, post, post, schedules=20, strict=True, not_checked=intended)
     assert result.exit == (14 if begin == "select 1" else 0), result
+    assert "vary between" not in " ".join(entry.remedy for entry in result.not_checked)
     assert not result.failure or result.failure.actual.count("true") == 2
 
 

@@ -44,7 +44,7 @@ def reverse_callbacks(original, task, run, handle):
 @pytest.mark.parametrize(
     ("owner", "name", "bug", "program", "symptom"),
     [
-        (Task, "switch", lambda *_: None, LOST_UPDATE, "never reached"),
+        (Task, "switch", lambda *_, **__: None, LOST_UPDATE, "never reached"),
         (primitives, "_acquire", take_a_held_lock, make_program("sqlite", guard="Lock"), "not acc"),
         (Task, "wait_until", time_out_at_once, make_program("queue", "pool"), "not accepted"),
         (

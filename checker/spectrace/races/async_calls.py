@@ -149,7 +149,8 @@ class AsyncRun(ThreadRun):
         scheduler.loops.futures[call] = True
         self._awaiting[task.number] = call
         # The task that makes a call may have been ready before or after the others.
-        if self.scenario.seed & (GOES_FIRST << position % ORDERED_CALLS):
+        goes_first = bool(self.scenario.seed & (GOES_FIRST << position % ORDERED_CALLS))
+        if len(loop._ready) > 1 and goes_first != self.schedule.toss((task.number, position, 0)):
             loop._ready.rotate()
         task.wait(lambda: call.done() and not call.cancelled() and call.result())
 

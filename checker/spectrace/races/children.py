@@ -1,8 +1,19 @@
 """Switches around child processes, and notices the work that calls send to them.
 
-A child process runs in real time and as one step. So the run is inconclusive if two calls could
-have had one at work at once. A child that is older than the call gets its work through a pipe,
-whatever library manages it: it is a pipe to which the code writes, and from which it does not read.
+The scheduler controls only the threads of this process. Suppose that two calls each run
+`subprocess.run(["./increment"])`. The two programs could lose an update, but here each runs in real
+time and as one step, so the test would pass. To keep that pass from misleading anyone:
+
+- Whenever a child works for a call, the result lists that as not checked.
+- If two calls could have had children at work at once, the verdict is inconclusive. To find out, a
+  thread pauses just before it starts a child. If a second thread gets that far meanwhile, no lock
+  keeps the two apart.
+
+A child that is older than the call, such as the worker of a pool, gets its work through a pipe,
+whatever library manages it. So the same rules apply to a write to a pipe that no thread here reads.
+
+`_patch` at the end lists which function wraps what. A wrapper gets the `Task` of the current
+thread, the original function, and then that function's arguments.
 """
 
 from __future__ import annotations
@@ -36,7 +47,7 @@ from spectrace.races.sockets import (
     note_server,
     wait_for_input,
 )
-from spectrace.races.tasks import MIN_DELAY, Task, uncontrolled
+from spectrace.races.tasks import MIN_DELAY, PROGRAM_WAITS, Task, uncontrolled
 
 CHILD_SECONDS = 1.0
 CALL_DIRECTLY = f"call their code directly; {AS_ONE_STEP}"
@@ -44,20 +55,25 @@ REMEDY = f"races between child processes stay hidden: {CALL_DIRECTLY}"
 
 
 class Children:
-    """Those of one schedule. A pipe is known by its device and inode, which both ends share."""
+    """The child processes and pipes that the code uses in one schedule.
+
+    A pipe is known by its device and inode, which both ends share.
+    """
 
     def __init__(self) -> None:
         self.starting: set[Task] = set()
         """The threads that are paused just before they start a child."""
         self.started: list[tuple[object, subprocess.Popen[Any]]] = []
-        """Each with its call."""
+        """The children that calls have started, each after its call."""
         self.sending: set[Task] = set()
         """The threads that are paused just before they write to a pipe."""
         self.written: dict[object, bool] = {}
         """For each pipe, whether another thread was about to write to one at the same time."""
         self.read: set[object] = set()
+        """The pipes from which a thread has read. These stay within the process."""
 
     def judge_pipes(self, findings: Findings) -> None:
+        """Reports the pipes that have taken work out of this process. The calls have ended."""
         outer = [is_raced for pipe, is_raced in self.written.items() if pipe not in self.read]
         if outer and _has_children():
             _note_child(findings, "pipes")
@@ -66,6 +82,7 @@ class Children:
 
 
 def _has_children() -> bool:
+    """Does this process have a child? It neither waits for one, nor reaps one."""
     try:
         os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOHANG | os.WNOWAIT)
     except ChildProcessError:
@@ -76,6 +93,7 @@ def _has_children() -> bool:
 
 
 def _note_child(findings: Findings, name: str) -> None:
+    """Lists a child process as not checked."""
     reason = "no thread switches between the steps of child processes"
     findings.omit(Unchecked.IO, f"process:{name}", reason, CALL_DIRECTLY)
 
@@ -92,7 +110,7 @@ def identify(file: Any) -> object:
 
 
 def is_pipe(descriptor: int, or_socket: bool = True) -> bool:
-    """multiprocessing uses a socket for a pipe in both directions."""
+    """Is the descriptor a pipe? multiprocessing uses a socket for one in both directions."""
     with suppress(OSError):
         mode = os.fstat(descriptor).st_mode
         return stat.S_ISFIFO(mode) or (or_socket and stat.S_ISSOCK(mode))
@@ -100,11 +118,11 @@ def is_pipe(descriptor: int, or_socket: bool = True) -> bool:
 
 
 def switch_at_pipe(task: Task, descriptor: int, text: str) -> None:
-    """The thread is about to write to it."""
+    """Lets other threads run before a write to a pipe, and notes if one is about to write, too."""
     children, pipe = task.scheduler.children, identify(descriptor)
-    if task.is_in_client or not task.scheduler.has_calls or pipe in (identify(1), identify(2)):
+    if task.is_in_client or not task.scheduler.has_calls:  # declared as one step, or in `setup`
         return
-    if is_unscheduled():
+    if pipe in (identify(1), identify(2)) or is_unscheduled():  # printing and logging
         return
     if peer := _find_peer(descriptor):  # such as a manager of multiprocessing
         note_server(task, peer)
@@ -120,12 +138,13 @@ def switch_at_pipe(task: Task, descriptor: int, text: str) -> None:
 
 
 def note_reading(task: Task, descriptor: int) -> None:
-    """The two ends of a socket differ, so reading one says nothing about the other."""
+    """Notes that a pipe is read here. A socket does not count, as its ends have two inodes."""
     if is_pipe(descriptor, or_socket=False):
         task.scheduler.children.read.add(identify(descriptor))
 
 
 def _find_peer(descriptor: int) -> str:
+    """The address to which a socket is connected. It is empty for a pipe or a pair of sockets."""
     if is_pipe(descriptor, or_socket=False):
         return ""
     with socket.socket(fileno=os.dup(descriptor)) as copy, suppress(OSError):
@@ -140,13 +159,14 @@ def _send(task: Task, original: Callable[..., Any], pipe: Any, /, *args: Any, **
 
 
 def _put(task: Task, original: Callable[..., Any], queue: Any, /, *args: Any, **kwargs: Any) -> Any:
-    """The queue writes under a lock or in one thread, so its writes alone never look raced."""
+    """Switches before `put`. The queue itself writes under a lock, so its writes never overlap."""
     if not queue._writer.closed:
         switch_at_pipe(task, queue._writer.fileno(), "put (multiprocessing)")
     return original(queue, *args, **kwargs)
 
 
 def _receive(task: Task, original: Any, pipe: Any, /, *args: Any, **kwargs: Any) -> Any:
+    """Lets other threads run until a connection of multiprocessing has a message."""
     receive = partial(original, pipe, *args, **kwargs)
     note_reading(task, pipe.fileno())
     if not CALL.get(None) or task.is_in_client:
@@ -160,12 +180,14 @@ def _receive(task: Task, original: Any, pipe: Any, /, *args: Any, **kwargs: Any)
 
 
 def _switch_at_child(task: Task, command: object) -> None:
+    """Lets other threads run before a child gets work, and notes if another call has one, too."""
     children, findings, call = task.scheduler.children, task.scheduler.findings, CALL.get(None)
     if task.is_in_client:
         return
-    words = (
-        command if isinstance(command, list | tuple) else [getattr(command, "__name__", command)]
-    )
+    if isinstance(command, list | tuple):
+        words = command
+    else:
+        words = [getattr(command, "__name__", command)]
     text = textwrap.shorten(" ".join(map(str, words)), 80)
     if task.scheduler.has_calls:
         _note_child(findings, os.path.basename(text.partition(" ")[0]))
@@ -186,6 +208,7 @@ def _call_system(task: Task, original: Callable[..., Any], /, *args: Any, **kwar
 
 
 def _start_child(task: Task, original: Any, owner: Any, /, *args: Any, **kwargs: Any) -> Any:
+    """Starts a process, or runs a job of a `ProcessPoolExecutor` to its end."""
     _switch_at_child(task, next(iter(args), kwargs.get("args", type(owner))))
     with uncontrolled():
         result = original(owner, *args, **kwargs)
@@ -199,12 +222,14 @@ def _start_child(task: Task, original: Any, owner: Any, /, *args: Any, **kwargs:
     return result
 
 
+@PROGRAM_WAITS.include
 def _await_child(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    """Waits for a child in real time. No other thread runs meanwhile, so the schedule repeats."""
     return task.switch_after(partial(uncontrolled()(original), *args, **kwargs))
 
 
 def _poll_child(task: Task, original: Callable[..., Any], child: Any) -> Any:
-    """The sleeps between two polls are skipped, so the child gets its real time here."""
+    """Gives a polled child some real time, since the sleeps between two polls are skipped."""
     with uncontrolled():
         with suppress(subprocess.TimeoutExpired):
             child.wait(CHILD_SECONDS if task.scheduler.now else 0)
@@ -212,12 +237,13 @@ def _poll_child(task: Task, original: Callable[..., Any], child: Any) -> Any:
 
 
 def _manage_pool(task: Task, original: Any, pool: Any, /, *args: Any, **kwargs: Any) -> Any:
-    """The threads of a pool of processes are never scheduled."""
+    """Creates or ends a pool of processes, whose helper threads stay outside the scheduler."""
     if isinstance(pool, ThreadPool):
         return original(pool, *args, **kwargs)
     return _await_child(task, original, pool, *args, **kwargs)
 
 
+@PROGRAM_WAITS.include
 def _submit_to_pool(task: Task, original: Any, pool: Any, /, *args: Any, **kwargs: Any) -> Any:
     """Returns when the job is done, so that no scheduled thread waits for those of the pool."""
     if isinstance(pool, ThreadPool):
@@ -238,9 +264,8 @@ SYSTEM_FUNCTIONS: list[Patch] = [(os, "system fork forkpty posix_spawn posix_spa
 
 def _patch() -> ExitStack:
     require_members(Pool, "_map_async")
-    require_members(
-        Connection, "_send_bytes", "_recv_bytes"
-    )  # the public ones may be bound already
+    # The code may have bound the public `send` and `recv` before the run.
+    require_members(Connection, "_send_bytes", "_recv_bytes")
     wrappers: list[Patch] = [
         (subprocess.Popen, "__init__", _start_child),
         (subprocess.Popen, "wait communicate", _await_child),

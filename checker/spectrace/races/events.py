@@ -51,6 +51,7 @@ AWAITED_AT: ContextVar[Origin] = ContextVar("awaited_at", default=())
 """The line of async code for which a thread works."""
 HIDDEN = -1  # in place of a caller, for events that no report shows
 
+# A report shows the line that has called these, not their own. Threads switch in them, too.
 FRAMEWORKS = {
     *("django", "asgiref", "flask", "werkzeug", "fastapi", "starlette", "anyio", "uvicorn"),
     *("httpx", "httpx2", "httpcore", "requests", "urllib3", "sqlalchemy", "flask_sqlalchemy"),
@@ -80,7 +81,7 @@ make_place = cache(Place)  # each switch needs one, and to look it up is faster 
 
 
 def find_origin(innermost: FrameType | None) -> Origin:
-    """The innermost frames of the user's project, or else one of an installed application."""
+    """The innermost frames of the user's project, and then the innermost one of a library."""
     own: Origin = ()
     installed: Origin = ()
     for frame in _walk_outwards(innermost):
@@ -94,7 +95,7 @@ def find_origin(innermost: FrameType | None) -> Origin:
             installed = installed or (Frame(code.co_filename, frame.f_lineno, code.co_name),)
         elif frame.f_globals.get("__name__") in BOUNDARIES:
             break
-    return own or AWAITED_AT.get() or installed
+    return (own or AWAITED_AT.get()) + installed
 
 
 def _walk_outwards(frame: FrameType | None) -> Iterator[FrameType]:
@@ -117,6 +118,12 @@ def classify_file(file: str) -> str:
         if found:
             return "framework" if inside.partition(os.sep)[0] in FRAMEWORKS else "installed"
     return "framework" if file.startswith(STANDARD_FOLDER) else "project"
+
+
+@cache
+def is_standard(file: str) -> bool:
+    """Is it a file of the standard library?"""
+    return file.startswith((STANDARD_FOLDER, "<frozen")) and "-packages" not in file
 
 
 @cache

@@ -47,7 +47,7 @@ class Findings:
         self.parked: list[Task] = []
         """The lasting threads that have had no work in this schedule."""
         self.loops: set[Any] = set()
-        """Those that are older than the run."""
+        """The event loops that are older than the run."""
         self.limits: dict[str, str] = {}
         """Why the run is inconclusive: for each remedy, the first reason."""
         self.not_checked: dict[tuple[Unchecked, str], NotChecked] = {}
@@ -65,9 +65,13 @@ class Findings:
         self.inspected: set[CodeType] = set()
         """The functions in which the profiler has looked for native objects."""
         self.modules: set[str] = set()
-        """Those of the project of which a call has run a function."""
-        self.libraries: set[str] = set()
-        """The same for installed ones apart from frameworks, and for standard containers."""
+        """The modules of the project of which a call has run a function."""
+        self.sees_all_accesses = False
+        """Are the accesses of all Python code traced?"""
+        self.awaits_delayed_work = False
+        """Does the work that calls leave behind have to run within `patience`, or be listed?"""
+        self.tries_locks = False
+        """Does the code ask whether a lock is held, or give up waiting for one?"""
         self.server_clock: str | None = None
         """A statement that depends on a server's clock."""
         self.has_server_timeout = False
@@ -78,7 +82,8 @@ class Findings:
         if not package or package in self._traced:
             return False
         call = CALL.get(None)
-        return package in RELAYS or bool(call and call.has_request and package in BELOW_REQUESTS)
+        is_below_request = call and call.has_request and not self.sees_all_accesses
+        return package in RELAYS or bool(is_below_request and package in BELOW_REQUESTS)
 
     def add_limit(self, reason: str, remedy: str) -> None:
         if call := CALL.get(None):
@@ -108,7 +113,7 @@ class Findings:
         return True
 
     def note_shared_memory(self) -> None:
-        if local.task and local.task.is_under_test and not self._traced:
+        if local.task and local.task.is_under_test and not (self._traced or self.sees_all_accesses):
             remedy = "name the modules that use it in `switch_in`"
             self.add_limit("uses `mmap`, whose reads and writes are no switch", remedy)
 

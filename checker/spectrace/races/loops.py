@@ -34,7 +34,15 @@ from spectrace.races.events import CALL, OWN_PACKAGE, find_package
 from spectrace.races.patching import Patch, require_members, wrapping_all
 from spectrace.races.schedules import Kind, Place
 from spectrace.races.sockets import await_answer, is_readable
-from spectrace.races.tasks import MAIN, MAX_STOPS, Scheduler, Stuck, Task, uncontrolled
+from spectrace.races.tasks import (
+    MAIN,
+    MAX_STOPS,
+    PROGRAM_WAITS,
+    Scheduler,
+    Stuck,
+    Task,
+    uncontrolled,
+)
 
 TICK = 1e-7  # between two timers, so that equal delays end in the order in which they began
 BUSY_TURNS = 50  # after which a loop that never rests looks for answers
@@ -76,6 +84,12 @@ class Loops:
         self.blocking_steps: dict[Task, int] = {}
         """For each thread that runs a loop, those of its current callback."""
         self.blocking: set[str] = set()
+
+    def has_delayed_work(self) -> bool:
+        """Does a task or a callback that a call has started still wait for its time?"""
+        loops = {future.get_loop() for future in self.futures}
+        timers = [timer for loop in loops for timer in loop._scheduled if not timer.cancelled()]
+        return any(CALL in timer._context for timer in timers)
 
     def note_blocking_step(self, task: Task, statement: str) -> None:
         if task not in self.blocking_steps or statement in IMPLIED_ENDS:
@@ -130,15 +144,17 @@ class Loops:
         due, delay = self.timers.get(id(timer), (timer.when() - self.epoch, scheduler.patience))
         sleeps = [each for each in loop._scheduled if _is_delay(each)]
         is_short = delay < scheduler.patience and task.can_switch()
+        serves_call = any(CALL in each._context for each in sleeps)
+        is_awaited = scheduler.has_calls or (serves_call and scheduler.findings.awaits_delayed_work)
         return scheduler.add_event(
             task,
             ring,
             ready=bool,
             due=due,
             is_deadline=CALL in timer._context and not (is_short or timer in sleeps),
-            is_sleeping=bool(sleeps) and (scheduler.has_calls or not scheduler.is_settling),
+            is_sleeping=bool(sleeps) and (is_awaited or not scheduler.is_settling),
             is_impatient=(is_short or timer in sleeps) and scheduler.has_calls,
-            serves_call=any(CALL in each._context for each in sleeps),
+            serves_call=serves_call,
         )
 
 
@@ -220,6 +236,7 @@ class Aside:
                 self._members = {name: members[name] for name in self._members}
                 members.update(usual)
 
+    @PROGRAM_WAITS.include
     def run_until(self, is_done: Callable[[], bool], seconds: float | None) -> bool:
         loop = self.loop
         if is_done() or loop.is_closed():
@@ -286,6 +303,7 @@ def find_await(owner: Any) -> Place | None:
 
 def _run_callback(task: Task, original: Callable[..., Any], handle: Any) -> None:
     task.scheduler.loops.blocking_steps[task] = 0
+    task.scheduler.order(id(handle._loop), task)
     if (incarnation := handle._context.get(INCARNATION)) and incarnation.killed:
         return
     if (owner := _get_owner(handle)) and (place := find_await(owner)):
@@ -310,6 +328,7 @@ def _post(task: Task, original: Any, loop: Any, /, *args: Any, **kwargs: Any) ->
         adopt(task, [loop._thread_id], loop._write_to_self)
         task.scheduler.findings.loops.add(loop)
         shift_timers(loop, SKIPPED.monotonic)
+    task.scheduler.order(task, id(loop))
     return original(loop, *args, **kwargs)
 
 

@@ -37,11 +37,6 @@ NATIVE_CLIENTS = {
     *("duckdb", "lmdb", "pycurl", "_pylibmc", "cimpl", "pysqlite3", "sqlcipher3", "_gdbm", "_dbm"),
 }
 CYTHON_CLIENTS = {"grpc", "zmq", "oracledb"}  # the profiler sees the Python around them
-# The parts of the standard library that hold a program's state in Python, without a lock.
-STANDARD_CONTAINERS = {
-    *("collections", "collections.abc", "functools", "weakref", "_weakrefset"),
-    *("shelve", "dbm.dumb", "configparser"),
-}
 
 
 def start_profiling(findings: Findings) -> None:
@@ -61,17 +56,11 @@ def _profile(findings: Findings, frame: FrameType, event: str, function: Any) ->
     elif local.task is None or not local.task.is_under_test:
         return
     elif event == "c_call":
-        if name := _find_extension(function.__module__ or type(function.__self__).__module__):
+        if name := find_extension(function.__module__ or type(function.__self__).__module__):
             _note_call(findings, frame, name)
     elif event == "call":
         if (package := find_package(frame.f_code.co_filename)) in CYTHON_CLIENTS:
             _note_call(findings, frame, package)
-        module, caller = frame.f_globals.get("__name__"), frame.f_back or frame
-        if (
-            module in STANDARD_CONTAINERS
-            and classify_file(caller.f_code.co_filename) != "framework"
-        ):
-            findings.libraries.add(str(module))
     elif event == "return" and frame.f_code not in findings.inspected:
         findings.inspected.add(frame.f_code)
         _inspect(findings, frame)
@@ -101,14 +90,13 @@ def _inspect(findings: Findings, frame: FrameType) -> None:
     origin = classify_file(code.co_filename)
     if origin == "framework":
         return
-    if not issubclass(type(frame.f_locals.get("self")), Driver):
-        modules = findings.modules if origin == "project" else findings.libraries
-        modules.add(str(frame.f_globals.get("__name__")))
+    if origin == "project" and not issubclass(type(frame.f_locals.get("self")), Driver):
+        findings.modules.add(str(frame.f_globals.get("__name__")))
     for value in _list_named(frame):
         if type(value) is mmap.mmap:
             if not value.closed and not memoryview(value).readonly:
                 findings.note_shared_memory()
-        elif (name := _find_extension(_find_module(value))) and not _is_below_orm(frame):
+        elif (name := find_extension(_find_module(value))) and not _is_below_orm(frame):
             _note_use(findings, frame, name)
 
 
@@ -137,7 +125,7 @@ def _is_below_orm(frame: FrameType | None) -> bool:
 
 
 @cache
-def _find_extension(module: str) -> str | None:
+def find_extension(module: str) -> str | None:
     package = module.partition(".")[0]
     if package in NATIVE_CLIENTS | FOREIGN_INTERFACES:
         return package

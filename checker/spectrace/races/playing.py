@@ -21,6 +21,7 @@ from spectrace.drivers.values import snapshot
 from spectrace.races.events import CALL, CallContext
 from spectrace.races.findings import Limit
 from spectrace.races.judge import Call, OrderJudge
+from spectrace.races.memory.conflicts import Recording
 from spectrace.races.responses import ends_with_response
 from spectrace.races.scenarios import Scenario
 from spectrace.races.schedules import Event, Kind, Schedule
@@ -50,6 +51,7 @@ class Run(ABC):
         """Has work been done outside the event loop of async actions?"""
         self.has_parallel_jobs = False
         """Would threads of an event loop's executor have run at once?"""
+        self.recording: Recording | None = None
         self.limit: Limit | None = None
         self.stopped: list[str] = []
         """The names of the code's threads and tasks that were stopped at the end."""

@@ -29,14 +29,15 @@ from spectrace.races.patching import (
     require_members,
     wrapping_builtin,
 )
-from spectrace.races.schedules import Place
+from spectrace.races.schedules import Need, Place
 from spectrace.races.tasks import Released, Stop, Task, local, uncontrolled
 
 RLock: Any = type(threading.RLock())
 LIBRARY = {"threading", "queue", "concurrent.futures._base", "concurrent.futures.thread"}
 INNER = {*LIBRARY, __name__, wrapping.__module__, wrapping_builtin.__module__}
+IMPORT_MODULES = ("importlib._bootstrap", "_frozen_importlib")
 # A switch at their locks shows nothing, or would happen only in the first schedule.
-QUIET_MODULES = ("logging", "importlib._bootstrap", "_frozen_importlib", "functools", "tempfile")
+QUIET_MODULES = ("logging", "functools", "tempfile", *IMPORT_MODULES)
 QUIET_FUNCTIONS = ("wait", "notify", "_is_owned", "_release_save", "_acquire_restore")
 LOCKED = ("locked",) if hasattr(RLock, "locked") else ()  # new in Python 3.14
 BOUND_BY_CONDITION = ("acquire", "release", *LOCKED, "_release_save", "_acquire_restore")
@@ -70,6 +71,8 @@ def _may_switch() -> bool:
     module = frame.f_globals.get("__name__")
     if module in LIBRARY:
         return frame.f_code.co_name not in QUIET_FUNCTIONS
+    if local.task and local.task.scheduler.findings.sees_all_accesses:
+        return module not in IMPORT_MODULES  # a lock stands for the accesses that it guards
     return module not in QUIET_MODULES
 
 
@@ -91,6 +94,8 @@ def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: f
     acquire = _ORIGINALS[RLock if isinstance(lock, RLock) else type(lock)]["acquire"]
     if timeout != -1 and (timeout < 0 or not blocking):
         return bool(acquire(lock, blocking, timeout))  # raises ValueError
+    if (timeout >= 0 or not blocking) and _is_used_directly():
+        task.scheduler.findings.tries_locks = True
     if _may_switch():
         task.switch(*find_site("acquire"))
     while not acquire(lock, False):
@@ -104,23 +109,28 @@ def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: f
             task.switch(None, place)
         return False
     task.scheduler.held[lock] = task
+    task.scheduler.order(lock, task)
     task.acquired_at = task.points
     return True
 
 
 def _release(task: Task, original: Callable[..., Any], lock: Any, *exception: object) -> None:
     text, place = find_site("release") if _may_switch() else ("", None)
+    is_holder = task.scheduler.held.get(lock) is task
     try:
         # Others must get to see it held, since they may only try it. Nobody tries that of a queue.
-        if place and task.acquired_at == task.points and _is_used_directly():
-            task.switch(None, place)
+        is_unseen = task.acquired_at == task.points or task.scheduler.findings.sees_all_accesses
+        if place and is_unseen and _is_used_directly():
+            task.switch(None, place, need=Need.IF_LOCKS_ARE_TRIED)
     finally:
+        task.scheduler.order(task, lock)
         adopt_waiter(task, lock, partial(original, lock, *exception))
         if not (isinstance(lock, RLock) and lock._is_owned()):
             task.scheduler.held.pop(lock, None)
     if place:
         task.note(text, place)
-        task.switch(None, place)
+        # A release that is a signal, or that others may try for, is a step of its own.
+        task.switch(None, place, need=Need.IF_LOCKS_ARE_TRIED if is_holder else Need.ALWAYS)
 
 
 def _acquire_restore(task: Task, original: Callable[..., Any], lock: Any, state: object) -> None:
@@ -128,6 +138,8 @@ def _acquire_restore(task: Task, original: Callable[..., Any], lock: Any, state:
         text, place = find_site("acquire")
         task.wait_until(partial(_is_free, lock), text, None, place)
     original(lock, state)
+    task.scheduler.held[lock] = task
+    task.scheduler.order(lock, task)
 
 
 class _LockMethod:
@@ -179,17 +191,24 @@ def _get(
     while block and timeout != 0 and not _count_items(items):
         if not task.wait_until(partial(_count_items, items), text, timeout, place):
             break
+    task.scheduler.order(items, task)
     return task.switch_after(partial(original, items, False), place)
 
 
 def _put(task: Task, original: Callable[..., Any], items: Any, *args: Any, **kwargs: Any) -> None:
     put = partial(adopt_waiter, task, items, partial(original, items, *args, **kwargs))
+    task.scheduler.order(task, items)
     task.switch_around(put, *find_site(original.__qualname__))
 
 
 def _use(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
     text, place = find_site(original.__qualname__)
     return task.switch_around(partial(original, *args, **kwargs), text, place)
+
+
+def _ask_lock(task: Task, original: Callable[..., Any], lock: Any) -> Any:
+    task.scheduler.findings.tries_locks = True
+    return _use(task, original, lock)
 
 
 def _is_set(original: Callable[..., Any], event: threading.Event) -> Any:
@@ -208,6 +227,7 @@ def _start(original: Callable[..., Any], thread: threading.Thread) -> None:
         return
     text, place = find_site("Thread.start")
     started = task.scheduler.start(thread)
+    task.scheduler.order(task, started)
     started.is_relaying = task.scheduler.findings.is_relay(place)
     starter = sys._getframe(2).f_globals.get("__name__")
     started.is_lasting = starter in LASTING_WORKERS
@@ -241,6 +261,7 @@ def _join(original: Callable[..., Any], thread: Any, timeout: float | None = Non
     with suppress(Released):
         if not (is_over or task.wait_until(has_ended, text, timeout, place)):
             return
+    task.scheduler.order(other, task)
     with uncontrolled():
         original(thread)
 
@@ -327,8 +348,8 @@ def _patch() -> ExitStack:
         (queue.SimpleQueue, ("get",), _get),
         (queue.SimpleQueue, ("put", "put_nowait"), _put),
         (queue.SimpleQueue, ("get_nowait", "empty", "qsize"), _use),
-        (_thread.LockType, ("locked", "locked_lock"), _use),
-        (RLock, LOCKED, _use),
+        (_thread.LockType, ("locked", "locked_lock"), _ask_lock),
+        (RLock, LOCKED, _ask_lock),
         (_thread, ("start_new_thread",), start_raw_thread),
     ]
     functions: list[tuple[object, str, Callable[..., Any]]] = [

@@ -24,6 +24,7 @@ MIN_LANE_WIDTH = 30
 MAX_STRETCH = 16  # lines of one thread in a row; of more, the middle is left out
 MAX_LINES = 400
 COLUMNS = re.compile(r'(?<=SELECT )(?:[\w".]+(?: AS [\w"]+)?, )+[\w".]+(?: AS [\w"]+)?(?= FROM )')
+GAP = re.compile(r"… ([\d,]+) more")
 MAX_COLUMNS_WIDTH = 40
 LANE_KINDS = {Kind.CALL: "call", Kind.END: "end"}
 TABLE_PREFIX = re.compile(r'"\w+"\.(?=")')
@@ -43,12 +44,24 @@ def describe_events(events: Sequence[Event]) -> list[LaneEntry]:
     entries = []
     events = [event for event in events if event.thread != HIDDEN and not _is_chore(event)]
     for number, stretch in groupby(_fold_libraries(events), key=lambda event: event.thread):
-        is_caller = number < FIRST_BACKGROUND
-        thread = f"thread {number}" if is_caller else f"background {number - FIRST_BACKGROUND + 1}"
+        thread = name_lane(number)
         for series, group in groupby(_merge(list(stretch)), key=_find_series):
             own = [_make_entry(thread, event) for event in group]
             entries += _abridge(own, MAX_STRETCH) if series else own
     return _abridge(entries, MAX_LINES)
+
+
+def name_lane(number: int) -> str:
+    if number < FIRST_BACKGROUND:
+        return f"thread {number}"
+    return f"background {number - FIRST_BACKGROUND + 1}"
+
+
+def find_source(file: str) -> str:
+    """The code of some standard modules does not name its file."""
+    if file.startswith("<frozen "):
+        return getattr(sys.modules.get(file.removeprefix("<frozen ")[:-1]), "__file__", file)
+    return file
 
 
 def choose_frames(events: Sequence[Event]) -> Callable[[str], bool]:
@@ -105,7 +118,9 @@ def _abridge(entries: list[LaneEntry], most: int) -> list[LaneEntry]:
     if len(entries) <= most + 1:
         return entries
     half = most // 2
-    gap = LaneEntry(entries[half].thread, "step", f"… {len(entries) - most:,} more")
+    gaps = [GAP.fullmatch(entry.text) for entry in entries[half:-half]]
+    count = sum(int(gap[1].replace(",", "")) if gap else 1 for gap in gaps)
+    gap = LaneEntry(entries[half].thread, "step", f"… {count:,} more")
     return [*entries[:half], gap, *entries[-half:]]
 
 
@@ -119,9 +134,7 @@ def _make_entry(thread: str, event: Event) -> LaneEntry:
         if len(frames) > 4:
             frames[2:-1] = ["…"]
         return LaneEntry(thread, kind, text, " → ".join(frames) or None)
-    file, line = event.place
-    if file.startswith("<frozen "):  # a standard module, whose code does not name its file
-        file = getattr(sys.modules.get(file.removeprefix("<frozen ")[:-1]), "__file__", file)
+    file, line = find_source(event.place.file), event.place.line
     source = f"{os.path.basename(file)}:{line}  {linecache.getline(file, line).strip()}"
     return LaneEntry(thread, kind, f"{source}  ({text})" if text else source)
 
@@ -161,6 +174,23 @@ def format_lanes(entries: Sequence[LaneEntry]) -> list[str]:
         for line in textwrap.TextWrapper(width - 3, indent, f"{indent}  ").wrap(text):
             rows.append([line if lane == thread else "" for lane in lanes])
     return [" │ ".join(cell.ljust(width - 3) for cell in row).rstrip() for row in rows]
+
+
+def fit_lanes(entries: Sequence[LaneEntry], height: int) -> list[str]:
+    """The lanes in at most `height` lines. What is next to a switch is left out last."""
+    stretches = [list(group) for _, group in groupby(entries, key=lambda entry: entry.thread)]
+    lines = format_lanes(entries)
+    for most in range(MAX_STRETCH, 0, -2):
+        if len(lines) > height:
+            lines = format_lanes([entry for each in stretches for entry in _abridge(each, most)])
+    return cut_middle(lines, height)
+
+
+def cut_middle(lines: list[str], height: int) -> list[str]:
+    if len(lines) <= height:
+        return lines
+    half = (height - 1) // 2
+    return [*lines[:half], f"… {len(lines) - 2 * half:,} more lines", *lines[-half:]]
 
 
 def _list_lanes(entries: Sequence[LaneEntry]) -> list[str]:
@@ -212,7 +242,7 @@ class ConcurrentResult(DriveResult):
             if not self.observes_start:
                 yield "in this schedule, `observe` does not run before the first call"
         else:
-            yield f"calls overlapped in {self.overlapping:,} of them; they are a random sample"
+            yield from self._describe_extent()
             yield f"compared: {', '.join(self._list_compared()) or 'no variable and no result'}"
             for kind, places in self.switched_at.items():
                 yield f"switches at {kind}: {', '.join(places)}"
@@ -230,6 +260,9 @@ class ConcurrentResult(DriveResult):
         if self.stopped_by:
             cost.append(f"stopped by {STOPS[self.stopped_by]}")
         yield ", ".join([*cost, format_seconds(sum(self.seconds.values()))])
+
+    def _describe_extent(self) -> Iterator[str]:
+        yield f"calls overlapped in {self.overlapping:,} of them; they are a random sample"
 
     def _format(self, verbose: bool) -> list[str]:
         lines = super()._format(verbose)

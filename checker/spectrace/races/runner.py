@@ -16,8 +16,9 @@ from spectrace.drivers.graph import Plan
 from spectrace.drivers.judging import add_evidence
 from spectrace.drivers.player import Player
 from spectrace.drivers.result import DriveResult, Failure, describe_failure
-from spectrace.drivers.runner import SHRINK_SECONDS, DriveOptions, Stopwatch, stopping_at_interrupt
+from spectrace.drivers.runner import DriveOptions, Stopwatch, stopping_at_interrupt
 from spectrace.drivers.saved import FailureStore, SavedSchedule
+from spectrace.races.async_calls import IN_THREADS
 from spectrace.races.findings import SwitchSite, list_sites
 from spectrace.races.harness import confirm_failure
 from spectrace.races.playing import Run
@@ -79,6 +80,7 @@ class ConcurrentRunner:
         result = self.result
         with self.searcher.patching():
             failure = None
+            self._prepare()
             with stopping_at_interrupt(result):
                 failure = self._find_failure(store)
             self._stopwatch.end_phase("search")
@@ -95,9 +97,12 @@ class ConcurrentRunner:
             result.warnings += store.warnings
         return result
 
+    def _prepare(self) -> None:
+        """Does what has to precede the first schedule, once the patches are in place."""
+
     def _find_failure(self, store: FailureStore | None) -> Run | None:
         result = self.result
-        for phase, runs in (("saved", self._play_saved(store)), ("schedules", self._play_random())):
+        for phase, runs in (("saved", self._play_saved(store)), ("schedules", self._play_new())):
             for run in runs:
                 if run.error is not None:
                     run = confirm_failure(self.searcher, run)
@@ -131,8 +136,10 @@ class ConcurrentRunner:
                 # An edit of the code moves the points at which threads switch.
                 yield from self.searcher.play_random(scenario, random.Random(0), RANDOM_SCHEDULES)
 
-    def _play_random(self) -> Iterator[Run]:
-        remaining = self._schedules
+    def _play_new(self) -> Iterator[Run]:
+        return self._play_random(self._schedules)
+
+    def _play_random(self, remaining: int) -> Iterator[Run]:
         fruitless = 0
         scenarios = self.searcher.scenarios
         with_requests = 0  # scenarios so far; they are slow, so a run can afford only a few
@@ -141,6 +148,8 @@ class ConcurrentRunner:
                 self.graph.forget_steps()
             draw = scenarios.draw_competing if with_requests % 2 else scenarios.draw
             scenario = draw(self._rng, self.options.depth)
+            if scenario and self.searcher.findings.blocking and not self._has_threads:
+                scenario = replace(scenario, seed=scenario.seed | IN_THREADS)  # at least once
             fruitless = 0 if scenario else fruitless + 1
             count = min(remaining, SCHEDULES_PER_SCENARIO)
             for run in self.searcher.play_random(scenario, self._rng, count) if scenario else ():
@@ -194,7 +203,7 @@ class ConcurrentRunner:
         _save(failure, store)
         if not self.options.shrink or failure.is_hanging:
             return failure
-        seconds = min(SHRINK_SECONDS, self.options.time_limit or math.inf)
+        seconds = self.options.time_limit or math.inf
         shrinker = ScheduleShrinker(self.searcher, failure, seconds)
         try:
             if shrinker.is_repeatable():
@@ -269,10 +278,12 @@ class ConcurrentRunner:
         if unknown := [name for name in unused if name not in sys.modules]:
             text = f"{result.driver}: `switch_in` has `{unknown[0]}`, which is no imported module"
             raise DriverError(text, "write its name as in `import`")
-        if not result.overlapping:
+        # If all accesses are seen, calls that need no switch are known to be atomic.
+        is_all_seen = findings.sees_all_accesses and self._has_threads
+        if not (result.overlapping or is_all_seen):
             raise self._describe_no_overlap()
         self._judge_comparisons()
-        if all(site.is_unrelated for site in self._sites):
+        if not is_all_seen and all(site.is_unrelated for site in self._sites):
             reason = "threads have switched only at the locks of libraries"
             remedy = "if those are not what you test, name your modules in `switch_in`"
             self._omit(Unchecked.SWITCH, "own_code", reason, remedy)
@@ -287,7 +298,7 @@ class ConcurrentRunner:
                 "`blocking`; if callers never compete for the guard, in `preconditions`. If the "
                 "code refuses such a call, let the spec say so, with `if` or a `result`"
             )
-        result.warnings += self.player.runtime.background.warnings.values()
+        result.add_not_checked(*self.player.runtime.background.list_doubts())
         for name in unused:
             reason = f"`switch_in` has `{name}`, but no call has run a line of it"
             remedy = "name the modules that the calls run"
@@ -303,13 +314,13 @@ class ConcurrentRunner:
         subjects = ["lines"] if self.result.lacks_lines else []
         if (tracer := self.searcher.tracer) and self._has_threads:
             modules = sorted(self.searcher.findings.modules)
-            subjects = [f"lines:{name}" for name in modules if not tracer.list_matches(name)]
+            subjects = [f"lines:{name}" for name in modules if not tracer.is_traced(name)]
         reason, remedy = "no switches at lines", "`switch_in` names the modules for that"
         return [NotChecked(Unchecked.SWITCH, subject, reason, remedy) for subject in subjects]
 
     def _judge_jobs(self) -> None:
         is_seen = any(x.kind is not Kind.AWAIT and not x.is_unrelated for x in self._sites)
-        if self._has_parallel_jobs and not is_seen:
+        if self._has_parallel_jobs and not (is_seen or self.searcher.findings.sees_all_accesses):
             reason = "hands jobs to several threads, but no job has reached a switch"
             self.searcher.findings.add_limit(reason, "name the modules of the jobs in `switch_in`")
 

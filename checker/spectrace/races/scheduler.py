@@ -41,7 +41,7 @@ from spectrace.races.findings import Findings, Limit
 from spectrace.races.loops import Loops
 from spectrace.races.native_code import start_profiling, stop_profiling
 from spectrace.races.native_writes import begin_counting, end_counting
-from spectrace.races.schedules import MAX_POINTS, Schedule
+from spectrace.races.schedules import MAX_POINTS, Need, Schedule
 from spectrace.races.sockets import Sockets
 from spectrace.races.tasks import (
     FIRST_BACKGROUND,
@@ -102,19 +102,21 @@ class Scheduler:
         """The exceptions of threads, callbacks and finalizers."""
         self.allowed_errors: tuple[type[BaseException], ...] = ()
         self.jobs: dict[Future[Any], None] = {}
-        """Those of executors whose outcome nobody has read."""
+        """The jobs of executors whose outcome nobody has read."""
         self.held: dict[Any, Task] = {}
         """The locks that were taken, with their holders."""
         self.system_locks: set[object] = set()
-        """Those of the operating system that were taken."""
+        """The locks of the operating system that were taken."""
         self.database_waits: dict[Any, dict[int, set[int]]] = {}
         """For each client of PostgreSQL, what its backends were last seen to wait for."""
         self.children = Children()
         self.counts_writes = False
         self.excuse: Limit | None = None
-        """It applies if the schedule fails."""
+        """Why a failure of this schedule would prove nothing."""
         self.tracer: Any = None
-        """The `LineTracer`, if the driver names modules."""
+        """The `Tracer`, if threads also switch in plain Python code."""
+        self.recording: Any = None
+        """The `Recording` of this schedule's accesses, if it has one."""
         self.has_calls = False
         """Is there a call that has not ended?"""
         self.alone: Task | None = None
@@ -154,12 +156,26 @@ class Scheduler:
         for task in self.tasks.values():
             task.sleeps = 0
 
+    def note_work(self) -> None:
+        """Tells the watchdog that the running thread does not hang, but is slowed by tracing."""
+        self._watchdog.call += 1
+
+    def refund_point(self) -> None:
+        """Keeps the next point from counting towards `MAX_POINTS`."""
+        self._points -= 1
+
+    def order(self, source: object, target: object) -> None:
+        """Notes that a thread hands something over, through a lock or a queue, or directly."""
+        if self.recording:
+            self.recording.order(source, target)
+
     # threads and events
 
     def add(self, task: Task) -> Task:
         """Numbers a thread of the code when it first has work, whether it is new or reused."""
         self.alone = None
         task.number, task.points, task.successor = next(self._numbers), 0, None
+        task.visits.clear()
         self.tasks[task.number] = task
         return task
 
@@ -298,7 +314,9 @@ class Scheduler:
     def _pick(self, last: Task) -> Task | None:
         self._watchdog.call += 1
         self._points += 1
-        last.points += 1
+        visit, need = last.visit, last.need
+        last.visit, last.need, last.has_stepped = 0, Need.ALWAYS, True
+        last.points += not visit
         if self._points > MAX_POINTS:
             self.is_spinning = True
             return None
@@ -315,7 +333,7 @@ class Scheduler:
         # something outside is awaited, whose answer could have come first.
         sleeping = []
         if first and first.is_impatient and first.number not in ready and not self._find_outside():
-            if first.is_sleeping and self._points % SPIN_POINTS == 0:
+            if first.is_sleeping and self._points and self._points % SPIN_POINTS == 0:
                 return first
             if _get_due(first) <= self._progress_at + self.patience:
                 sleeping.append(first.number)
@@ -328,8 +346,13 @@ class Scheduler:
         current, is_inside = last.number, last.is_inside
         if last.is_relaying and current not in ready and last.successor in ready:
             current, is_inside, last.successor = last.successor, True, None
-        point = (last.number, last.call, last.points)
-        return self.tasks[self.schedule.choose(point, current, ready, sleeping, is_inside)]
+        point = (last.number, last.call, visit or last.points)
+        if sleeping:  # to let time pass here is not the same as at a neighbouring point
+            need = Need.ALWAYS
+        choose = self.schedule.choose
+        return self.tasks[
+            choose(point, current, ready, sleeping, is_inside, need, last.is_spinning)
+        ]
 
     def _list_ready(self) -> tuple[list[int], list[Task]]:
         """The numbers of the tasks that can go on, and the tasks whose waits can time out."""
@@ -337,7 +360,10 @@ class Scheduler:
         for task in parked[:]:
             if task.is_done or task.is_stopped:
                 continue
-            if task.due is not None or task.errand or task.ready is None or task.ready():
+            # The idle workers of a framework have a timeout, but are numbered only when they get
+            # work. Otherwise the numbers would depend on which of them a pool has used last.
+            has_timer = task.due is not None and (task.due <= self.now or not task.is_relaying)
+            if has_timer or task.errand or task.ready is None or task.ready():
                 parked.remove(task)
                 self.add(task)
         ready, timed = [], []
@@ -456,7 +482,7 @@ class Scheduler:
             self.note_progress()
 
     def list_threads(self) -> list[Task]:
-        """Those that have not ended, except for the main one."""
+        """The threads that have not ended, except for the main one."""
         tasks = list(self.tasks.values())[1:]
         return [task for task in tasks if not (task.deliver or task.is_done or task.is_released)]
 

@@ -3,17 +3,29 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Mapping, Sequence
+from collections import Counter
+from collections.abc import Collection, Mapping, Sequence
 from enum import IntEnum, auto
 from typing import NamedTuple
 
 # A thread, its call, and how often it could be switched in that call. It is a plain tuple, since
-# each switch makes one.
+# each switch makes one. At a site, the last number is negative, and names the site and the visit
+# to it. So all other points keep their names when a site becomes a switch.
 Point = tuple[int, int, int]
 NO_CALL = -1
 MAX_POINTS = 20_000  # without a call beginning or ending; then the calls count as waiting
 LONG_PAUSE = 2_000  # choices, which are enough for several requests
 MAX_STREAK = 100  # points after which a thread lets the next one run, since it may be spinning
+LONG_STREAK = 5_000  # the same, where a long call has to be able to run without a break
+VISIT_BITS = 24
+
+
+def name_visit(site: int, visit: int) -> int:
+    return -(site << VISIT_BITS | visit)
+
+
+def find_site_number(point: Point) -> int | None:
+    return -point[2] >> VISIT_BITS if point[2] < 0 else None
 
 
 class Place(NamedTuple):
@@ -74,6 +86,16 @@ class Event(NamedTuple):
         return self.kind in SWITCHES and not self.is_wait
 
 
+class Need(IntEnum):
+    """Can a switch at a point give an outcome of its own, if all accesses are traced?"""
+
+    ALWAYS = auto()
+    IF_LOCKS_ARE_TRIED = auto()
+    """Around the release of a lock. Others can only notice that if they do not wait for it."""
+    NEVER = auto()
+    """Before the first step of a call, which might as well not have begun."""
+
+
 class Choice(NamedTuple):
     """A point at which more than one thread could have gone on."""
 
@@ -83,6 +105,11 @@ class Choice(NamedTuple):
     is_preemption: bool
     """Would choosing one of them interrupt work that can go on?"""
     events_before: int
+    number: int
+    """Its position among the choices of the schedule."""
+    sleeping: Sequence[int] = ()
+    """Those for which time has to pass. That delays the others, so it counts as a preemption."""
+    need: Need = Need.ALWAYS
 
 
 class Schedule:
@@ -91,6 +118,9 @@ class Schedule:
     `forced` has the exceptions to this rule. With `rng`, they are drawn: with probability `chance`
     inside a call, and freely elsewhere. A thread that is preempted then stays paused for `pause`
     choices, if others can run: some races need several whole calls inside one window.
+
+    Such tosses of a coin hardly ever reach the end of a long call. So `targets` can name the
+    preemptions instead, each as a thread, its call, and the number of the choice within that.
     """
 
     def __init__(
@@ -99,13 +129,29 @@ class Schedule:
         rng: random.Random | None = None,
         chance: float = 0.0,
         pause: int = 0,
+        targets: Collection[Point] | None = None,
     ) -> None:
-        self._forced = forced or {}
+        self.forced = forced or {}
+        self._targets = targets
         self._rng = rng
         self._chance = chance
         self._pause = pause
         self._paused: int | None = None
         self._streak = 0
+        self._extensions = 0 if targets is None else LONG_STREAK // MAX_STREAK
+        self.max_streak = MAX_STREAK
+        self.defers_preempted = False
+        """Does a preempted thread usually wait for all others, as well as for the chosen one?
+
+        Then one exception is enough to run a whole request in its window, with all its threads.
+        """
+        self._deferred: set[int] = set()
+        self.is_partial = False
+        """Was a thread so long that it was interrupted unasked, or that points were left out?"""
+        self.lengths: Counter[tuple[int, int]] = Counter()
+        """For each thread and call, the number of choices at which it could be preempted."""
+        self.first_chosen: dict[int, int] = {}
+        """For each thread, the number of the choice at which it has first run."""
         self.taken: dict[Point, int] = {}
         """The exceptions that were made, which are enough to repeat the schedule."""
         self.options: list[Choice] = []
@@ -123,6 +169,13 @@ class Schedule:
         if self._rng and self._rng.random() < 0.5:
             self._paused, self._pause = thread, LONG_PAUSE
 
+    def toss(self, point: Point) -> bool:
+        """A choice between two orders that needs no preemption. It is False unless it is forced."""
+        if is_forced := point in self.forced:
+            self.taken[point] = 1
+        self.options.append(Choice(point, [1], False, len(self.events), len(self.options)))
+        return is_forced
+
     def choose(
         self,
         point: Point,
@@ -130,27 +183,40 @@ class Schedule:
         ready: Sequence[int],
         sleeping: Sequence[int],
         is_inside: bool,
+        need: Need = Need.ALWAYS,
+        is_spinning: bool = False,
     ) -> int:
         """current: the thread of `point`, or the one to which a framework has passed its work.
         is_inside: is that work unfinished?
         """
         can_go_on = current in ready
-        usual = current if can_go_on else ready[0]
+        self._deferred.discard(point[0])
+        usual = current if can_go_on else min(ready, key=self._deferred.__contains__)
         possible = [*ready, *sleeping]
         if len(possible) == 1:
             self.switches += is_inside and usual != current
+            self.first_chosen.setdefault(usual, len(self.options) - 1)
             return usual
-        if can_go_on and self._streak >= MAX_STREAK:
+        self.lengths[point[:2]] += can_go_on and is_inside
+        must_yield = can_go_on and (is_spinning or self._streak >= self.max_streak)
+        if must_yield:
             usual = ready[(ready.index(current) + 1) % len(ready)]
+            self.is_partial |= not (is_spinning and find_site_number(point))
+            self.max_streak = self.max_streak if is_spinning else MAX_STREAK
         if self._rng is None:
-            chosen = self._forced.get(point, usual)
+            chosen = self.forced.get(point, usual)
             chosen = chosen if chosen in possible else usual
         elif not (can_go_on and is_inside):
             chosen = self._rng.choice(possible)
-        elif self._rng.random() < self._chance:
+        elif self._draw_preemption(self._rng, point):
             chosen = self._rng.choice([thread for thread in possible if thread != current])
+        elif must_yield and self._extensions and not is_spinning:
+            self._extensions -= 1
+            chosen = current
         else:
             chosen = usual
+        if self._targets and must_yield and chosen != current:
+            self._pause = 0  # it may wait for the paused one
         if self._pause and self._paused is not None:
             self._pause -= 1
             if chosen == self._paused:
@@ -160,8 +226,23 @@ class Schedule:
         if chosen != usual:
             self.taken[point] = chosen
         possible.remove(chosen)
-        self.options.append(Choice(point, possible, can_go_on and is_inside, len(self.events)))
-        self._streak = self._streak + 1 if chosen == current else 0
+        if is_spinning and current in possible:  # another turn would change nothing
+            possible.remove(current)
+        number, preempts = len(self.options), can_go_on and is_inside
+        self.options.append(
+            Choice(point, possible, preempts, len(self.events), number, sleeping, need)
+        )
+        self.first_chosen.setdefault(chosen, number)
+        if self.defers_preempted and preempts and chosen != current:
+            self._deferred.add(current)
+        self._streak = self._streak + 1 if chosen == current == usual else 0
         self.switches += is_inside and chosen != current
         self.preemptions += can_go_on and is_inside and chosen != current
         return chosen
+
+    def _draw_preemption(self, rng: random.Random, point: Point) -> bool:
+        if self._targets is None:
+            return rng.random() < self._chance
+        if is_target := (*point[:2], self.lengths[point[:2]]) in self._targets:
+            self._paused, self._pause = None, LONG_STREAK  # it gets the lowest priority, as in PCT
+        return is_target

@@ -32,10 +32,11 @@ from spectrace.races.loops import LOOPS, shift_timers
 from spectrace.races.playing import Run
 from spectrace.races.primitives import PRIMITIVES
 from spectrace.races.scenarios import Scenario, Scenarios
-from spectrace.races.schedules import Point, Schedule
+from spectrace.races.schedules import NO_CALL, Point, Schedule
 from spectrace.races.sockets import SOCKETS
 from spectrace.races.sqlite import SQLITE
 from spectrace.races.threads import ThreadRun
+from spectrace.races.tracing import Tracer
 
 PATCHES = (PRIMITIVES, ADOPTION, CLOCKS, SOCKETS, LOOPS, FILES, CHILDREN, SQLITE, CLIENTS)
 GRACE_SECONDS = 2.0  # for threads that were running before, to end a wait
@@ -43,6 +44,7 @@ PROFILED_CALLS = 8  # of each action, in which native extensions are looked for
 COUNTED_SCHEDULES = 30  # in which native writes are counted; later only in some
 COUNTED_EVERY = 23  # no divisor of the schedules of a scenario
 SHORT_PAUSES = 100  # schedules, after which every second one has a long pause
+EVEN_DRAWS = (2, 4, 5)  # of every six random schedules, those whose preemptions are drawn evenly
 MAX_PROBES = 20  # sequences that are tried to see whether a failure breaks a precondition
 REPEATS = 2  # of an experiment, so that a sporadic failure does not pass for its outcome
 SHORTER_SLEEPS = "shorten its sleeps and expiry times for the test"
@@ -64,7 +66,7 @@ class Searcher:
         callers = methods.spec.sorts[driver.callers] if driver.callers else ()
         self.scenarios = Scenarios(player.graph, threads, preconditions, callers)
         modules = [x.__name__ if isinstance(x, ModuleType) else x for x in driver.switch_in]
-        self.tracer = LineTracer(modules) if modules else None
+        self.tracer = self._make_tracer(modules)
         steps = [n for n, x in list_members(driver) if n == "perform" or hasattr(x, MARKS)]
         self.is_async = any(inspect.iscoroutinefunction(getattr(driver, n)) for n in steps)
         self.findings = Findings(modules)
@@ -79,10 +81,22 @@ class Searcher:
         """Does the code remember the time, so that the date must not go back?"""
         self._drawn = self._played = 0
         self._profiled: Counter[object] = Counter()
+        self._lengths: Counter[object] = Counter()  # the most choices, by action or other thread
         self._has_tried_grace = False
         self.not_waiting: set[str] = set()
         """The actions whose guards may be preconditions, so that a failure proves nothing."""
         self._probes: dict[object, Run] = {}
+
+    def _make_tracer(self, modules: list[str]) -> Tracer | None:
+        return LineTracer(modules) if modules else None
+
+    def measure_knowledge(self) -> object:
+        """A value that changes whenever a schedule has revealed new points."""
+        return len(self.findings.written), len(self.findings.blocking), self.findings.tries_locks
+
+    def find_twins(self, run: Run) -> dict[int, int]:
+        """For a caller, the choice up to which an equal one has not begun, and stands for it."""
+        return {}
 
     def _error(self, text: str, hint: str | None = None) -> DriverError:
         return DriverError(f"{self._driver.__name__}: {text}", hint)
@@ -153,6 +167,9 @@ class Searcher:
             run.play()
         finally:
             findings.is_profiling = False
+        for (thread, call), length in schedule.lengths.items():
+            worker = thread if call == NO_CALL else self._identify(scenario, call)
+            self._lengths[worker] = max(self._lengths[worker], length)
         self.most_skipped = max(self.most_skipped, SKIPPED.wall)
         return run
 
@@ -232,17 +249,35 @@ class Searcher:
         return self.play(scenario, Schedule(forced))
 
     def play_random(self, scenario: Scenario, rng: random.Random, count: int) -> Iterator[Run]:
+        """Tosses of a coin find races that need many switches, and even draws find late ones."""
         points = 10
-        for _ in range(count):
+        for number in range(count):
             # Long calls need few switches, at any of their points.
             chance = rng.choice((0.5, 0.2, min(0.5, 4 / points), min(0.2, 2 / points)))
             self._drawn += 1
             pause = 2 * points if self._drawn > SHORT_PAUSES and self._drawn % 2 else 0
-            run = self.play(scenario, Schedule(rng=rng, chance=chance, pause=pause))
+            targets = self._draw_targets(scenario, rng) if number % 6 in EVEN_DRAWS else None
+            run = self.play(scenario, Schedule(None, rng, chance, pause, targets))
             yield run
             points = len(run.schedule.options)
             if not points:
                 return
+
+    def _identify(self, scenario: Scenario, call: int) -> object:
+        """What the calls have in common that are expected to be equally long."""
+        return scenario.calls[call][1].signature
+
+    def _draw_targets(self, scenario: Scenario, rng: random.Random) -> set[Point]:
+        """Up to three preemptions, drawn evenly from the longest runs of the calls so far."""
+        lengths = {(x, NO_CALL): n for x, n in self._lengths.items() if isinstance(x, int)}
+        for call in range(scenario.prefix, len(scenario.calls)):
+            lengths[scenario.calls[call][0], call] = self._lengths[self._identify(scenario, call)]
+        if not any(lengths.values()):
+            return set()
+        # Without any, the schedule shows how long the calls are when nothing cuts them short.
+        count = rng.choice((0, 1, 1, 1, 2, 2, 2, 3, 3, 3))
+        workers = rng.choices(list(lengths), list(lengths.values()), k=count)
+        return {(*worker, rng.randint(1, lengths[worker])) for worker in workers}
 
     def _breaks_precondition(self, run: Run) -> bool:
         """A guard may be a precondition if the code does not wait there even when called alone.

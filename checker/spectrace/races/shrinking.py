@@ -2,42 +2,40 @@
 
 from __future__ import annotations
 
-import heapq
+import math
 import random
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
-from itertools import chain, combinations, count
-from typing import NamedTuple
+from itertools import chain, combinations
 
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.races.playing import Run
 from spectrace.races.scenarios import Scenario
 from spectrace.races.schedules import Point, Schedule
 from spectrace.races.searching import Searcher
+from spectrace.races.systematic import SystematicSearch
 
 RANDOM_SCHEDULES = 40  # for each smaller scenario
 MAX_PAIRS = 12  # of requests that are tried on their own
 SYSTEMATIC_SCHEDULES = 500
 MAX_LENGTH_FOR_PAIRS = 12
-
-
-class _Candidate(NamedTuple):
-    """A schedule to try. The fields are in the order of their priority."""
-
-    preemptions: int
-    length: int
-    age: int
-    forced: dict[Point, int]
+MAX_SCHEDULES = 3_000  # in search of fewer calls, and as many again for fewer switches
+EVENTS_PER_SCHEDULE = 50  # a longer schedule counts as several
+REQUEST_COST = 10  # and one with web requests as so many more
 
 
 class ScheduleShrinker:
-    """`best` is the smallest failure so far."""
+    """`best` is the smallest failure so far. seconds: the user's time limit, which may be infinite.
+
+    The effort is counted in schedules, so that a busy machine gives the same report.
+    """
 
     def __init__(self, searcher: Searcher, failure: Run, seconds: float) -> None:
         self.best = failure
         self._searcher = searcher
         self._end = perf_counter() + seconds
         self._seconds = seconds
+        self._budget = MAX_SCHEDULES
         self._rng = random.Random(0)
         self._tried: set[Scenario] = set()
 
@@ -51,17 +49,21 @@ class ScheduleShrinker:
             self._accept(self._play_pairs())
         while any(self._try(*candidate) for candidate in self._list_smaller()):
             pass
-        if has_requests and self._end:
-            # Even if the time is up: dozens of switches would make the report unreadable.
-            self._end = max(self._end, perf_counter() + self._seconds / 2)
-            if self._accept(self._list_single_switches()):
+        if not self._end:
+            return
+        # Even if the budget is spent: dozens of switches would make the report unreadable.
+        self._budget = MAX_SCHEDULES
+        self._end = max(self._end, perf_counter() + self._seconds / 2)
+        if has_requests and self.best.schedule.switches > 1:
+            runs = self._list_single_switches()
+            if self._accept(runs, fewer_than=self.best.schedule.switches):
                 return
         self._remove_switches()
-        self._accept(self._list_by_preemptions())
+        self._search_fewer_switches()
         self._remove_switches()
-        if self.best.schedule.switches > self.best.schedule.preemptions == 1 and not has_requests:
-            runs = self._interrupt_first_thread(self.best.scenario)
-            self._accept(run for run in runs if run.schedule.switches == 1)
+
+    def _is_spent(self) -> bool:
+        return self._budget <= 0 or perf_counter() > self._end
 
     def _play_pairs(self) -> Iterator[Run]:
         """Requests are too slow to remove one by one, and most races need only two in lockstep."""
@@ -90,14 +92,17 @@ class ScheduleShrinker:
         while any(self._try_without(point) for point in self.best.schedule.taken):
             pass
 
-    def _accept(self, runs: Iterable[Run]) -> bool:
+    def _accept(self, runs: Iterable[Run], fewer_than: float = math.inf) -> bool:
+        """Makes the first failure that has fewer switches than `fewer_than` the best one."""
         for run in runs:
-            if run.error is not None and not run.is_hanging:
+            self._budget -= 1 + len(run.schedule.events) // EVENTS_PER_SCHEDULE
+            self._budget -= REQUEST_COST * run.has_requests
+            if run.error is not None and not run.is_hanging and run.schedule.switches < fewer_than:
                 self.best = run
                 return True
             if run.is_hanging:
                 self._end = 0
-            if perf_counter() > self._end:
+            if self._is_spent():
                 break
         return False
 
@@ -108,7 +113,7 @@ class ScheduleShrinker:
         return self._accept(chain([self._searcher.repeat(scenario, forced)], others))
 
     def _try(self, scenario: Scenario, forced: Mapping[Point, int]) -> bool:
-        if scenario in self._tried or perf_counter() > self._end:
+        if scenario in self._tried or self._is_spent():
             return False
         self._tried.add(scenario)
         is_valid = self._searcher.scenarios.explore(scenario, self.best.starts).is_valid
@@ -136,12 +141,12 @@ class ScheduleShrinker:
                 yield replace(scenario, calls=moved, prefix=prefix + 1), forced
 
     def _try_without(self, point: Point) -> bool:
-        if perf_counter() > self._end:
+        if self._is_spent():
             return False
         schedule = self.best.schedule
         forced = {other: chosen for other, chosen in schedule.taken.items() if other != point}
         run = self._searcher.repeat(self.best.scenario, forced)
-        return run.schedule.preemptions <= schedule.preemptions and self._accept([run])
+        return self._accept([run], fewer_than=schedule.switches + 1)
 
     def _list_single_switches(self) -> Iterator[Run]:
         """The schedules that switch once, before a statement.
@@ -163,22 +168,11 @@ class ScheduleShrinker:
                 for other in choice.others:
                     yield self._searcher.repeat(plain.scenario, {choice.point: other})
 
-    def _list_by_preemptions(self) -> Iterator[Run]:
-        """The schedules with fewer preemptions than the best one, those with the fewest first."""
-        numbers = count()
-        queue = [_Candidate(0, 0, 0, {})]
+    def _search_fewer_switches(self) -> None:
+        """Each preemption is a switch, so only the levels below the best failure can improve it."""
+        search = SystematicSearch(self._searcher, self.best.scenario, SYSTEMATIC_SCHEDULES)
         for _ in range(SYSTEMATIC_SCHEDULES):
-            if not queue or queue[0].preemptions >= self.best.schedule.preemptions:
+            most = min(self.best.schedule.switches - 1, max(self.best.schedule.preemptions, 1))
+            if self._is_spent() or (search.next_level or math.inf) > most:
                 return
-            candidate = heapq.heappop(queue)
-            run = self._searcher.repeat(self.best.scenario, candidate.forced)
-            yield run
-            # Only points after the last forced one are varied, so no schedule comes up twice.
-            for choice in reversed(run.schedule.options):
-                if choice.point in candidate.forced:
-                    break
-                preemptions = candidate.preemptions + choice.is_preemption
-                for other in choice.others:
-                    forced = {**candidate.forced, choice.point: other}
-                    longer = _Candidate(preemptions, len(forced), -next(numbers), forced)
-                    heapq.heappush(queue, longer)
+            self._accept([search.play_next()], fewer_than=self.best.schedule.switches)

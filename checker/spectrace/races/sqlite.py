@@ -14,7 +14,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.drivers.aio.patches import SharedContext
-from spectrace.races.native_writes import as_known
+from spectrace.races.native_writes import as_known, begin_counting
 from spectrace.races.patching import replacing_builtin, wrapping_builtin
 from spectrace.races.statements import describe, switch_at_rows
 from spectrace.races.tasks import Task, local, uncontrolled
@@ -138,9 +138,12 @@ def _run_statement(
         rest = (list(rest[0]), *rest[1:])  # an iterator cannot be tried again
     text = describe(text, *rest[:1])
     statement = partial(original, owner, sql, *rest)
-    if RETURNS_ROWS.match(str(sql)) and _commits_each_row(connection):
+    commits_late = RETURNS_ROWS.match(str(sql)) and _commits_each_row(connection)
+    if commits_late:
         statement = partial(_run_exclusively, connection, statement)
     cursor = _run(task, connection, text, statement)
+    if commits_late:
+        _book_late_commit(cursor)
     _switch_after_first_row(cursor)
     return cursor
 
@@ -157,6 +160,19 @@ def _switch_after_first_row(cursor: sqlite3.Cursor) -> None:
 
     if cursor.description and getattr(factory, "__code__", None) is not make_row.__code__:
         cursor.row_factory = make_row
+
+
+def _book_late_commit(cursor: sqlite3.Cursor) -> None:
+    """RETURNING commits while its last row is read. Those are no writes of unknown native code."""
+    factory = cursor.row_factory
+
+    def book_row(cursor: sqlite3.Cursor, row: Any) -> Any:
+        if local.task and local.task.writes is not None:
+            begin_counting(local.task)
+        return factory(cursor, row) if factory else row
+
+    if getattr(factory, "__code__", None) is not book_row.__code__:
+        cursor.row_factory = book_row
 
 
 def _run_exclusively(connection: sqlite3.Connection, statement: Callable[[], Any]) -> Any:

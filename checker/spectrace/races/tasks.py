@@ -5,16 +5,17 @@ from __future__ import annotations
 import _thread
 import sys
 import threading
-import traceback
 from collections.abc import Callable, Hashable
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import wraps
 from time import sleep
+from types import CodeType
 from typing import Any, ParamSpec, TypeVar
 
+from spectrace.drivers.aio.watchdog import Stack, read_stack
 from spectrace.races.events import CALL, find_package, make_event
-from spectrace.races.schedules import NO_CALL, Kind, Place
+from spectrace.races.schedules import NO_CALL, Kind, Need, Place, name_visit
 
 Scheduler = Any  # its module imports this one
 P = ParamSpec("P")
@@ -24,6 +25,8 @@ MAIN = 0  # the thread that calls `drive`; it runs `setup`, `observe`, `teardown
 FIRST_BACKGROUND = 1_000  # the number of the first thread that the code starts
 MIN_DELAY = 0.001  # so that a loop around `sleep(0)` uses up the patience
 MAX_STOPS = 100  # that a thread may swallow before it is left asleep
+DENSE_VISITS = 1_000  # of a call to one site, each of which is a point
+SPARSE_VISITS = 200  # after those, one in so many is
 
 # The originals, since these are patched during a run.
 acquire = _thread.LockType.acquire
@@ -92,13 +95,22 @@ class Task:
     errand: Callable[[], object] | None = None
     """What a lasting thread has to do in the middle of its wait."""
     cpus: set[int] | None = None
-    """Those that it may use, if the thread that has started it was pinned."""
+    """The CPUs that it may use, if the thread that has started it was pinned."""
     is_started: bool = True
     is_stopped: bool = False
     is_released: bool = False
     is_done: bool = False
     call: int = NO_CALL
     points: int = 0
+    visits: dict[int, int] = field(default_factory=dict)
+    """How often it has come to each site in this call. These do not count as `points`."""
+    visit: int = 0
+    """The name of the point that it has just reached, if that is at a site."""
+    need: Need = Need.ALWAYS
+    """That of the point which it has just reached."""
+    has_stepped: bool = False
+    """Has it passed a point in this call?"""
+    is_spinning: bool = False
     sleeps: int = 0
     stops: int = 0
     acquired_at: int = -1
@@ -121,16 +133,51 @@ class Task:
             return False
         return self.number != MAIN or self.scheduler.is_settling
 
-    def switch(self, text: str | None, place: Place | None = None, kind: Kind = Kind.LOCK) -> None:
+    def switch(
+        self,
+        text: str | None,
+        place: Place | None = None,
+        kind: Kind = Kind.LOCK,
+        need: Need = Need.ALWAYS,
+    ) -> None:
         """Lets others run, and then notes the step that follows, if it has a text."""
         scheduler = self.scheduler
         scheduler.moves += 1
+        if scheduler.recording:
+            scheduler.recording.release_garbage()
         if self.can_switch(place) and not (scheduler.alone is self and scheduler.pass_point(self)):
             if place is None:
                 self.hold_back_late_work()
-            scheduler.hand_over(self)
+            self._offer_turn(need, precedes_step=text is not None and place is not None)
+        self.has_stepped = True
         if text is not None:
             self.note(text, place, kind)
+
+    def switch_at_site(self, site: int, text: str, place: Place) -> None:
+        """Lets others run before an instruction that may touch what they use."""
+        if not self.can_switch():
+            return
+        visit = self.visits[site] = self.visits.get(site, 0) + 1
+        is_late = visit > DENSE_VISITS
+        if is_late and visit % SPARSE_VISITS and not self.is_spinning:
+            self.scheduler.schedule.is_partial = True
+            return
+        self.scheduler.moves += 1
+        if not (is_late or self.is_spinning):
+            self.scheduler.refund_point()
+        self.visit = name_visit(site, visit)
+        self._offer_turn(Need.ALWAYS, precedes_step=True)
+        if self.scheduler.is_settling:
+            self.record(Kind.LINE, text, place, False)
+
+    def _offer_turn(self, need: Need, precedes_step: bool) -> None:
+        """precedes_step: is an access or a lock next? A pause before I/O may reveal a limit."""
+        scheduler = self.scheduler
+        if scheduler.findings.sees_all_accesses:
+            is_first = precedes_step and self.call != NO_CALL and not self.has_stepped
+            self.need = Need.NEVER if is_first else need
+        self.is_spinning = bool(scheduler.tracer and scheduler.tracer.is_spinning(self))
+        scheduler.hand_over(self)
 
     def hold_back_late_work(self) -> None:
         if (call := CALL.get(None)) and call.is_late:
@@ -169,6 +216,8 @@ class Task:
     def record(self, kind: Kind, text: str, place: Place | None, is_wait: bool) -> None:
         event = make_event(self.number or FIRST_BACKGROUND, kind, text, place, is_wait)
         self.scheduler.schedule.events.append(event)
+        if self.scheduler.recording and kind is Kind.STATEMENT and not is_wait:
+            self.scheduler.recording.add_statement(event)
 
     def wait(
         self,
@@ -181,6 +230,7 @@ class Task:
         if self.is_stopped:
             self.raise_stop()
         self.ready, self.outside, self.is_relaying = ready, outside, is_relaying
+        self.is_spinning = False
         self.serves_call = CALL.get(None) is not None
         self.due = None if timeout is None else self.scheduler.now + max(timeout, MIN_DELAY)
         is_short = timeout is not None and timeout < self.scheduler.patience
@@ -237,9 +287,20 @@ class Task:
     def clean_up(self) -> None:
         run_cleanups(self.cleanups)
 
-    def format_stack(self) -> traceback.StackSummary:
-        frame = sys._current_frames().get(self.thread.ident or 0)
-        return traceback.extract_stack(frame) if frame else traceback.StackSummary()
+    def read_stack(self) -> Stack:
+        return read_stack(self.thread.ident or 0)
+
+
+class Functions(set[CodeType]):
+    """Functions of spectrace whose presence on a stack explains why a thread does not go on."""
+
+    def include(self, function: Callable[P, T]) -> Callable[P, T]:
+        self.add(function.__code__)
+        return function
+
+
+PROGRAM_WAITS = Functions()  # they wait for a server or a child process, in real time
+DATABASE_WAITS = Functions()  # they wait for a lock in a database
 
 
 def run_cleanups(cleanups: dict[Hashable, Callable[[], object]]) -> None:

@@ -1,4 +1,21 @@
-"""Plays a schedule whose callers are real threads."""
+"""Plays a schedule whose callers are real threads.
+
+The *main* thread is the one that runs the test. It takes these steps, in `_play`:
+
+1. It runs the driver's `setup`.
+2. It starts a thread for each caller, and lets the threads *settle*: the scheduler runs one at a
+   time, until all have ended or wait.
+3. It runs `observe`, and has the calls judged. A call may still wait, as `get` on an empty queue
+   does. If the spec forbids that, sleeps and servers get more time, and it is judged once more.
+4. It stops the callers by raising `Stop` in them, runs `teardown`, and stops the code's threads.
+
+Step 4 happens whatever has gone wrong, so that the next schedule finds no lock held. It spares the
+*lasting* threads, such as the workers of a global pool, which only drop what they did for a call.
+
+The rest of the file explains failures. A call may hang through no fault of its own, for example if
+it waits in native code for a thread that we have paused. Such a failure gets a `Limit`, which makes
+the verdict inconclusive instead of a rejection.
+"""
 
 from __future__ import annotations
 
@@ -15,9 +32,10 @@ from contextlib import nullcontext, suppress
 from functools import partial
 from typing import Any, NoReturn
 
+from spectrace.core.interface.reports import Unchecked
 from spectrace.drivers.aio.background import OWN_MARK
 from spectrace.drivers.aio.runtime import refuse_generator
-from spectrace.drivers.aio.watchdog import Interrupted
+from spectrace.drivers.aio.watchdog import Interrupted, Stack, summarise_stack
 from spectrace.drivers.driver import Input
 from spectrace.drivers.errors import DriverError, Malfunction, Mismatch
 from spectrace.drivers.player import Player
@@ -25,7 +43,6 @@ from spectrace.drivers.result import OWN_FOLDERS, shorten_path
 from spectrace.races.events import classify_file
 from spectrace.races.findings import Findings, Limit
 from spectrace.races.judge import Stall
-from spectrace.races.lines import LineTracer
 from spectrace.races.loops import find_await
 from spectrace.races.native_code import stop_profiling
 from spectrace.races.native_writes import counting_writes
@@ -34,8 +51,10 @@ from spectrace.races.scenarios import Scenario
 from spectrace.races.scheduler import Scheduler
 from spectrace.races.schedules import MAX_POINTS, Event, Kind, Schedule
 from spectrace.races.tasks import (
+    DATABASE_WAITS,
     FIRST_BACKGROUND,
     MAX_STOPS,
+    PROGRAM_WAITS,
     Stop,
     Stuck,
     Task,
@@ -43,12 +62,11 @@ from spectrace.races.tasks import (
     run_cleanups,
     uncontrolled,
 )
+from spectrace.races.tracing import Tracer
 
 _calls = itertools.count(1, 10**9)  # the watchdog must never see a number twice
 SHOWN_FRAMES = 8
 MIN_BUSY_SHARE = 0.05  # of `step_timeout`; a thread that has used less CPU time is blocked
-# The functions of this package that wait for a server or a child process in real time.
-WAITS_FOR_PROGRAM = ("can_go_on", "_abort", "run_until", "_await_child", "_submit_to_pool")
 OTHER_LOOP = re.compile("attached to a different loop|Event loop is closed")
 WAIT_REMEDY = (
     "if it is only slow, raise `step_timeout`; if it waits for another call, let a function in "
@@ -57,6 +75,8 @@ WAIT_REMEDY = (
 
 
 class _NoEventLoop:
+    """Stands for `self.advance`, `self.spawn` and the like, in a driver that is not async."""
+
     def __getattr__(self, name: str) -> NoReturn:
         raise DriverError(
             "with `threads`, only a driver with async actions has an event loop",
@@ -65,14 +85,18 @@ class _NoEventLoop:
 
 
 class ThreadRun(Run):
-    """`setup`, `observe` and `teardown` run in the thread that plays."""
+    """One schedule with threads. `AsyncRun` adds an event loop, which the main thread runs.
+
+    grace: the real seconds that threads outside the scheduler get to end a wait.
+    counts_writes: whether to look for I/O that no patch sees, which is slow.
+    """
 
     def __init__(
         self,
         player: Player,
         scenario: Scenario,
         schedule: Schedule,
-        tracer: LineTracer | None,
+        tracer: Tracer | None,
         findings: Findings,
         grace: float,
         counts_writes: bool,
@@ -83,6 +107,7 @@ class ThreadRun(Run):
         scope = player.runtime.background.begin(_list_allowed)
         self._scheduler = Scheduler(schedule, self._watchdog, scope, findings, patience, grace)
         self._scheduler.tracer = tracer
+        self._scheduler.recording = self.recording = tracer.recording if tracer else None
         self._callers: list[Task] = []
         self._awaiting: dict[int, Any] = {}  # for each caller, the asyncio task of its call
         self._run_loop: Callable[[], object] | None = None
@@ -119,17 +144,7 @@ class ThreadRun(Run):
                 gc.enable()
         self.was_helped = scheduler.was_helped
         self.has_parallel_jobs = scheduler.loops.has_parallel_jobs
-        for task in left:
-            setattr(task.thread, OWN_MARK, True)
-            scheduler.release_locks(task)  # or later tests would be blamed
-            if task.stops > MAX_STOPS:
-                self.warnings.append(
-                    "a thread catches `BaseException` in a loop, so it is left asleep; "
-                    "end it in `teardown`"
-                )
-            else:
-                self.is_hanging = True
-                self.warnings.append(f"the thread {task.thread.name} blocks, and cannot be stopped")
+        self._abandon_threads(left)
         if scheduler.loops.futures:
             self.schedule.switches = _count_switches(self.schedule.events)
             _list_unread(scheduler)  # or asyncio would log them
@@ -140,7 +155,22 @@ class ThreadRun(Run):
             traceback.clear_frames(error.__traceback__)
             error = error.__cause__ if error.__cause__ is not self.error else None
 
+    def _abandon_threads(self, left: list[Task]) -> None:
+        """Warns of the threads that `Stop` has not ended, and keeps them out of later runs."""
+        for task in left:
+            setattr(task.thread, OWN_MARK, True)
+            self._scheduler.release_locks(task)  # or later tests would be blamed
+            if task.stops > MAX_STOPS:
+                self.warnings.append(
+                    "a thread catches `BaseException` in a loop, so it is left asleep; "
+                    "end it in `teardown`"
+                )
+            else:
+                self.is_hanging = True
+                self.warnings.append(f"the thread {task.thread.name} blocks, and cannot be stopped")
+
     def _find_limit(self) -> Limit | None:
+        """Why the failure may be due to the scheduler or the test; None if the code is at fault."""
         scheduler = self._scheduler
         if scheduler.unanswered and isinstance(self.error, Mismatch):
             reason = f"waits for {scheduler.unanswered}, which is not scheduled"
@@ -157,6 +187,7 @@ class ThreadRun(Run):
         return scheduler.excuse
 
     def _control(self, function: Callable[[], Any]) -> Any:
+        """Calls a function in the main thread, with the patches and the watchdog switched on."""
         scheduler = self._scheduler
         tracer, began = sys.gettrace(), time.thread_time()
         try:
@@ -179,19 +210,23 @@ class ThreadRun(Run):
             raise self._describe_hang(time.thread_time() - began) from None
 
     def _describe_hang(self, cpu_seconds: float) -> Malfunction:
+        """The failure for a thread that has not come back to the scheduler within `step_timeout`.
+
+        It also notes what may excuse that: native code, another program, or a paused thread.
+        """
         scheduler = self._scheduler
         self.is_hanging = True
-        frames = scheduler.running.format_stack()
+        frames = scheduler.running.read_stack()
         if scheduler.running is scheduler.main:
-            frames = self._watchdog.late_stack
+            frames = self._watchdog.late_frames
             if cpu_seconds < MIN_BUSY_SHARE * (self._watchdog.seconds or 0):
                 scheduler.unanswered = scheduler.unanswered or "native code"
-        if any(frame.name in WAITS_FOR_PROGRAM for frame in frames):
+        if any(code in PROGRAM_WAITS for code, _ in frames):
             scheduler.unanswered = "another program"
         others = [task for task in scheduler.list_threads() if task is not scheduler.running]
         if any(task.is_inside and (task.ready is None or task.due) for task in others):
             scheduler.excuse = Limit(
-                f"spins in `{frames[-1].name}` while a thread is paused",
+                f"spins in `{frames[-1][0].co_name}` while a thread is paused",
                 WAIT_REMEDY,
             )
         text = self.player.runtime.describe_hang().text
@@ -218,10 +253,12 @@ class ThreadRun(Run):
             raise Stall(f"`{name}` waits for something that no thread will do") from stuck
 
     def _raise_errors(self) -> None:
+        """Raises the first exception that has escaped from a thread, a callback or a finalizer."""
         if self._scheduler.errors:
             raise self._scheduler.errors[0]
 
     def _raise_unread(self) -> None:
+        """Raises the exception of a future whose result the code has never asked for."""
         if self.waiting:  # a call may yet read them
             return
         for error in _list_unread(self._scheduler):
@@ -255,6 +292,10 @@ class ThreadRun(Run):
             tasks = self._scheduler.tasks.values()
             self.has_threads = any(x.number >= FIRST_BACKGROUND and not x.deliver for x in tasks)
         self._raise_errors()
+        if self._scheduler.findings.awaits_delayed_work and not self.waiting:
+            self._note_delayed_work()
+        if self.recording:
+            self.recording.release_all()
         observation: Mapping[str, Any] = {}
         try:
             observation = self._observe()
@@ -278,7 +319,19 @@ class ThreadRun(Run):
                 ) from None
             raise
 
+    def _note_delayed_work(self) -> None:
+        """Lists the timers and sleepers that the calls have left behind, which `observe` misses."""
+        scheduler = self._scheduler
+        if (
+            any(map(_has_delayed_work, scheduler.list_threads()))
+            or scheduler.loops.has_delayed_work()
+        ):
+            reason = "a timer, thread or task that works for a call was stopped before it was due"
+            remedy = f"raise `patience` above its delay; it is {scheduler.patience:g} s"
+            scheduler.findings.omit(Unchecked.ORDER, "delayed_work", reason, remedy)
+
     def _passes_with_fresh_objects(self) -> bool:
+        """Does the mismatch vanish if `observe` cannot use the objects that an ORM has cached?"""
         with self.transactions.hiding_loaded_objects() as has_objects, suppress(Exception):
             if has_objects:
                 self._judge(self._observe())
@@ -292,19 +345,23 @@ class ThreadRun(Run):
         for call in self.waiting:
             task = self._scheduler.tasks[call.thread]
             limit = "" if task.due is None else ", with a timeout beyond the driver's `patience`,"
-            frames = task.format_stack()
+            stack = _format_stack(task.read_stack())
             if call.thread in self._awaiting and (place := find_await(self._awaiting[call.thread])):
-                frames = traceback.StackSummary.from_list([(*place, "a task", None)])
-            if stack := _format_stack(frames):
+                stack = traceback.format_list([traceback.FrameSummary(*place, "a task")])[
+                    0
+                ].rstrip()
+            if stack:
                 text += f"\nthread {call.thread} waits{limit} at\n{stack}"
         return text
 
     def _call_in_turn(self, positions: list[int]) -> None:
+        """The body of a caller's thread. It makes the calls at these positions of the scenario."""
         task = local.task
         assert task
         task.ready = None
         for position, following in itertools.zip_longest(positions, positions[1:]):
             task.call, task.points, task.is_inside = position, 0, True
+            task.visits, task.has_stepped = {}, False
             self._call(task, position)
             task.is_inside = False
             try:
@@ -314,9 +371,13 @@ class ThreadRun(Run):
                 return
 
     def _make_condition(self, position: int) -> Callable[[], bool]:
-        """When may that call begin? Each choice asks this, so it is a lookup in C."""
+        """A test for whether a call may begin: the prefix before it must have ended.
+
+        The scheduler asks at each choice, so the test is a lookup in C.
+        """
         return partial(self._stages.__contains__, min(position, self.scenario.prefix))
 
+    @uncontrolled()
     def _begin(self, position: int) -> Input:
         self._scheduler.has_calls = True
         self._scheduler.note_progress()
@@ -334,12 +395,15 @@ class ThreadRun(Run):
             result = self._perform(step)
         except BaseException as raised:
             error = raised
+        if self.recording:
+            self.recording.release_garbage()
         if task.is_stopped or self._is_judged:
             raise Stop
         self._finish(position, result, error)
 
     @uncontrolled()
     def _finish(self, position: int, result: Any, error: BaseException | None) -> None:
+        """Records how a call has ended, and lets the calls begin that have waited for it."""
         scheduler = self._scheduler
         is_right = self._end(position, result, error)
         self._stages.add(self._ended)
@@ -392,16 +456,28 @@ class ThreadRun(Run):
 
     def _tear_down(self) -> None:
         # A call that was stopped may have left the code in any state.
-        with self._catching_failure(), suppress(*[Exception] * bool(self.waiting)):
+        ignoring = suppress(Exception) if self.waiting else nullcontext()
+        with self._catching_failure(), ignoring:
             self._evaluate(self.driver.teardown)
             self._raise_errors()
             self._raise_unread()
 
 
+def _has_delayed_work(task: Task) -> bool:
+    """Does a thread wait for its time? An older one counts if it has taken work and then slept."""
+    if task.due is None or task.is_relaying:
+        return False
+    is_long_sleep = task.is_sleeping and task.due > task.scheduler.now + task.scheduler.patience
+    return task.is_of_call or (is_long_sleep and task.points > 1)
+
+
 def _refuse_locked_table(method: str, stuck: Stuck) -> None:
-    """No call runs during `method`, so the lock is the driver's or a fixture's."""
-    frames = traceback.extract_tb(stuck.__traceback__)
-    if any(frame.name == "wait_for_answer" for frame in frames):
+    """Raises DriverError if `setup` or `teardown` is stuck at a lock of a database.
+
+    No call runs during those, so the lock is the driver's or a fixture's.
+    """
+    if any(frame.f_code in DATABASE_WAITS for frame, _ in traceback.walk_tb(stuck.__traceback__)):
+        frames = traceback.extract_tb(stuck.__traceback__)
         own = (frame for frame in frames if classify_file(frame.filename) == "project")
         place = next((f" at {shorten_path(x.filename)}:{x.lineno}" for x in own), "")
         raise DriverError(
@@ -412,6 +488,7 @@ def _refuse_locked_table(method: str, stuck: Stuck) -> None:
 
 
 def _list_unread(scheduler: Scheduler) -> list[BaseException | None]:
+    """The exceptions of the jobs and asyncio tasks whose outcome nobody has read."""
     # Their methods take a lock, which may be held.
     jobs = [job._exception for job in scheduler.jobs]
     return [*jobs, *(each.exception() for each in scheduler.loops.futures if each._log_traceback)]
@@ -422,13 +499,13 @@ def _has_cancelled(futures: Mapping[Any, bool]) -> bool:
 
 
 def _count_switches(events: list[Event]) -> int:
-    """With event loops, a call has several threads, and a thread has several calls."""
+    """Counts the switches between calls. With event loops, those between threads say nothing."""
     pairs = itertools.pairwise(event for event in events if 0 < event.thread < FIRST_BACKGROUND)
     return sum(one.thread != other.thread and one.kind is not Kind.END for one, other in pairs)
 
 
 def _list_allowed() -> tuple[type[BaseException], ...]:
-    """Once its threads are stopped, the code may be in any state."""
+    """The exceptions that are no failure in this thread. Once it is being stopped, none is."""
     task = local.task
     return task.scheduler.allowed_errors if task and not task.is_stopped else (BaseException,)
 
@@ -444,9 +521,10 @@ def _refuse_awaitable(result: Any) -> Any:
     return result
 
 
-def _format_stack(stack: traceback.StackSummary) -> str:
+def _format_stack(stack: Stack) -> str:
+    """The innermost frames of a thread, without those of spectrace and of the thread's start."""
     # The scheduler's own query to a database would displace the line that waits.
-    outer = itertools.takewhile(lambda frame: frame.name != "can_go_on", stack)
+    outer = summarise_stack([*itertools.takewhile(lambda x: x[0] not in PROGRAM_WAITS, stack)])
     frames = [frame for frame in outer if not frame.filename.startswith(OWN_FOLDERS)]
     own = itertools.dropwhile(lambda frame: frame.filename == threading.__file__, frames)
     return "".join(traceback.format_list(list(own)[-SHOWN_FRAMES:])).rstrip()

@@ -8,7 +8,7 @@ import threading
 import traceback
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
-from types import FrameType
+from types import CodeType, FrameType
 
 from spectrace.core.interface.runtime import WAKE_UP, handle_signal, perf_counter, wake_main_thread
 from spectrace.drivers.aio.background import OWN_MARK
@@ -16,6 +16,19 @@ from spectrace.drivers.aio.background import OWN_MARK
 POLL_SECONDS = 0.05
 DEFER_SECONDS = 5.0
 DEBUGGERS = ("bdb", "pdb", "_pydevd_bundle")
+
+Stack = list[tuple[CodeType, int]]  # the code and line of each frame, the outermost first
+
+
+def read_stack(thread_id: int) -> Stack:
+    innermost = sys._current_frames().get(thread_id)
+    frames = traceback.walk_stack(innermost) if innermost else ()
+    return [(frame.f_code, line) for frame, line in frames][::-1]
+
+
+def summarise_stack(stack: Stack) -> traceback.StackSummary:
+    frames = [traceback.FrameSummary(code.co_filename, line, code.co_name) for code, line in stack]
+    return traceback.StackSummary.from_list(frames)
 
 
 class Interrupted(BaseException):
@@ -57,7 +70,7 @@ class Watchdog:
         # the number of the last call that ran out of time
         self.late_call = -1
         # where that call was; the code may swallow or replace the exception
-        self.late_stack = traceback.StackSummary()
+        self.late_frames: Stack = []
         self._limit = seconds or 0.0
         self._slowest = 0.0
         self._stopped = threading.Event()
@@ -102,7 +115,7 @@ class Watchdog:
         if _is_debugged(watched.ident):
             return
         if call != self.late_call:
-            self.late_stack = traceback.extract_stack(sys._current_frames().get(watched.ident))
+            self.late_frames = read_stack(watched.ident)
         self.late_call = call
         if watched is threading.main_thread():
             wake_main_thread()

@@ -28,7 +28,9 @@ from spectrace.drivers.aio.watchdog import deferring_interrupt
 from spectrace.races.findings import Limit
 from spectrace.races.statements import describe
 from spectrace.races.tasks import (
+    DATABASE_WAITS,
     FIRST_BACKGROUND,
+    PROGRAM_WAITS,
     Scheduler,
     Task,
     local,
@@ -129,6 +131,7 @@ class Library(ABC):
                 if connection.info.transaction_status in (IN_TRANSACTION, IN_ERROR):
                     self.roll_back(connection)
 
+    @DATABASE_WAITS.include
     def wait_for_answer(self, connection: Any) -> None:
         """Lets other threads run while the server makes the statement wait for one of them."""
         if connection in self.victims or _has_answer([connection], POLL_MILLISECONDS):
@@ -188,6 +191,7 @@ class Server(ABC):
     def close(self) -> None:
         self._opened.close()
 
+    @PROGRAM_WAITS.include
     def can_go_on(self, pid: int) -> bool:
         """Event loops make many choices between two statements, at which nothing has changed."""
         scheduler = self._scheduler

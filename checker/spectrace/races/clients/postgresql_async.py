@@ -38,6 +38,7 @@ from spectrace.races.round_trips import (
     run_at_once,
 )
 from spectrace.races.statements import describe
+from spectrace.races.tasks import PROGRAM_WAITS
 from spectrace.races.transactions import note_statement
 
 # The methods of asyncpg's protocol. What its caches may save is no switch, for the sake of replays.
@@ -126,6 +127,7 @@ class _AsyncServer(Server):
             abort()
 
     @deferring_interrupt()
+    @PROGRAM_WAITS.include
     def _abort(self, trips: RoundTrips, pid: int, job: Job) -> None:
         if not job.done():  # it is the victim, or its caller is cancelled
             self.query(f"SELECT pg_cancel_backend({pid})")

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext
 from functools import partial
 from typing import Any
+from urllib.parse import urlsplit
 
 from spectrace.drivers.aio.patches import wrapping
 from spectrace.races.events import AWAITED_AT, CALL, CallContext, find_origin
@@ -100,13 +101,19 @@ def _send_wsgi(original: Any, client: Any, environ: Any, *args: Any, **kwargs: A
     return original(client, environ, *args, **kwargs)
 
 
+def _find_path(url: object) -> str:
+    """The path and the query, for which each version of httpx has another attribute."""
+    with uncontrolled():
+        return urlsplit(str(url))._replace(scheme="", netloc="").geturl() or "/"
+
+
 def _send_httpx(original: Any, client: Any, request: Any, **kwargs: Any) -> Any:
-    _note_request(request.method, request.url.raw_path.decode())
+    _note_request(request.method, _find_path(request.url))
     return original(client, request, **kwargs)
 
 
 async def _send_httpx_async(original: Any, client: Any, request: Any, **kwargs: Any) -> Any:
-    _note_request(request.method, request.url.raw_path.decode())
+    _note_request(request.method, _find_path(request.url))
     return await original(client, request, **kwargs)
 
 

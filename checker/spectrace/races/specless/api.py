@@ -8,7 +8,7 @@ from types import ModuleType
 from typing import Any
 
 from spectrace.core.interface.errors import arguments, require_posix
-from spectrace.core.interface.reports import DeclaredIn, Unchecked
+from spectrace.core.interface.reports import DeclaredIn
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.api import keeping_random_state
@@ -22,8 +22,8 @@ from spectrace.drivers.saved import DEFAULT_FOLDER, FailureStore
 from spectrace.races.aliases import ALIASES
 from spectrace.races.specless.driver import AsyncCallsDriver, CallsDriver, NeedsLoop, Subject
 from spectrace.races.specless.orders import OrderSearcher
-from spectrace.races.specless.rehearsal import list_project_packages, rehearse
-from spectrace.races.specless.runner import RaceResult, RaceRunner
+from spectrace.races.specless.result import RaceResult
+from spectrace.races.specless.runner import RaceRunner, print_progress
 from spectrace.races.specless.values import name_function
 
 SPEC = Path(__file__).with_name("calls.spec")
@@ -39,6 +39,7 @@ def race(
     aborts: Sequence[type[BaseException]] = (),
     switch_in: Sequence[str | ModuleType] | None = None,
     clients: Sequence[Callable[[], object]] = (),
+    patience: float = 1.0,
     schedules: int = 500,
     seed: int = 0,
     time_limit: float | None = None,
@@ -47,6 +48,7 @@ def race(
     saved: bool | str | Path = True,
     not_checked: Sequence[str] = (),
     strict: bool = False,
+    progress: Callable[[str], object] | None = None,
 ) -> RaceResult:
     """Lets calls overlap, and requires what some order of them gives when they do not.
 
@@ -70,10 +72,13 @@ def race(
             `setup` has returned.
         teardown: Gets what `setup` has returned, at the end of each schedule.
         aborts: The classes of the exceptions which mean that a call had no effect.
-        switch_in: The modules at whose lines threads switch; by default those that the calls run.
+        switch_in: Limits the switches in Python code to these modules. By default, threads switch
+            wherever the calls touch the same thing.
         clients: Further libraries at whose calls threads switch, as for a driver.
-        schedules: How many random schedules are tried.
+        patience: The virtual seconds within which the timers that calls leave behind still fire.
+        schedules: How many schedules are tried at most, those with the fewest preemptions first.
         not_checked: The entries of the result's `not_checked` that are intended.
+        progress: Gets a line every ten seconds of a long test. By default, that goes to stderr.
 
     The other keywords are those of `drive`.
 
@@ -83,33 +88,17 @@ def race(
     require_posix("spectrace.race")
     arguments.check_numbers(1, schedules=schedules)
     names = [name_function(x) or f"call {i}" for i, x in enumerate(calls, 1)]
-    subject = Subject(setup, calls, names, observe, invariant, teardown)
+    subject = Subject(setup, calls, names, observe, invariant, teardown, switch_in is not None)
     _check_functions(subject)
     spec = open_driven(SPEC, sizes={"count": len(calls)}, native=False)
     spec.title = f"race of {', '.join(names)}"
     members = {"subject": subject, "aborts": tuple(aborts), "clients": clients}
-    members["switch_in"] = list_project_packages(calls) if switch_in is None else switch_in
+    members |= {"switch_in": switch_in or (), "patience": patience}
     members |= {"__module__": getattr(setup, "__module__", ""), "__qualname__": spec.title}
 
-    def make_searcher(base: type[CallsDriver]) -> OrderSearcher:
+    def search(base: type[CallsDriver]) -> RaceResult:
         graph = InputGraph(DriverMethods(type("race", (base,), members), spec, True))
-        return OrderSearcher(Player(graph, Runtime(step_timeout), {}), subject)
-
-    with keeping_random_state(), ALIASES:  # to find the aliases takes long, so it is done once
-        base = CallsDriver
-        try:
-            modules, unrepeated = rehearse(make_searcher(base))
-        except NeedsLoop:
-            base = AsyncCallsDriver
-            modules, unrepeated = rehearse(make_searcher(base))
-        members["switch_in"] = modules if switch_in is None else switch_in
-        searcher = make_searcher(base)
-        if unrepeated:
-            reason = f"{unrepeated[0]} has run only once, so races at the first use were not tested"
-            remedy = "let `setup` reset what it prepares, or prepare that before `race`"
-            searcher.findings.omit(Unchecked.ORDER, "first_use", reason, remedy)
-        if switch_in is None and searcher.tracer:
-            searcher.tracer.unused.clear()  # the user has named none
+        searcher = OrderSearcher(Player(graph, Runtime(step_timeout), {}), subject)
         store = None
         if saved is not False:
             folder = Path(DEFAULT_FOLDER if saved is True else saved)
@@ -117,9 +106,17 @@ def race(
         options = DriveOptions(seed, 0, 0, False, 0, time_limit, shrink)
         runner = RaceRunner(searcher.player, options, started, len(calls), schedules, searcher)
         runner.result.has_invariant = invariant is not None
+        runner.progress = progress or print_progress
         runner.search(store)
-    runner.result.declare_intended(not_checked, DeclaredIn.CALL)
-    return runner.result
+        return runner.result
+
+    with keeping_random_state(), ALIASES:  # to find the aliases takes long, so it is done once
+        try:
+            result = search(CallsDriver)
+        except NeedsLoop:
+            result = search(AsyncCallsDriver)
+    result.declare_intended(not_checked, DeclaredIn.CALL)
+    return result
 
 
 def _check_functions(subject: Subject) -> None:

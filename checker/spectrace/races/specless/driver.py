@@ -15,8 +15,10 @@ from spectrace.core.interface.machine import show_plain
 from spectrace.drivers.aio.runtime import refuse_generator
 from spectrace.drivers.driver import Driver, Input
 from spectrace.drivers.errors import DriverError, Mismatch, describe_exception
+from spectrace.races.memory.tracer import invoke
 from spectrace.races.playing import is_caused_by
 from spectrace.races.specless.values import Raised, freeze, name_function
+from spectrace.races.tasks import uncontrolled
 
 NO_LOOP = ("no running event loop", "There is no current event loop")
 
@@ -44,6 +46,8 @@ class Subject:
     observe: Callable[[Any], Any] | None
     invariant: Callable[[Any], Any] | None
     teardown: Callable[[Any], Any] | None
+    names_modules: bool = False
+    """Was `switch_in` given?"""
     outcome: Outcome = field(default_factory=Outcome)
     """That of the latest schedule."""
     returned: set[str] = field(default_factory=set)
@@ -52,6 +56,8 @@ class Subject:
     """For each call that returns a response, the lowest HTTP status in any schedule."""
     unawaited: set[int] = field(default_factory=set)
     """The calls that have run on the event loop, but are plain functions."""
+    varying: set[str] = field(default_factory=set)
+    """The fields which `==` ignores, and which differ between equal runs."""
 
 
 class CallsDriver(Driver):
@@ -68,7 +74,7 @@ class CallsDriver(Driver):
 
     def perform(self, step: Input) -> Any:
         with self._calling(step) as position:
-            result = _refuse_awaitable(self.subject.calls[position](*self._made))
+            result = _refuse_awaitable(invoke(self.subject.calls[position], *self._made))
             self._record(position, result)
 
     def observe(self) -> Any:
@@ -119,6 +125,7 @@ class CallsDriver(Driver):
             self.subject.outcome.results[position] = Raised(describe_exception(error), error)
             traceback.clear_frames(error.__traceback__)  # they may hold cursors and locks
 
+    @uncontrolled()
     def _record(self, position: int, result: Any) -> None:
         refuse_generator(result)
         _refuse_uncalled(self.subject.calls[position], result)
@@ -126,7 +133,7 @@ class CallsDriver(Driver):
             first = self.subject.calls.index(self.subject.calls[position])  # of equal calls
             self.subject.statuses[first] = min(status, self.subject.statuses.get(first, status))
         if not self.subject.invariant:
-            result = freeze(result, self.subject.names[position])
+            result = freeze(result, self.subject.names[position], self.subject.varying)
         self.subject.outcome.results[position] = result
         self.subject.returned.add(self.subject.names[position])
 
@@ -135,7 +142,7 @@ class CallsDriver(Driver):
         if subject.invariant:
             return self._apply(subject.invariant, [state], lambda x: self._require(x, state))
         if subject.observe:
-            subject.outcome.state = freeze(state, "observe")
+            subject.outcome.state = freeze(state, "observe", subject.varying)
         return {}
 
     def _require(self, holds: Any, state: Any) -> dict[str, Any]:
@@ -154,7 +161,7 @@ class CallsDriver(Driver):
 class AsyncCallsDriver(CallsDriver):
     async def perform(self, step: Input) -> Any:
         with self._calling(step) as position:
-            result = self.subject.calls[position](*self._made)
+            result = invoke(self.subject.calls[position], *self._made)
             if inspect.isawaitable(result):
                 result = await result
             else:

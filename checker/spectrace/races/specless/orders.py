@@ -13,14 +13,15 @@ from spectrace.drivers.errors import DriverError, Mismatch
 from spectrace.drivers.graph import AbstractInput, InputGraph, Node
 from spectrace.drivers.player import Player
 from spectrace.drivers.result import describe_failure, shorten_path
-from spectrace.races.events import HIDDEN
+from spectrace.races.events import HIDDEN, OWN_PACKAGE
 from spectrace.races.judge import Stall, join_choices
+from spectrace.races.memory.tracer import AccessTracer
 from spectrace.races.playing import Run
 from spectrace.races.scenarios import Orders, Scenario, Scenarios
-from spectrace.races.schedules import Kind, Place, Schedule
+from spectrace.races.schedules import LONG_STREAK, Kind, Schedule
 from spectrace.races.searching import Searcher
 from spectrace.races.specless.driver import Outcome, Subject
-from spectrace.races.specless.values import Raised
+from spectrace.races.specless.values import Raised, WithFields
 
 MAX_ORDERS = 720
 SEEDS = (0, 2)  # for `random`. With an odd one, async calls may leave their loop for threads
@@ -62,18 +63,19 @@ class OrderSearcher(Searcher):
     """A schedule also fails if no order of its calls has its outcome."""
 
     scenarios: AllCalls
+    tracer: AccessTracer
 
     def __init__(self, player: Player, subject: Subject) -> None:
+        self.subject = subject
         super().__init__(player, len(subject.calls))
         self.scenarios = AllCalls(player.graph, subject.names)
-        self.subject = subject
+        self.findings.sees_all_accesses = self.tracer.sees_all
+        self.findings.awaits_delayed_work = True
         # For each call, the first position of its function, since equal calls have one order.
         self._kinds = [subject.calls.index(call) for call in subject.calls]
         self.outcomes: dict[Order, dict[Order, Outcome]] = {}
         """For a set of calls, the outcome of each order in which none stays waiting."""
         self._is_confirmed = False
-        codes = [x.__code__ for x in subject.calls if getattr(x, "__name__", "") == "<lambda>"]
-        self._lambdas = {Place(code.co_filename, code.co_firstlineno) for code in codes}
         counts = map(math.factorial, Counter(self._kinds).values())
         orders = math.factorial(len(self._kinds)) // math.prod(counts)
         if orders > MAX_ORDERS and not subject.invariant:
@@ -82,8 +84,51 @@ class OrderSearcher(Searcher):
                 "pass fewer calls, the same function several times, or an `invariant`",
             )
 
+    def _make_tracer(self, modules: list[str]) -> AccessTracer:
+        return AccessTracer(modules if self.subject.names_modules else None)
+
+    def _identify(self, scenario: Scenario, call: int) -> object:
+        return scenario.calls[call][1]
+
+    def measure_knowledge(self) -> object:
+        return super().measure_knowledge(), self.tracer.measure_knowledge()
+
+    def find_twins(self, run: Run) -> dict[int, int]:
+        twins = {}
+        latest: dict[int, int] = {}  # the last thread of each function
+        for thread, kind in enumerate(self._kinds, 1):
+            if kind in latest:
+                twins[thread] = run.schedule.first_chosen.get(
+                    latest[kind], len(run.schedule.options)
+                )
+            latest[kind] = thread
+        return twins
+
     def play_order(self, order: Sequence[int], seed: int = 0) -> Run:
-        return super()._play(self.scenarios.make(order, seed, len(order)), Schedule())
+        return self._play_traced(self.scenarios.make(order, seed, len(order)), Schedule())
+
+    def _play_traced(self, scenario: Scenario, schedule: Schedule, *options: Any) -> Run:
+        schedule.max_streak = LONG_STREAK  # the tracer notices most threads that spin
+        schedule.defers_preempted = True
+        with self.tracer.watching(schedule.forced):
+            run = super()._play(scenario, schedule, *options)
+        if run.is_hanging and self.tracer.is_needed and not run.recording:
+            with self.tracer.recording_all():  # it may spin at a site that is no switch yet
+                return self._play_traced(scenario, Schedule(schedule.taken), *options)
+        if run.has_threads and not self.tracer.is_needed:
+            self.tracer.is_needed = self.tracer.has_new_path = True
+        return run
+
+    def play(self, scenario: Scenario, schedule: Schedule) -> Run:
+        run = super().play(scenario, schedule)
+        if run.order and not run.error and self.tracer.has_new_path:
+            again = self.repeat_recorded(run)
+            return again if again.error else run
+        return run
+
+    def repeat_recorded(self, run: Run) -> Run:
+        with self.tracer.recording_all():
+            return super().play(run.scenario, Schedule(run.schedule.taken))
 
     def _play(
         self, scenario: Scenario, schedule: Schedule, grace: float = 0.0, is_ahead: bool = False
@@ -91,7 +136,7 @@ class OrderSearcher(Searcher):
         try:
             if not self.subject.invariant:
                 self._list_outcomes(range(len(self._kinds)))
-            run = super()._play(scenario, schedule, grace, is_ahead)
+            run = self._play_traced(scenario, schedule, grace, is_ahead)
             outcome = self.subject.outcome
             self._show_results(run, outcome)
             if run.error is None and not self.subject.invariant:
@@ -105,7 +150,7 @@ class OrderSearcher(Searcher):
     def _show_results(self, run: Run, outcome: Outcome) -> None:
         """The driver returns nothing, since the spec has no results.
 
-        The line of a lambda is hidden, as the name of its call repeats it.
+        The line of spectrace that makes a native call is hidden.
         """
         positions = {x.thread: self.scenarios.inputs.index(x.input) for x in run.calls.values()}
         events = run.schedule.events
@@ -114,7 +159,7 @@ class OrderSearcher(Searcher):
                 result = outcome.results[positions[event.thread]]
                 verb = "" if isinstance(result, Raised) else "returns "
                 events[i] = event._replace(text=verb + show_plain(result))
-            elif event.kind is Kind.LINE and not event.text and event.place in self._lambdas:
+            elif event.place and event.place.file.startswith(OWN_PACKAGE):
                 events[i] = event._replace(thread=HIDDEN)
 
     # one call at a time
@@ -155,6 +200,22 @@ class OrderSearcher(Searcher):
         """If not, as with the status 200, they hardly say anything about the state."""
         return any(x != own[0] for own in map(self._list_results, self._kinds) for x in own)
 
+    def has_constant_state(self) -> bool:
+        """Does `observe` give the same after `setup`, after all calls, and after each one alone?"""
+        subject = self.subject
+        everyone = tuple(range(len(self._kinds)))
+        orders = [*self.outcomes.get(everyone, [everyone]), *((x,) for x in set(self._kinds))]
+        invariant, subject.invariant = subject.invariant, None  # it may need all calls
+        try:
+            start = self._find_outcome((), SEEDS[0])
+            known = self.outcomes.get(everyone, {})
+            outcomes = (known.get(x) or self._find_outcome(x, SEEDS[0]) for x in orders)
+            return all(start and outcome and outcome.state == start.state for outcome in outcomes)
+        except (SequentialFailure, DriverError):  # `observe` needs a call, or cannot be compared
+            return False
+        finally:
+            subject.invariant = invariant
+
     def _require_returns(self, outcomes: list[Outcome]) -> None:
         """A misspelt name fails in the same way in every schedule, and must not pass for that."""
         if not outcomes:
@@ -179,6 +240,8 @@ class OrderSearcher(Searcher):
         names = enumerate(self.subject.names)
         pairs = [(name, first.results.get(i), second.results.get(i)) for i, name in names]
         for name, one, other in (*pairs, ("observe", first.state, second.state)):
+            if isinstance(one, WithFields) and isinstance(other, WithFields):
+                self.subject.varying |= one.list_differences(other)
             if one != other:
                 raise DriverError(
                     f"`{name}` gives {show_plain(one)} in one run and {show_plain(other)} in "
@@ -198,6 +261,7 @@ class OrderSearcher(Searcher):
             for key in list(self.outcomes):
                 self._require_same_again(key, seed)
             self._is_confirmed = True
+            return self._compare(actual, seed)  # a field may have turned out to vary
         if similar:
             expected = join_choices([show_plain(x.state) for x in similar])
             text = "no order of the calls gives this final state"

@@ -1,65 +1,61 @@
-"""The first runs of `race`, which show what code the calls use, and what `setup` does not reset."""
+"""The first runs of `race`, which show where the calls conflict, and what `setup` does not reset.
+
+A table that is filled on its first use stays filled, so no schedule can try two threads that both
+find it empty. Such code shows in that the very first run does what no later one does.
+"""
 
 from __future__ import annotations
 
-import inspect
-import sys
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
+from spectrace.core.interface.reports import Unchecked
 from spectrace.drivers.errors import DriverError, describe_exception
 from spectrace.drivers.result import shorten_path
-from spectrace.races.events import classify_file
+from spectrace.races.events import classify_file, is_standard
+from spectrace.races.memory import sites
+from spectrace.races.memory.tracer import AccessTracer
 from spectrace.races.playing import Run
-from spectrace.races.schedules import Kind
+from spectrace.races.schedules import Kind, Place
 from spectrace.races.specless.orders import OrderSearcher
 
-TEST_TOOLS = {"_pytest", "pytest", "pluggy", "coverage"}
 
-
-def list_project_packages(calls: Sequence[object]) -> list[str]:
-    modules = list(sys.modules.items())
-    files = {name: inspect.getattr_static(module, "__file__", None) for name, module in modules}
-    own = {name for name, file in files.items() if file and classify_file(str(file)) == "project"}
-    return _list_packages(own | _find_own_modules(calls))
-
-
-def rehearse(searcher: OrderSearcher) -> tuple[list[str], list[str]]:
-    """The packages in which to switch, and the places that only the very first run has reached.
-
-    Next to SQL statements and requests, the lines of libraries would only thin out the schedules.
-    """
-    subject = searcher.subject
+def rehearse(searcher: OrderSearcher) -> None:
+    """Makes the calls one at a time: twice in their order, and once in reverse."""
+    subject, tracer = searcher.subject, searcher.tracer
     positions = range(len(subject.calls))
-    with searcher.patching():
-        runs = [searcher.play_order(positions)]
+    with tracer.recording_all():
+        first = searcher.play_order(positions)
+        if first.is_hanging:
+            return
         outcome = subject.outcome
-        if not runs[0].is_hanging:
-            runs.append(searcher.play_order(positions))
-            if runs[0].error and not runs[1].error:
-                text = f"only the first run of the calls fails: {describe_exception(runs[0].error)}"
-                raise DriverError(text, "let `setup` reset what the calls have left")
-            if not (runs[1].error or subject.invariant):
-                searcher.require_same(outcome, subject.outcome)
-            runs.append(searcher.play_order(positions[::-1]))
-    modules = searcher.findings.modules | _find_own_modules(subject.calls)
-    kinds = {event.kind for run in runs for event in run.schedule.events}
-    if kinds.isdisjoint([Kind.STATEMENT, Kind.REQUEST]):
-        modules |= searcher.findings.libraries
-    later = set(_list_places(runs[1:]))
-    return _list_packages(modules), [x for x in _list_places(runs[:1]) if x not in later]
+        places = list(_list_places(tracer, [first]))
+        tracer.forget()
+        second = searcher.play_order(positions)
+        if first.error and not second.error:
+            text = f"only the first run of the calls fails: {describe_exception(first.error)}"
+            raise DriverError(text, "let `setup` reset what the calls have left")
+        if not (second.error or subject.invariant):
+            searcher.require_same(outcome, subject.outcome)
+        later = [second, searcher.play_order(positions[::-1])]
+    tracer.is_needed = any(run.has_threads for run in later)
+    repeated = set(_list_places(tracer, later))
+    for file, line in (place for place in places if place not in repeated):
+        # Most frameworks prepare something. To declare that must not also cover the application.
+        name = "first_use:framework" if classify_file(file) == "framework" else "first_use"
+        reason = f"{shorten_path(file)}:{line} has run only once, "
+        reason += "so races at the first use were not tested"
+        remedy = "let `setup` reset what it prepares, or prepare that before `race`"
+        searcher.findings.omit(Unchecked.ORDER, name, reason, remedy)
 
 
-def _list_places(runs: Sequence[Run]) -> list[str]:
-    frames = [x for run in runs for event in run.schedule.events for x in event.origin[-1:]]
-    own = [x for x in dict.fromkeys(frames) if classify_file(x.file) == "project"]
-    return [f"{shorten_path(x.file)}:{x.line}" for x in own]
-
-
-def _list_packages(modules: set[str]) -> list[str]:
-    return sorted({str(name).partition(".")[0] for name in modules} - TEST_TOOLS)
-
-
-def _find_own_modules(calls: Sequence[object]) -> set[str]:
-    """Those of the calls that are code of the user, perhaps from `python -c`."""
-    files = {x.__module__: x.__code__.co_filename for x in calls if inspect.isfunction(x)}
-    return {name for name, x in files.items() if x == "<string>" or classify_file(x) == "project"}
+def _list_places(tracer: AccessTracer, runs: Sequence[Run]) -> Iterator[Place]:
+    """The lines of the project, and those of libraries that await or write what is shared."""
+    writers = {site for run in runs if run.recording for site in run.recording.writers}
+    for site in tracer.executed:
+        file = site.place.file
+        # `re`, `logging` and others add finished results to a dict, in nearly every test.
+        is_memo = is_standard(file) and site.rule not in (sites.use_global, sites.use_attribute)
+        if classify_file(file) == "project" or (site in writers and not is_memo):
+            yield site.place
+    for run in runs:
+        yield from (x.place for x in run.schedule.events if x.place and x.kind is Kind.AWAIT)

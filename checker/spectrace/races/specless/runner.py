@@ -1,55 +1,102 @@
-"""The runner and the result of `race`: those of `drive`, which speak of no spec here."""
+"""The runner of `race`: it searches systematically first, and says what a pass has left out."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import dataclass, field
+import sys
+from collections.abc import Callable, Iterator
+from dataclasses import replace
 
-from spectrace.core.interface.reports import Unchecked, format_count
+from spectrace.core.interface.reports import Unchecked
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.errors import DriverError
-from spectrace.races.result import ConcurrentResult
+from spectrace.races.async_calls import IN_THREADS
+from spectrace.races.harness import has_drawn
+from spectrace.races.memory.causes import find_cause
+from spectrace.races.playing import Run
 from spectrace.races.runner import ConcurrentRunner
 from spectrace.races.specless.orders import OrderSearcher
+from spectrace.races.specless.rehearsal import rehearse
+from spectrace.races.specless.result import RaceResult
 from spectrace.races.specless.values import Raised
+from spectrace.races.systematic import SystematicSearch
 
 FIRST_ERROR_STATUS = 400
+SYSTEMATIC_LEVELS = 2  # a later one is searched only while it seems to fit into the budget
+PROGRESS_SECONDS = 10.0
 
 
-@dataclass(repr=False)
-class RaceResult(ConcurrentResult):
-    """What `spectrace.race` returns."""
-
-    has_invariant: bool = False
-    orders: int = 0
-    """How many orders of the calls were played one call at a time."""
-    raised: list[str] = field(default_factory=list)
-    """The exceptions that the calls raise in those."""
-
-    def _format_claim(self) -> str:
-        claim = super()._format_claim()
-        if self.has_invariant:
-            claim = claim.replace(f"{self.driver} agrees with the spec", "the invariant holds")
-        claim = claim.replace(f"{self.driver} agrees with the spec", "no race shows")
-        return claim.replace(f"{self.driver} differs from the spec", "the code fails")
-
-    def _list_compared(self) -> list[str]:
-        if self.has_invariant:
-            return ["the invariant, after the last call"]
-        compared = " and ".join(["the results", *self.compared])
-        return [f"{compared}, with {format_count(self.orders, 'order')} of the calls"]
-
-    def _describe_coverage(self) -> Iterator[str]:
-        if self.raised:
-            yield f"raised also without an overlap: {'; '.join(self.raised)}"
-
-    def data(self) -> dict[str, object]:
-        return {**super().data(), "orders": self.orders, "raised": self.raised}
+def print_progress(line: str) -> None:
+    print(line, file=sys.stderr, flush=True)
 
 
 class RaceRunner(ConcurrentRunner):
     searcher: OrderSearcher
     result: RaceResult
     result_class = RaceResult
+    progress: Callable[[str], object]
+    _is_repeatable = True
+
+    def _prepare(self) -> None:
+        self._reported_at = perf_counter()
+        rehearse(self.searcher)
+
+    def _play_new(self) -> Iterator[Run]:
+        result, remaining = self.result, self._schedules
+        scenario = self.searcher.scenarios.draw(self._rng, 0)
+        scenario = replace(scenario, seed=scenario.seed & ~IN_THREADS)
+        search = SystematicSearch(self.searcher, scenario, remaining)
+        uses_random = False  # then other seeds may take other paths
+        while remaining and (level := search.next_level):
+            if level > SYSTEMATIC_LEVELS and search.pending > remaining:
+                break
+            run = search.play_next()
+            remaining -= 1
+            uses_random = uses_random or has_drawn(run.scenario.seed)
+            result.levels = search.levels
+            unfinished = search.find_unfinished()
+            result.preemption_bound = (unfinished or len(search.levels)) - 1 or None
+            result.exhaustive = not (unfinished or uses_random or run.error)
+            self._is_repeatable = search.is_repeatable
+            yield run
+        for run in self._play_random(0 if result.exhaustive else remaining):
+            result.random_schedules += 1
+            yield run
+
+    def _count(self, run: Run) -> None:
+        super()._count(run)
+        result, tracer = self.result, self.searcher.tracer
+        result.unrecorded += tracer.sees_all and tracer.is_needed and not tracer.recording
+        if perf_counter() - self._reported_at >= PROGRESS_SECONDS:
+            self._reported_at = perf_counter()
+            count = f"{result.behaviours:,} of at most {self._schedules:,} schedules"
+            self.progress(f"{result.title}: {count}; tried {result.describe_bound()}")
+
+    def _report(self, run: Run) -> None:
+        super()._report(run)
+        if run.is_hanging or not run.schedule.switches:
+            return
+        if not run.recording:
+            run = self.searcher.repeat_recorded(run)
+        if run.error and run.recording:
+            self.result.cause = find_cause(run.recording.touches)
+
+    def _judge_extent(self) -> None:
+        super()._judge_extent()
+        if self.result.preemption_bound is None and self.result.verdict == "accept":
+            remedy = "raise `time_limit`" if self.result.stopped_by else "raise `schedules`"
+            remedy += ", or make the calls shorter"
+            if not self._is_repeatable:
+                remedy = (
+                    "the calls vary between equal schedules, so let `setup` reset what they use"
+                )
+            reason = f"only {self.result.describe_bound()} were tried"
+            self._omit(Unchecked.ORDER, "schedules", reason, remedy)
+
+    def _judge_changes(self) -> None:
+        if self.searcher.subject.observe and self.searcher.has_constant_state():
+            reason = "the observed state has never differed from that after `setup`"
+            remedy = "let `observe` return what the calls change"
+            self._omit(Unchecked.VARIABLE, "changes", reason, remedy)
 
     def _judge_comparisons(self) -> None:
         result, subject = self.result, self.searcher.subject
@@ -66,7 +113,11 @@ class RaceRunner(ConcurrentRunner):
         for name in sorted(set(subject.names) - subject.returned):
             result.verdict = "inconclusive"
             result.reason = f"has never seen `{name}` return"
+        for name in sorted(subject.varying):
+            reason = "`==` ignores it, and it differs between equal runs"
+            self._omit(Unchecked.FIELD, name, reason, "return only the fields that matter")
         if subject.invariant:
+            self._judge_changes()
             return
         outcomes = self.searcher.outcomes[tuple(range(len(subject.calls)))].values()
         results = [x for outcome in outcomes for x in outcome.results.values()]
@@ -75,6 +126,7 @@ class RaceRunner(ConcurrentRunner):
         result.result_count = result.steps - result.aborted_calls
         if any(outcome.state is not None for outcome in outcomes):
             result.compared = ["the state"]
+            self._judge_changes()
         elif subject.observe or not self.searcher.has_varying_results():
             blank = "`observe` returns None" if subject.observe else "each call has one result only"
             remedy = "pass `observe`, a function that returns what the calls change"

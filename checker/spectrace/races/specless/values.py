@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import copy
 import linecache
-from collections.abc import Callable
+from collections import deque
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import partial
+from types import SimpleNamespace
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.machine import show_plain
 from spectrace.drivers.errors import DriverError, describe_exception
+from spectrace.races.events import is_standard
 from spectrace.races.tasks import uncontrolled
 
 PLAIN_VALUES = "return numbers, strings or containers of them, such as the fields that matter"
@@ -32,8 +35,74 @@ class Raised:
         return f"raises {self.text}"
 
 
+Path = tuple[object, ...]  # the indices, keys and names that lead to a field
+
+
+@dataclass(eq=False)
+class WithFields:
+    """A value with objects whose `==` may ignore fields, as Django's compares only primary keys."""
+
+    value: Any
+    fields: dict[Path, Any]
+    varying: set[str]
+    """The names of the fields that are not compared. All values of a test share this set."""
+
+    def list_differences(self, other: WithFields) -> set[str]:
+        """A field that only one has is a cache, such as that of a `cached_property`."""
+        common = self.fields.keys() & other.fields.keys()
+        return {str(x[-1]) for x in common if self.fields[x] != other.fields[x]} - self.varying
+
+    def __eq__(self, other: object) -> bool:
+        if not isinstance(other, WithFields):
+            return bool(self.value == other)
+        return self.value == other.value and not self.list_differences(other)
+
+    def __repr__(self) -> str:
+        text = show_plain(self.value)
+        named = [(str(path[-1]), value) for path, value in self.fields.items()]
+        unseen = [f"{name}={show_plain(x)}" for name, x in named if f"{name}=" not in text]
+        return f"{text} with {', '.join(unseen)}" if unseen else text
+
+
+def _list_fields(value: Any, path: Path, outer: set[int]) -> Iterator[tuple[Path, Any]]:
+    """The comparable fields of all objects in `value` that the `==` of their object ignores."""
+    if id(value) in outer:
+        return
+    parts: list[tuple[object, Any]] = []
+    equality = getattr(type(value).__eq__, "__code__", None)
+    if isinstance(value, Mapping):
+        parts = list(value.items())
+    elif isinstance(value, list | tuple | deque):
+        parts = list(enumerate(value))
+    elif isinstance(value, set | frozenset):
+        parts = [(element, element) for element in value]
+    elif isinstance(value, SimpleNamespace):
+        parts = list(vars(value).items())
+    elif equality and not is_standard(equality.co_filename):
+        state: Any = object.__getstate__(value)  # with `__slots__`, it is a pair of dicts
+        for members in state if isinstance(state, tuple) else [state]:
+            parts += (members or {}).items()
+        for name, part in parts:
+            if _is_ignored(value, str(name), part):
+                yield (*path, name), part
+    for key, part in parts:
+        yield from _list_fields(part, (*path, key), outer | {id(value)})
+
+
+def _is_ignored(owner: object, name: str, value: object) -> bool:
+    """Can a field be compared, and does its object stay equal if it is replaced?"""
+    try:
+        changed = copy.copy(owner)
+        if changed is owner:
+            return False
+        object.__setattr__(changed, name, object())
+        return bool(changed == owner and value == copy.deepcopy(value))
+    except Exception:  # `==` has tried to use it, or it is an array that has no truth value
+        return False
+
+
 @uncontrolled()
-def freeze(value: Any, source: str) -> Any:
+def freeze(value: Any, source: str, varying: set[str]) -> Any:
     """A copy that later calls and schedules cannot change. source: the function that gave it."""
     if hasattr(value, "status_code"):
         body = value.get_data() if hasattr(value, "get_data") else getattr(value, "content", None)
@@ -41,7 +110,8 @@ def freeze(value: Any, source: str) -> Any:
     try:
         copied = copy.deepcopy(value)
         if copied == copy.deepcopy(value):
-            return copied
+            fields = dict(_list_fields(copied, (), set()))
+            return WithFields(copied, fields, varying) if fields else copied
         problem = "even a copy of it is not equal to it"
     except Exception as error:
         problem = describe_exception(error)

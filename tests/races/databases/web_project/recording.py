@@ -30,5 +30,4 @@ def record(request, monkeypatch):
         file.write_text(json.dumps({**result.data(), "text": str(result)}))
         return result
 
-    monkeypatch.setattr("spectrace.races.runner.SHRINK_SECONDS", 400)
     monkeypatch.setattr(api, "drive", drive)

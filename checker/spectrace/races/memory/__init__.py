@@ -1,0 +1,12 @@
+"""Finds the instructions at which threads touch the same memory, so that only those are switches.
+
+    sites.py       finds the instructions of a function that can touch shared memory
+    operands.py    reads the objects that an instruction is about to use
+    accesses.py    says what the instruction reads and writes of them
+    conflicts.py   compares the accesses of different threads
+    tracer.py      does all that while the calls run, and switches where it has seen a conflict
+    causes.py      picks the conflict that explains a failure
+
+Steps that do not conflict give the same result in either order. So a switch anywhere else can be
+moved forward to the next conflicting access, lock or I/O, and no outcome is lost.
+"""

@@ -1,0 +1,302 @@
+"""Says what an instruction reads and writes, given its operands.
+
+An *access* is an object, a key within it, and whether it is written:
+
+    shop.stock = 1       (vars(shop), "stock", True)
+    LIMIT                (globals(), "LIMIT", False)
+    cache.get("k")       (cache, "k", False)
+    rows.append(row)     (rows, WHOLE, True)
+
+An attribute counts as an item of `__dict__`, since code can reach it in both ways. A call of a
+Python function has no access, as its own instructions are traced. Native code cannot be traced, so
+it is taken to write its object, its arguments and the state of its module. The tables below list
+the exceptions. A name that they lack costs schedules, but hides no race.
+
+Nothing here may run code of the objects, so it goes by `type` and never by `isinstance`.
+"""
+
+from __future__ import annotations
+
+import _abc
+import asyncio
+import contextvars
+import datetime
+import decimal
+import gc
+import os
+import re
+import sys
+import threading
+import types
+import weakref
+from collections import defaultdict, deque
+from collections.abc import Sequence
+from contextlib import suppress
+from enum import Enum, auto
+from functools import cache, lru_cache, partial
+from typing import Any
+
+from spectrace.races import clocks
+from spectrace.races.native_code import PURE_EXTENSIONS, find_extension
+from spectrace.races.patching import Replacement
+
+Access = tuple[Any, object, bool]
+
+WHOLE = object()  # the key that overlaps with every other one
+ORDER = object()  # the key for the order of a dict, which each new item changes
+CLASSES = object()  # owns the attributes of all classes, so that inheritance need not be followed
+UNKNOWN: Access = (object(), WHOLE, False)  # it cannot be attributed, and so is always a switch
+CLOCK: Access = (sys.modules["time"], WHOLE, True)  # it matters who reads the time first
+MAX_NESTED = 500  # objects that are followed from one operand
+
+# These are not traced: the scheduler is built on them, and switches at their locks and waits.
+MACHINERY = ("spectrace.", "threading.", "asyncio.", "selectors.", "concurrent.", "coverage.")
+# Their classes whose methods may take no lock, and so count as native code.
+UNTRACED = (threading.Thread, asyncio.AbstractEventLoop, asyncio.Queue, asyncio.Event, asyncio.Lock)
+SCALARS = frozenset({str, int, float, bool, bytes, type(None)})
+CONTAINERS = (dict, list, set, deque, bytearray)
+# Their contents never change, or each thread has its own.
+CONSTANTS = (
+    *(*SCALARS, complex, range, slice, frozenset, type, BaseException, re.Pattern, re.Match),
+    *(datetime.date, datetime.time, datetime.timedelta, datetime.tzinfo, decimal.Decimal),
+    *(types.FunctionType, types.MethodType, types.BuiltinFunctionType, types.ModuleType),
+    *(types.CodeType, property, threading.local, contextvars.ContextVar),
+)
+VIEWS = (type({}.keys()), type({}.values()), type({}.items()), types.MappingProxyType)
+UNBOUND = (types.MethodDescriptorType, types.WrapperDescriptorType)
+BOUND = (types.BuiltinFunctionType, types.MethodWrapperType)
+READING_METHODS = {
+    *("get", "keys", "values", "items", "copy", "index", "count", "union", "intersection"),
+    *("difference", "issubset", "issuperset", "isdisjoint", "__contains__", "__len__"),
+    *("__getitem__", "__iter__"),
+}
+KEYED_METHODS = {"get", "pop", "setdefault", "__contains__", "__getitem__", "__setitem__"}
+ATTRIBUTE_READERS = {"getattr", "hasattr", "__getattribute__"}
+ATTRIBUTE_WRITERS = {"setattr", "delattr", "__setattr__", "__delattr__"}
+# They look into no argument, and depend on nothing that another thread can change.
+INERT_FUNCTIONS = {
+    *(isinstance, issubclass, id, type, callable, super, vars, threading.get_ident),
+    *(os.fspath, os.getpid, sys.exc_info, sys.intern, sys._getframe),
+    *(_abc._abc_instancecheck, contextvars.copy_context),
+}
+# They look at their arguments, but not into the elements of those.
+SHALLOW_FUNCTIONS = {len, iter, next, hash}
+# Their functions only read their arguments.
+PURE_MODULES = {"builtins", "math", "_abc", "_json", "_codecs", "binascii", "_hashlib", "_asyncio"}
+# Their functions may change their arguments, but nothing else.
+STATELESS_MODULES = {
+    "_operator",
+    "_heapq",
+    "_bisect",
+    "_struct",
+    "_collections",
+    "_functools",
+    "_thread",
+}
+
+
+class Nature(Enum):
+    """What native code can do with the instances of a class."""
+
+    CONSTANT = auto()
+    INSTANCE = auto()
+    """The class is written in Python, so all its state is in attributes."""
+    TUPLE = auto()
+    CONTAINER = auto()
+    VIEW = auto()
+    ITERATOR = auto()
+    NATIVE = auto()
+
+
+CONSTANT, INSTANCE, TUPLE, CONTAINER, VIEW, ITERATOR, NATIVE = Nature  # globals are faster
+_natures: dict[int, tuple[Nature, type]] = {}  # by id, since a metaclass may define `==`
+
+
+def forget_classes() -> None:
+    _natures.clear()
+    _has_dict.cache_clear()
+
+
+def _find_nature(value: object) -> Nature:
+    kind = type(value)
+    if id(kind) not in _natures:
+        _natures[id(kind)] = _classify(kind), kind
+    return _natures[id(kind)][0]
+
+
+def _classify(kind: type) -> Nature:
+    known = ((CONSTANTS, CONSTANT), (tuple, TUPLE), (CONTAINERS, CONTAINER), (VIEWS, VIEW))
+    for bases, nature in known:
+        if issubclass(kind, bases):
+            return nature
+    members = [member for base in kind.__mro__[:-1] for member in vars(base).values()]
+    native = {x.__name__ for x in members if type(x) in UNBOUND and x.__objclass__ is not object}
+    if "__next__" in native:
+        return ITERATOR
+    return NATIVE if native or _find_library(kind.__module__) else INSTANCE
+
+
+@lru_cache(maxsize=1_000)
+def _find_library(module: str) -> object:
+    """The package that stands for the state which the objects of a native module may share."""
+    name = "mmap" if module == "mmap" else find_extension(str(module))
+    return sys.modules.get(name) if name and name not in PURE_EXTENSIONS else None
+
+
+def _find_attributes(owner: object) -> object:
+    """The `__dict__` of an object, or the object itself if it has none."""
+    return object.__getattribute__(owner, "__dict__") if _has_dict(type(owner)) else owner
+
+
+@cache
+def _has_dict(kind: type) -> bool:
+    """A lazy proxy makes a property of `__dict__`, which would create its target."""
+    member = next((vars(x)["__dict__"] for x in kind.__mro__ if "__dict__" in vars(x)), None)
+    return type(member) in (types.GetSetDescriptorType, types.MemberDescriptorType)
+
+
+def touch_attribute(owner: Any, name: str, writes: bool) -> list[Access]:
+    kind = type(owner)
+    nature = _find_nature(owner)
+    if nature is not INSTANCE:
+        if issubclass(kind, type):
+            return [(CLASSES, name, writes)]
+        if kind in SCALARS or kind in CONTAINERS or issubclass(kind, threading.local):
+            return []
+        if kind in weakref.ProxyTypes:
+            with suppress(ReferenceError, AttributeError):
+                return [UNKNOWN, *touch_attribute(owner.__repr__.__self__, name, writes)]
+    attributes = _find_attributes(owner)
+    accesses: list[Access] = [
+        (attributes, WHOLE if writes and name in ("__dict__", "__class__") else name, writes)
+    ]
+    if not writes and not (type(attributes) is dict and name in attributes):
+        accesses.append((CLASSES, name, False))
+    is_native = nature is NATIVE or nature is ITERATOR
+    if is_native and kind is not types.SimpleNamespace:
+        if type(getattr(kind, name, None)) in UNBOUND:  # the call of the method is the access
+            return accesses if writes else []
+        accesses.append((_find_library(kind.__module__) or owner, WHOLE, writes))
+    return accesses
+
+
+def touch_item(owner: Any, key: object, writes: bool) -> list[Access]:
+    kind = type(owner)
+    if not issubclass(kind, dict):
+        return touch_contents([owner], writes)
+    may_add = writes or issubclass(kind, defaultdict)
+    if type(key) is weakref.ref and _has_identity(key()):
+        # Frameworks keep a `WeakKeyDictionary` of all tasks or sessions, whose order means nothing.
+        return [(owner, weakref.ref(key()), may_add)]
+    if type(key) not in SCALARS:  # to compare it could run any code
+        return [(owner, WHOLE, may_add)]
+    if may_add and not dict.__contains__(owner, key):
+        return [(owner, key, True), (owner, ORDER, True)]
+    return [(owner, key, writes)]
+
+
+def _has_identity(value: object) -> bool:
+    """Is it equal only to itself?"""
+    return value is not None and type(value).__eq__ is object.__eq__
+
+
+def touch_contents(values: Sequence[Any], writes: bool = False, deep: bool = False) -> list[Access]:
+    """The accesses of native code that uses these values. deep: it also reads their elements."""
+    accesses: list[Access] = []
+    todo = list(values)
+    for position, value in enumerate(todo):
+        nature = _find_nature(value)
+        if nature is CONSTANT:
+            continue
+        if position > MAX_NESTED:
+            return [*accesses, UNKNOWN]
+        kind = type(value)
+        is_written = writes and position < len(values)
+        if nature is CONTAINER:
+            accesses.append((value, WHOLE, is_written))
+        elif nature is ITERATOR:  # to read it advances it
+            accesses.append((value, WHOLE, True))
+        elif kind is memoryview:
+            with suppress(ValueError):  # it is released
+                accesses += touch_contents([value.obj], is_written)
+        elif nature is NATIVE:
+            accesses.append((_find_library(kind.__module__) or value, WHOLE, is_written))
+        if deep and (nature is INSTANCE or nature is NATIVE):
+            accesses.append((_find_attributes(value), WHOLE, False))
+        elif nature is VIEW or (nature is ITERATOR and kind is not types.GeneratorType):
+            todo += _list_sources(value)
+        elif deep and nature is not ITERATOR:
+            todo += [part for part in gc.get_referents(value) if type(part) not in SCALARS]
+    return accesses
+
+
+def _list_sources(iterator: object) -> list[object]:
+    """What a view or a native iterator reads from. Some keep several sources in a tuple."""
+    sources = gc.get_referents(iterator)
+    if type(iterator) in (zip, map) or type(iterator).__module__ == "itertools":
+        sources += [part for each in sources if type(each) is tuple for part in each]
+    return sources
+
+
+def touch_by_call(function: Any, arguments: Sequence[Any]) -> list[Access]:
+    kind = type(function)
+    if kind is types.FunctionType:
+        module = function.__module__
+        if arguments and issubclass(type(arguments[0]), UNTRACED):
+            return [(arguments[0], WHOLE, True)] if f"{module}.".startswith(MACHINERY) else []
+        return [CLOCK] if module == clocks.__name__ else []
+    if kind is types.MethodType:
+        return touch_by_call(function.__func__, [function.__self__, *arguments])
+    if kind is partial:
+        return touch_by_call(function.func, [*function.args, *arguments])
+    if kind is Replacement:  # I/O is a switch already
+        return [CLOCK] if function.__module__ == "time" else []
+    if kind in UNBOUND and arguments:
+        return _touch_by_method(arguments[0], function.__name__, arguments[1:])
+    if kind in BOUND and type(function.__self__) is not types.ModuleType:
+        return _touch_by_method(function.__self__, function.__name__, arguments)
+    if kind in BOUND or issubclass(kind, type):
+        return _touch_by_function(function, arguments)
+    if issubclass(kind, weakref.ref):  # any thread may drop the last reference
+        return [UNKNOWN]
+    if _find_nature(function) is INSTANCE:
+        return []
+    return _touch_by_method(function, "__call__", arguments)
+
+
+def _touch_by_method(owner: Any, name: str, arguments: Sequence[Any]) -> list[Access]:
+    if arguments and (name in ATTRIBUTE_READERS or name in ATTRIBUTE_WRITERS):
+        if not issubclass(type(arguments[0]), str):
+            return []
+        return touch_attribute(owner, str.__str__(arguments[0]), name in ATTRIBUTE_WRITERS)
+    nature = _find_nature(owner)
+    if nature is CONTAINER:
+        writes = name not in READING_METHODS
+        if arguments and name in KEYED_METHODS:
+            return touch_item(owner, arguments[0], writes)
+        return [(owner, WHOLE, writes), *touch_contents(arguments)]
+    own = touch_contents([owner], writes=True, deep=nature is INSTANCE)
+    fills_argument = name.endswith("into")  # as `readinto` does
+    return own + touch_contents(
+        arguments, fills_argument, deep=nature is not CONSTANT or name == "format"
+    )
+
+
+def _touch_by_function(function: Any, arguments: Sequence[Any]) -> list[Access]:
+    """The accesses of a native function, or of a class that makes an instance."""
+    is_class = issubclass(type(function), type)
+    if is_class and type(function.__init__) is types.FunctionType:
+        return []
+    module, name = function.__module__, function.__name__
+    if type(function) in (type, *BOUND) and function in INERT_FUNCTIONS:
+        return []
+    if arguments and (name in ATTRIBUTE_READERS or name in ATTRIBUTE_WRITERS):
+        return _touch_by_method(arguments[0], name, arguments[1:])
+    if is_class:
+        return touch_contents(arguments, deep=function is str)
+    if module in PURE_MODULES:
+        return touch_contents(arguments, deep=function not in SHALLOW_FUNCTIONS)
+    accesses = touch_contents(arguments, writes=True, deep=True)
+    if module not in STATELESS_MODULES:
+        accesses.append((_find_library(module) or function.__self__, WHOLE, True))
+    return accesses

@@ -1,0 +1,172 @@
+"""Finds the *sites* of a function: the instructions that can touch memory which threads share.
+
+In `self.total += row`, those are the load of `total`, the addition, which would change a list in
+place, and the store. Local variables belong to one thread, so their instructions are no sites.
+"""
+
+from __future__ import annotations
+
+import dis
+import zlib
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import lru_cache
+from types import CodeType, FrameType
+from typing import Any
+
+from spectrace.races.memory.accesses import (
+    CLASSES,
+    UNKNOWN,
+    Access,
+    touch_attribute,
+    touch_by_call,
+    touch_contents,
+    touch_item,
+)
+from spectrace.races.memory.operands import count_variables, find_depths, find_effect
+from spectrace.races.schedules import Place
+
+Rule = Callable[["Site", FrameType, list[Any]], list[Access]]  # it gets the operands
+
+
+@dataclass(eq=False, slots=True)
+class Site:
+    number: int
+    """It is the same in every process, so that a saved failure can name the site."""
+    place: Place
+    rule: Rule
+    slots: range
+    """Where the frame has the operands."""
+    name: str
+    """That of the attribute or variable."""
+    writes: bool
+    is_loop: bool
+
+    def list_accesses(self, frame: FrameType, operands: list[Any]) -> list[Access]:
+        try:
+            return self.rule(self, frame, operands)
+        except Exception:  # an unusual object, such as a class without a hash
+            return [UNKNOWN]
+
+
+def use_attribute(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    return touch_attribute(operands[0], site.name, site.writes)
+
+
+def use_inherited(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    return [(CLASSES, site.name, False)]
+
+
+def use_global(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    return [(frame.f_globals, site.name, site.writes)]
+
+
+def use_cell(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    return [(operands[0], site.name, site.writes)]
+
+
+def use_item(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    return touch_item(operands[0], operands[1], site.writes)
+
+
+def look_for_item(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    return touch_item(operands[1], operands[0], False)
+
+
+def use_contents(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    if site.writes:
+        return touch_contents(operands[:1], writes=True) + touch_contents(operands[1:])
+    return touch_contents(operands)
+
+
+def read_nested(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    return touch_contents(operands, deep=True)
+
+
+def call(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    return touch_by_call(operands[0], operands[1:])
+
+
+def call_unpacked(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    if type(operands[1]) not in (tuple, list):  # to look at the arguments could use them up
+        return touch_by_call(operands[0], ()) + touch_contents(operands[1:])
+    return touch_by_call(operands[0], operands[1]) + touch_contents(operands[1:])
+
+
+def leave(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    """A return touches nothing, but the native code to which it leads may: see tracer.py."""
+    return []
+
+
+def use_unknown(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    return [UNKNOWN]
+
+
+# From Python 3.15 on, a loop keeps a list and an index on the stack, in place of an iterator.
+LOOP_OPERANDS = 2 if dis.opmap["GET_ITER"] in getattr(dis, "hasarg", ()) else 1
+# Before Python 3.13, the jumps themselves ask whether a container is empty.
+TRUTH_TESTS = " ".join(
+    x for x in dis.opmap if "IF_TRUE" in x or "IF_FALSE" in x or x == "UNARY_NOT"
+)
+# The opcodes of all supported versions, with their rule and the number of operands that it gets.
+_TABLE: list[tuple[str, Rule, int]] = [
+    ("LOAD_ATTR LOAD_METHOD STORE_ATTR DELETE_ATTR IMPORT_FROM", use_attribute, 1),
+    ("LOAD_SUPER_ATTR", use_inherited, 0),
+    ("LOAD_GLOBAL STORE_GLOBAL DELETE_GLOBAL LOAD_NAME STORE_NAME DELETE_NAME", use_global, 0),
+    ("LOAD_DEREF STORE_DEREF DELETE_DEREF", use_cell, 1),
+    ("BINARY_SUBSCR STORE_SUBSCR DELETE_SUBSCR", use_item, 2),
+    ("CONTAINS_OP", look_for_item, 2),
+    ("BINARY_SLICE STORE_SLICE", use_contents, 3),
+    ("BINARY_OP MATCH_KEYS SEND", use_contents, 2),
+    ("GET_ITER GET_YIELD_FROM_ITER GET_LEN UNPACK_SEQUENCE UNPACK_EX", use_contents, 1),
+    ("LIST_EXTEND SET_UPDATE DICT_UPDATE DICT_MERGE BEFORE_WITH LOAD_SPECIAL", use_contents, 1),
+    ("TO_BOOL" if "TO_BOOL" in dis.opmap else TRUTH_TESTS, use_contents, 1),
+    ("FOR_ITER", use_contents, LOOP_OPERANDS),
+    ("FORMAT_VALUE FORMAT_SIMPLE CONVERT_VALUE", read_nested, 1),
+    ("COMPARE_OP FORMAT_WITH_SPEC", read_nested, 2),
+    ("MATCH_CLASS", read_nested, 3),
+    ("CALL CALL_KW", call, 0),
+    ("CALL_FUNCTION_EX", call_unpacked, 0),
+    ("RETURN_VALUE RETURN_CONST YIELD_VALUE", leave, 0),
+]
+RULES = {name: (rule, count) for names, rule, count in _TABLE for name in names.split()}
+
+
+@lru_cache(maxsize=20_000)
+def find_sites(code: CodeType, file: str, module: str) -> dict[int, Site]:
+    """The sites by the offsets that a tracer reports. Code of two files can be equal."""
+    steps = list(dis.get_instructions(code))
+    depths = find_depths(code, steps)
+    variables = count_variables(code)
+    function = zlib.crc32(ascii((module, code.co_qualname, code.co_names, code.co_code)).encode())
+    sites = {}
+    prefix = None
+    for step in steps:
+        # A long argument is in a prefix, whose offset is the one that a tracer gets.
+        offset = step.offset if prefix is None else prefix
+        prefix = offset if step.opname == "EXTENDED_ARG" else None
+        if step.opname not in RULES:
+            continue
+        rule, count = _choose_rule(step)
+        if depths is None or offset not in depths:
+            rule, slots = use_unknown, range(0)
+        else:
+            end = (step.arg or 0) + 1 if rule is use_cell else variables + depths[offset]
+            slots = range(end - count, end)
+        is_in_place = step.opname == "BINARY_OP" and step.argrepr.endswith("=")
+        writes = is_in_place or step.opname.startswith(("STORE", "DELETE"))
+        place = Place(file, (step.positions and step.positions.lineno) or code.co_firstlineno)
+        is_loop = step.opname == "FOR_ITER"
+        sites[offset] = Site(function + offset, place, rule, slots, step.argval, writes, is_loop)
+    return sites
+
+
+def _choose_rule(step: dis.Instruction) -> tuple[Rule, int]:
+    rule, count = RULES[step.opname]
+    if rule in (call, call_unpacked) or step.opname == "FORMAT_VALUE":
+        count = 1 - find_effect(step)  # one result replaces all operands
+    elif step.opname == "SEND":
+        count = 1 + LOOP_OPERANDS
+    elif step.opname == "BINARY_OP":
+        rule = {"[]": use_item, "%": read_nested}.get(step.argrepr, rule)
+    return rule, count

@@ -1,0 +1,277 @@
+"""Traces the calls of `race`, and lets threads switch before the sites that have conflicted.
+
+The set of those sites only grows. It starts with what the calls show when they run one after the
+other, and each schedule may add to it: a branch that only an overlap reaches has new accesses.
+
+To record every access is slow. So once a test has used up `RECORDED_ACCESSES`, only the functions
+with a switch are traced, and a schedule is repeated with a recording if it takes a new path.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from types import CodeType, FrameType
+from typing import Any
+
+from spectrace.races.events import OWN_PACKAGE, is_standard
+from spectrace.races.lines import find_exits
+from spectrace.races.memory import sites
+from spectrace.races.memory.accesses import MACHINERY, SCALARS, UNKNOWN, forget_classes
+from spectrace.races.memory.conflicts import Recording
+from spectrace.races.memory.operands import measure_header, read_slots
+from spectrace.races.memory.sites import Site, find_sites
+from spectrace.races.schedules import MAX_STREAK, Point, find_site_number
+from spectrace.races.tasks import FIRST_BACKGROUND, Task, local
+from spectrace.races.tracing import DISABLE, MONITORING, Tracer
+
+RECORDED_ACCESSES = 50_000
+FEW_ACCESSES = 500  # a schedule with so many is always recorded
+MAX_ACCESSES = 2_000_000  # of one schedule, up to which tracing does not count as a hang
+SPIN_PERIOD, SPIN_WINDOW = 32, 12  # of so many points in a row, the last ones are compared
+LONG_STRETCH, STRETCH_WINDOW = 2_000, 40  # the same for accesses that are no points
+JOB_RUNNERS = ("run", "_run")  # the methods that call the target of a thread, a job or a handle
+
+
+def invoke(function: Callable[[Any], Any], argument: object) -> Any:
+    """Makes a call in a frame that is traced, since the function may be native: `dict.clear`."""
+    return function(argument)
+
+
+class AccessTracer(Tracer):
+    """modules: if given, only these are traced. What the others do is unknown then, so every
+    access and every call is a switch.
+    """
+
+    def __init__(self, modules: Sequence[str] | None) -> None:
+        super().__init__(modules or ())
+        measure_header()
+        self.sees_all = modules is None
+        self.switching: set[int] = set()
+        """The numbers of the sites before which threads switch."""
+        self.executed: dict[Site, None] = {}
+        """The sites that were recorded, in the order of their first use."""
+        self.must_record = False
+        self.is_needed = True
+        """False while all calls are tasks of one event loop, which switch only where they wait."""
+        self.has_new_path = False
+        """Has the last schedule, which was not recorded, done what no recorded one has?"""
+        self._sites: dict[int, dict[int, Site]] = {}  # by the id of the code
+        self._has_switch: dict[int, bool] = {}  # the same
+        self._writers: set[Site] = set()
+        self._unattributed: set[int] = set()
+        self._paths: set[object] = set()
+        self._path: dict[int, set[Site]] = {}  # for each thread, the sites at which it has switched
+        self._recorded = self._accesses = self._streak = 0
+        self._last: Task | None = None
+        self._states: set[object] = set()  # of that thread, since it has last written anything
+        self._is_spinning = False
+
+    @contextmanager
+    def watching(self, forced: Iterable[Point]) -> Iterator[Recording | None]:
+        """Surrounds a schedule. Its conflicts become switches afterwards, so that it repeats."""
+        known = len(self.switching)
+        self.switching.update(filter(None, map(find_site_number, forced)))  # of a saved failure
+        records = self.must_record or (self.is_needed and self._recorded < RECORDED_ACCESSES)
+        if len(self.switching) > known or (records and not self.recording):
+            self._has_switch.clear()
+            self.restart_events()
+        recording = self.recording = Recording() if records else None
+        self.has_new_path, self._accesses, self._path = False, 0, {}
+        try:
+            yield recording
+        finally:
+            paths = {(min(x, FIRST_BACKGROUND), frozenset(path)) for x, path in self._path.items()}
+            if recording:
+                recording.release_all()
+                self._recorded += self._accesses if self._accesses > FEW_ACCESSES else 0
+                self._paths |= paths
+                self._writers |= recording.writers
+                self.switching.update(self._unattributed, (x.number for x in recording.conflicting))
+                self._has_switch.clear()
+            else:
+                self.has_new_path |= not paths <= self._paths
+
+    @contextmanager
+    def monitoring(self) -> Iterator[None]:
+        try:
+            with super().monitoring():
+                yield
+        finally:
+            forget_classes()
+
+    @contextmanager
+    def recording_all(self) -> Iterator[None]:
+        self.must_record = True
+        try:
+            yield
+        finally:
+            self.must_record = False
+
+    def measure_knowledge(self) -> object:
+        """A value that changes whenever there are new switches."""
+        return self.is_needed and (not self.sees_all or (len(self.switching), len(self._writers)))
+
+    def forget(self) -> None:
+        """Drops what the schedules so far have shown."""
+        for learnt in (self.switching, self.executed, self._writers, self._unattributed):
+            learnt.clear()
+
+    def is_traced(self, module: str) -> bool:
+        return self.sees_all or super().is_traced(module)
+
+    def enter_thread(self) -> None:
+        if self.is_needed or self.recording:
+            super().enter_thread()
+            if local.task and local.task.is_lasting:
+                self.enter_running_frames()
+
+    def _enter_frame(self, frame: FrameType) -> bool | None:
+        code = frame.f_code
+        found = self._sites.get(id(code))
+        if found is None:
+            module = str(frame.f_globals.get("__name__"))
+            is_code = self.is_traced(module) and not f"{module}.".startswith(MACHINERY)
+            if is_code and not (local.task and local.task.can_switch()):
+                return None  # most of what `setup` runs never needs to be disassembled
+            found = self._sites[id(code)] = self._find_sites(code, module, is_code)
+            self._codes.append(code)
+            self.has_new_path |= bool(found) and self.is_needed and not self.recording
+        if not found or MONITORING:
+            return bool(found)
+        is_wanted = self.recording or not self.sees_all or self._contains_switch(code)
+        return bool(is_wanted and local.task)
+
+    def _contains_switch(self, code: CodeType) -> bool:
+        if id(code) not in self._has_switch:
+            found = self._sites[id(code)]
+            self._has_switch[id(code)] = any(x.number in self.switching for x in found.values())
+        return self._has_switch[id(code)]
+
+    def _find_sites(self, code: CodeType, module: str, is_code: bool) -> dict[int, Site]:
+        if not (is_code or (code is invoke.__code__ and self.sees_all)):
+            return {}
+        found = find_sites(code, code.co_filename, module)
+        if self.sees_all:
+            return found
+        self.unused.difference_update(self.list_matches(module))
+        exits = find_exits(code)
+        return {offset: site for offset, site in found.items() if offset not in exits}
+
+    def _list_callbacks(self) -> dict[int, Callable[..., Any]]:
+        def step(code: CodeType, offset: int) -> Any:
+            site = self._sites[id(code)].get(offset)
+            return None if site and self._visit(site, sys._getframe(1)) else DISABLE
+
+        return {MONITORING.events.INSTRUCTION: step}
+
+    def _trace_step(self, frame: FrameType, event: str, argument: object = None) -> Any:
+        if event == "opcode" and (site := self._sites[id(frame.f_code)].get(frame.f_lasti)):
+            self._visit(site, frame)
+        return frame.f_trace
+
+    def _visit(self, site: Site, frame: FrameType) -> bool:
+        """Handles a site that is about to run. False if only a recording needs it."""
+        recording, task = self.recording, local.task
+        is_switch = self.is_needed and (site.number in self.switching or not self.sees_all)
+        if not (recording or is_switch) and (site in self.executed or not self.is_needed):
+            is_progress = (site.writes or site.is_loop) and self._contains_switch(frame.f_code)
+            if is_progress:
+                self._states.clear()
+            return is_progress
+        if task is None or task.scheduler.tracer is not self or not task.scheduler.is_settling:
+            return True
+        self._accesses += 1
+        if self._accesses < MAX_ACCESSES:
+            task.scheduler.note_work()
+        operands = read_slots(frame, site.slots) if site.slots else []
+        accesses = site.list_accesses(frame, operands)
+        writes = is_unknown = False
+        for access in accesses:
+            writes |= access[2]
+            is_unknown |= access is UNKNOWN
+        if recording:
+            self.executed[site] = None
+            recording.release_garbage_if_due()
+        elif site not in self.executed:
+            self.has_new_path = True
+        if site.rule is sites.leave:
+            is_unknown = self._returns_to_writer(frame)
+        elif not self.sees_all:
+            is_unknown |= site.rule in (sites.call, sites.call_unpacked)
+        if not (accesses or is_unknown):
+            return True
+        if (writes or is_switch or is_unknown) and _serves_machinery(frame):
+            return True
+        if is_unknown and self.sees_all:
+            self._unattributed.add(site.number)
+        if self._accesses % LONG_STRETCH >= LONG_STRETCH - STRETCH_WINDOW and not is_switch:
+            self._look_for_spin(site, frame)
+        if is_switch:
+            self._path.setdefault(task.number, set()).add(site)
+            task.switch_at_site(site.number, "store" if site.writes else "", site.place)
+            accesses = site.list_accesses(frame, operands)  # a key may have come or gone meanwhile
+        if writes or site.is_loop:
+            self._states.clear()
+        if recording:
+            subject = type(operands[0]) if site.rule is sites.use_attribute else None
+            recording.add(task, site, accesses, subject)
+        return True
+
+    def _look_for_spin(self, site: Site, frame: FrameType) -> None:
+        """Makes a switch of a site at once, if the schedule might otherwise never end."""
+        is_conflicting = self.recording and site in self.recording.conflicting
+        if is_conflicting or (self.recording and self._repeats_state(frame)):
+            self.switching.add(site.number)
+
+    def _returns_to_writer(self, frame: FrameType) -> bool:
+        """Has native code called this function in the middle of a conflicting write?
+
+        `lru_cache` looks a key up, calls the function, and stores its result. Another thread can
+        get in between, even if the function shares nothing. The same holds for a shared generator.
+        """
+        caller = frame.f_back or frame
+        return self._sites.get(id(caller.f_code), {}).get(caller.f_lasti) in self._writers
+
+    def is_spinning(self, task: Task) -> bool:
+        """Has the running thread been at this point with the same variables, and written nothing?
+
+        Then it waits for another thread, as in `while not done: pass`, and has to let that run.
+        """
+        if task is not self._last:
+            self._last, self._streak = task, 0
+            self._states.clear()
+        self._streak += 1
+        if not task.visit and self._streak < MAX_STREAK:  # I/O or a queue may have made progress
+            self._states.clear()
+            return False
+        self._is_spinning &= bool(self._states)
+        if not self._is_spinning and self._streak % SPIN_PERIOD >= SPIN_PERIOD - SPIN_WINDOW:
+            self._is_spinning = self._repeats_state(sys._getframe(1))
+        return self._is_spinning
+
+    def _repeats_state(self, frame: FrameType) -> bool:
+        known = len(self._states)
+        self._states.add((local.task, *self._list_variables(frame)))
+        return len(self._states) == known
+
+    def _list_variables(self, frame: FrameType | None) -> Iterator[object]:
+        while frame:
+            yield frame.f_lasti
+            if not frame.f_code.co_filename.startswith(OWN_PACKAGE):
+                for value in read_slots(frame, range(frame.f_code.co_nlocals)):
+                    yield value if type(value) in SCALARS else id(value)
+            frame = frame.f_back
+
+
+def _serves_machinery(frame: FrameType | None) -> bool:
+    """Is this the standard library at work for the scheduler, as `WeakSet` is for `threading`?"""
+    while frame and frame.f_code is not invoke.__code__:
+        module = f"{frame.f_globals.get('__name__')}."
+        if module.startswith(MACHINERY):
+            return frame.f_code.co_name not in JOB_RUNNERS
+        if not is_standard(frame.f_code.co_filename):
+            break
+        frame = frame.f_back
+    return False

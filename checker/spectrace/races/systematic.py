@@ -1,0 +1,188 @@
+"""Tries the schedules of given calls in the order of their preemptions, as CHESS does.
+
+Most races need only one or two preemptions, and there are few such schedules. They form a tree. Its
+root is the usual schedule, and a child makes one more exception, after the last one of its parent.
+So every schedule comes up once. A *level* has all those with the same number of preemptions.
+
+A level may be larger than the budget. So within one, the first and last turn of a loop precede its
+other turns, and the application precedes its libraries.
+
+A schedule may reveal new points, such as a conflict. The schedules that were played without those
+have children that nobody knows of, so they are played again before the next level counts as done.
+
+The code may also change for good, as when the first overlap gives a global pool a second worker. If
+a schedule does not repeat its parent, and the root has lost points too, the search starts anew.
+"""
+
+from __future__ import annotations
+
+import heapq
+import random
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import NamedTuple
+
+from spectrace.races.async_calls import IN_THREADS
+from spectrace.races.events import classify_file
+from spectrace.races.playing import Run
+from spectrace.races.scenarios import Scenario
+from spectrace.races.schedules import Choice, Event, Need, Point, find_site_number
+from spectrace.races.searching import Searcher
+
+RANKS = {"project": 0, "installed": 1, "framework": 3}  # a lower one is tried earlier
+MAX_RESTARTS = 10  # including the looks at the root that may lead to one
+LATE_RANK = 4  # for a choice that is not just before a step
+
+
+class Node(NamedTuple):
+    """A schedule of the tree."""
+
+    seed: int
+    forced: tuple[tuple[Point, int], ...]
+    preemptions: int
+
+
+@dataclass
+class Level:
+    """How many schedules with a certain number of preemptions were tried, of those known."""
+
+    tried: int = 0
+    known: int = 0
+
+
+class SystematicSearch:
+    """budget: how many schedules will be played at most."""
+
+    def __init__(self, searcher: Searcher, scenario: Scenario, budget: int) -> None:
+        self._searcher = searcher
+        self._scenario = scenario
+        self._budget = budget
+        self._rng = random.Random(scenario.seed)
+        self._root = Node(scenario.seed, (), 0)
+        self._restarts = 0
+        self._start()
+
+    def _start(self) -> None:
+        self.levels = [Level(), Level()]
+        self.unrepeated: set[Node] = set()
+        """The schedules in which the code has not come to the points that it had in the parent."""
+        self._root_points: set[Point] = set()
+        self._queue: list[tuple[int, int, float, Node]] = []  # by level and rank, else at random
+        self._ranks: dict[Node, int] = {}
+        self._tried: set[Node] = set()
+        self._current: list[Node] = []  # those that were played with all points that are known
+        self._dropped: set[int] = set()  # the levels of which the queue lacks a part
+        self._add(self._root, 0)
+
+    @property
+    def next_level(self) -> int | None:
+        return self._queue[0][0] if self._queue else None
+
+    @property
+    def pending(self) -> int:
+        return len(self._queue)
+
+    @property
+    def is_repeatable(self) -> bool:
+        """Does the code do the same in equal schedules? One restart, with its look, is normal."""
+        return not self.unrepeated and self._restarts <= 2
+
+    def find_unfinished(self) -> int | None:
+        """The first level that has an untried schedule, from 1. None if all were tried."""
+        missed = [max(node.preemptions, 1) for node in self.unrepeated]
+        return min(filter(None, [self.next_level, *missed, *self._dropped]), default=None)
+
+    def play_next(self) -> Run:
+        searcher = self._searcher
+        node = heapq.heappop(self._queue)[-1]
+        knowledge = searcher.measure_knowledge()
+        forced = dict(node.forced)
+        run = searcher.repeat(replace(self._scenario, seed=node.seed), forced)
+        if node == self._root:
+            points = {choice.point for choice in run.schedule.options}
+            if not self._root_points <= points and self._restarts <= MAX_RESTARTS:
+                self._restarts += 1
+                self._start()
+                return run
+            self._root_points = points
+        if run.schedule.taken == forced:
+            self.levels[node.preemptions].tried += node not in self._tried
+            self._tried.add(node)
+            self._current.append(node)
+            self._add_children(node, run)
+        else:
+            self.unrepeated.add(node)
+            self._restarts += 1
+            if self._restarts <= MAX_RESTARTS:
+                self._push(self._root, 1, -1)
+        if run.schedule.is_partial:
+            self._dropped.add(node.preemptions + 1)
+        if searcher.findings.blocking:  # async calls are also tried in threads
+            self._add(Node(self._scenario.seed ^ IN_THREADS, (), 0), 0)
+        if searcher.measure_knowledge() != knowledge:
+            for stale in self._current:
+                self._push(stale, stale.preemptions + 1, self._ranks[stale] + LATE_RANK)
+            self._current.clear()
+        return run
+
+    def _push(self, node: Node, level: int, rank: int) -> None:
+        # Many threads have countless schedules without a preemption, which must not come first.
+        heapq.heappush(self._queue, (max(level, 1), rank, self._rng.random(), node))
+
+    def _add(self, node: Node, rank: int) -> None:
+        if node not in self._ranks:
+            self._ranks[node] = rank
+            if node.preemptions == len(self.levels):
+                self.levels.append(Level())
+            self.levels[node.preemptions].known += 1
+            self._push(node, node.preemptions, rank)
+
+    def _add_children(self, node: Node, run: Run) -> None:
+        choices = run.schedule.options
+        if node.forced:
+            last = [choice.point for choice in choices].index(node.forced[-1][0])
+            choices = choices[last + 1 :]
+        choices = [choice for choice in choices if self._is_needed(choice)]
+        ahead = sum(level.known for level in self.levels[: node.preemptions + 1])
+        is_last_level = node.preemptions and ahead > self._budget
+        twins = self._searcher.find_twins(run)
+        for choice, rank in zip(choices, _rank_choices(choices, run.schedule.events)):
+            for other in choice.others:
+                if twins.get(other, -1) >= choice.number:
+                    continue
+                preempts = choice.is_preemption or other in choice.sleeping
+                if preempts and is_last_level:  # it would only fill the memory
+                    self._dropped.add(node.preemptions + 1)
+                    continue
+                forced = (*node.forced, (choice.point, other))
+                child = Node(node.seed, forced, node.preemptions + preempts)
+                self._add(child, self._ranks[node] + rank)
+
+    def _is_needed(self, choice: Choice) -> bool:
+        if choice.need is Need.IF_LOCKS_ARE_TRIED:
+            return self._searcher.findings.tries_locks
+        return choice.need is Need.ALWAYS
+
+
+def _rank_choices(choices: Sequence[Choice], events: Sequence[Event]) -> Iterator[int]:
+    """How late each choice is varied. That goes by the step which has followed it."""
+    steps = {choice.events_before: choice for choice in choices}
+    places: list[object] = []
+    ranks = []
+    for choice in choices:
+        position = choice.events_before
+        event = events[position] if position < len(events) and steps[position] is choice else None
+        places.append(
+            event and (event.thread, event.place or event.origin, find_site_number(choice.point))
+        )
+        if event and event.place:
+            ranks.append(1 + RANKS[classify_file(event.place.file)])
+        else:
+            ranks.append(min(position, 1 if event else LATE_RANK))
+    totals = Counter(places)
+    seen: Counter[object] = Counter()
+    for place, rank in zip(places, ranks):
+        turn = min(seen[place], totals[place] - seen[place])
+        seen[place] += 1
+        yield rank + min(turn, LATE_RANK)
