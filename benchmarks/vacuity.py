@@ -21,7 +21,7 @@ from spectrace.core.checking.tla import native, vacuity
 FOLDER = Path(__file__).resolve().parent / "tla"
 # the constants of each model, and a condition that is never true
 MODELS = {
-    "Paxos": ({"MaxBallot": "3"}, r'\E m \in msgs : m.type = "3a"'),
+    "Paxos": ({"MaxBallot": "3", "Value": "{v1}"}, r'\E m \in msgs : m.type = "3a"'),
     "TwoPhaseCommit": (
         {"RM": "{r1, r2, r3, r4, r5, r6, r7, r8, r9}"},
         r'\E r \in RM : rmState[r] = "lost"',

@@ -731,7 +731,7 @@ terminal: exists s: Server. round[s] == max_round
 # `not_checked "action"`. Its declared count guards the others. `spectrace check -v` names the idle ones.
 
 instance once: servers = 2, oracle = true, max_epoch = 1, max_log = 1
-    not_checked "action"
+    not_checked "action", not_checked "SnapshotIsAtomic"
     expect holds
     states 571 by "TLC"
 
@@ -782,23 +782,26 @@ instance steps: servers = 2, oracle = true, max_round = 2, max_epoch = 1, max_lo
 instance election: servers = 3, max_epoch = 1, max_log = 1
     bound len(said) <= 11 and (forall s: Server. len(heard[s]) <= 2 and phase[s] == election) and (role[1] == off or role[2] == following and role[3] == leading)
     not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
+    not_checked "SnapshotIsAtomic"
     expect holds
     states 77038 by "TLC"
 
 instance once_by_steps: servers = 2, oracle = true, max_epoch = 1, max_txns = 2, one_by_one = true
-    not_checked "action"
+    not_checked "action", not_checked "SnapshotIsAtomic"
     expect holds
     states 43903 by "TLC"
 
 instance notified: servers = 2, max_epoch = 1, max_log = 1, one_by_one = true
     bound len(said) <= 6 and forall s: Server. phase[s] == election
     not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
+    not_checked "SnapshotIsAtomic"
     expect holds
     states 15525 by "TLC"
 
 instance reelected: servers = 2, max_epoch = 1, max_log = 1, max_round = 2, one_by_one = true
     bound len(said) <= 6 and forall s: Server. phase[s] == election and len(heard[s]) <= 2
     not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
+    not_checked "SnapshotIsAtomic"
     expect holds
     states 25808 by "TLC"
 
@@ -819,24 +822,28 @@ def backlog() = sum(len(down[s]) + steps_to_discovery(s) for s in Server)
 instance election_crash: servers = 2, max_epoch = 1, max_log = 1, one_by_one = true, max_crashes = 1
     bound len(said) <= 4 and forall s: Server. phase[s] == election
     not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
+    not_checked "SnapshotIsAtomic"
     expect holds
     states 4883 by "TLC"
 
 instance rounds: servers = 2, max_epoch = 1, max_log = 1, max_round = 2
     bound len(said) <= 8 and len(heard[1]) + len(heard[2]) <= 2 and forall s: Server. phase[s] == election
     not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
+    not_checked "SnapshotIsAtomic"
     expect holds
     states 32363 by "TLC"
 
 instance answered: servers = 2, max_epoch = 1, max_log = 1, one_by_one = true
     bound len(said) <= 6 and len(heard[1]) + len(heard[2]) <= 2 and phase[1] == election and quits(2) == 0
     not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
+    not_checked "SnapshotIsAtomic"
     expect holds
     states 6031 by "TLC"
 
 instance restarted: servers = 2, max_epoch = 1, max_log = 1, max_round = 2, max_crashes = 1
     bound restarted_bound()
     not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
+    not_checked "SnapshotIsAtomic"
     expect holds
     states 14521 by "TLC"
 
@@ -854,6 +861,7 @@ def restarted_bound() =
 instance two_leaders: servers = 3, max_epoch = 1, max_log = 1
     bound two_leaders_bound()
     not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
+    not_checked "SnapshotIsAtomic"
     expect holds
     states 5105 by "TLC"
 
@@ -872,6 +880,7 @@ def two_leaders_bound() =
 instance newcomer: servers = 3, max_epoch = 1, max_log = 1, max_round = 2
     bound others_elect_twice() and first_listens_last()
     not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
+    not_checked "SnapshotIsAtomic"
     expect holds
     states 20419 by "TLC"
 

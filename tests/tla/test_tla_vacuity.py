@@ -70,6 +70,7 @@ BRANCHES = {
     r"IF x < 9 THEN Turn ELSE Assert(FALSE, 0) /\ Jump(0)": [],
     r'x < 9 /\ (Turn \/ (TLCGet("level") = 2 /\ Jump(1)))': [],
     r"LET Go(n) == Turn \/ Jump(n) IN Go(7) \/ (Turn \cdot Go(1))": [],
+    r"Turn \/ Off": ["(Next at line 10)"],
     r"IF Off THEN Jump(1) ELSE Turn": ["(Jump)"],
     r"Turn \/ \E n \in Nobody : Jump(n)": ["(Jump)"],
     r"Turn \/ \E n \in 0..2 : n \in Nobody /\ Jump(n)": ["(Jump)"],
@@ -90,10 +91,25 @@ def test_branches(check, relation, engine):
     assert list_entries(result) == BRANCHES[relation]
 
 
+def test_a_relation_without_primes(check):
+    result = check(DIAL + "Next == x = 7", CONSTANTS + STEPS + "INVARIANT Init", deadlock=False)
+    assert list_entries(result) == ["Next"]
+
+
 def test_the_name_of_a_definition_declares_its_branches(check):
     config = CONSTANTS + STEPS + "\n\\* not_checked: Next"
     result = check(DIAL + r"Next == Turn \/ Jump(1) \/ Jump(7)", config)
     assert list_entries(result) == ["(Next at line 10)"]
+
+
+@pytest.mark.parametrize(("claim", "is_intended"), [("safe", True), (r"safe \in BOOLEAN", False)])
+def test_a_branch_that_records_a_violation(check, claim, is_intended):
+    body = rf"""VARIABLES x, safe
+    Init == x = 0 /\ safe = TRUE
+    Next == x' = 1 - x /\ IF x > 1 THEN safe' = FALSE ELSE UNCHANGED safe
+    Claim == {claim}"""
+    (entry,) = check(body, STEPS + "INVARIANT Claim").not_checked
+    assert entry.intended == is_intended
 
 
 CLAIMS = {

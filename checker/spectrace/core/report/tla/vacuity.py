@@ -18,8 +18,8 @@ from spectrace.core.tla.effects import DRAWS, list_effects, name_effect
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.routes import is_definition, list_subactions
-from spectrace.core.tla.semantics.terms import Kind, Level, Location, Term, walk
-from spectrace.core.tla.vacuity.parts import Branches, Part, Premises, list_actions
+from spectrace.core.tla.semantics.terms import Kind, Level, Location, Term, conjuncts, walk
+from spectrace.core.tla.vacuity.parts import Branches, Part, Premises, is_unchanged, list_actions
 from spectrace.core.tla.vacuity.switches import Switches
 
 if TYPE_CHECKING:
@@ -83,6 +83,8 @@ class VacuityReport:
             # Lines move, so the name of a definition declares its branches too.
             elif any(map(replace(entry, subject=name).matches, declared)):
                 entry = replace(entry, intended=True)
+            elif self._raises_flag(part):
+                entry = replace(entry, reason="it only records a violation", intended=True)
             elif name == "Terminating" and self._model.algorithms:
                 entry = replace(entry, reason="the algorithm never ends", intended=True)
             if key not in entries or entries[key].intended:
@@ -95,10 +97,28 @@ class VacuityReport:
         while known < len(found):  # one branch may wait for another
             known = len(found)
             for part in self._untaken:
-                if part not in found and (switch := self._switches.find(part.route)):
+                if part in found:
+                    continue
+                if switch := self._switches.find(part.route, part.location):
                     found[part] = switch
                     self._switches.switch_off(part.uses, switch)
         return found
+
+    def _raises_flag(self, part: Part) -> bool:
+        """Is it like `THEN safe' = FALSE`, with an invariant about `safe` alone?"""
+        changes = [term for term in conjuncts(part.uses[0]) if not is_unchanged(term)]
+        if part.parent.kind is not Kind.IF or [term.kind for term in changes] != [Kind.EQUAL]:
+            return False
+        flag, value = changes[0].operands
+        while value.kind is Kind.EXCEPT:
+            value = value.operands[2]
+        claims = [term for each in self._model.invariants for term in conjuncts(each.term)]
+        return value.kind is Kind.BOOLEAN and any(
+            [name.data for name in claim.free] == [flag.data]
+            and all(term.kind is not Kind.IN for term in walk([claim]))  # which only gives its type
+            and self._switches.is_fixed(*claim.free)
+            for claim in claims
+        )
 
     def _describe(self, part: Part) -> tuple[NotChecked, str]:
         """The entry for a branch, and the name of the definition or label that it belongs to."""
@@ -184,6 +204,8 @@ def _is_only_claim(premises: Premises, part: Part) -> bool:
         if term.location is part.location:
             return True
         inner = [term.operands[position] for position in premises.list_positions(term)]
+        if term.kind is Kind.OR:
+            return any(map(is_covered, inner))
         return bool(inner) and term.kind is not Kind.EXISTS and all(map(is_covered, inner))
 
     return is_covered(premises.root)

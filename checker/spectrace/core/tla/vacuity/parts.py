@@ -124,7 +124,7 @@ class Branches(Parts):
         super().__init__(make(Kind.OR, relation, location=whole))
 
     def list_positions(self, term: Term) -> Sequence[int]:
-        if term.level is not Level.ACTION:
+        if term.level is not Level.ACTION and not any(list_actions(term)):
             return []
         return [1] if term.kind is Kind.FORALL else [n for n, _ in list_subactions(term)]
 

@@ -55,10 +55,14 @@ class Switches:
             if equation.location and self._names_constant(equation.location.text.split("|->")[-1]):
                 self._budgets.add(variable)
 
-    def find(self, route: Term) -> str | None:
-        """The text of the condition that switches a route off."""
+    def is_fixed(self, variable: Term) -> bool:
+        """Does it keep its only initial value?"""
+        return variable in self._fixed
+
+    def find(self, route: Term, at: Location | None = None) -> str | None:
+        """The text of the condition that switches a route off. at: where its part is written."""
         with suppress(EvaluationError, WorkLimitExceeded), Meter(ROUTE_UNITS).running():
-            return self._refute(route, True, None, self._fixed)
+            return self._refute(route, True, at, self._fixed)
         return None
 
     def switch_off(self, actions: Iterable[Term], switch: str) -> None:
