@@ -52,6 +52,16 @@ def test_a_step_names_its_process_and_its_message(tmp_path):
     assert picks["loss"]["message"]["value"]["tag"] in ("Copy", "Copied")
 
 
+def test_none_has_the_form_of_quint_in_variables_and_picks(tmp_path):
+    spec = tmp_path / "cell.spec"
+    spec.write_text("protocol cell\nvar x: bool? = none\naction Put(v: bool?)\n    x := v\n")
+    result = spectrace.drive(spec, write_tour=tmp_path)
+    states = read_states(result)[0]
+    assert states[0]["x"] == NONE
+    assert {"v": {"tag": "Some", "value": NONE}} in [x["mbt::nondetPicks"] for x in states]
+    assert spectrace.validate(spec, result.files[0]).verdict == "accept"
+
+
 def test_a_replay_takes_the_steps_that_a_file_names(tmp_path):
     spec = tmp_path / "idle.spec"
     spec.write_text("protocol idle\nvar x: 0..1 = 0\naction Get(k: 0..2)\n    require x == 0\n")

@@ -120,6 +120,47 @@ def test_a_service_with_requests(seed, tmp_path):
         assert wrong.verdict == "reject" and "Write(" in wrong.inputs[-1] and "table" in str(wrong)
 
 
+def test_a_driver_that_lists_its_keys_and_meets_no_crash(tmp_path):
+    class Listing(Passive):
+        def setup(self):
+            super().setup()
+            self.table = dict.fromkeys(self.sort("Key"))
+
+    spectrace.run(MIRROR, clients=2, duration=0.3, record=tmp_path / "run.ndjson")
+    result = replay(Listing, MIRROR, tmp_path / "run.ndjson")
+    assert result.verdict == "accept", result
+    assert "restart" not in [entry.subject for entry in result.not_checked]
+    assert "initially" not in result.lines() and "initially" in result.verbose()
+
+
+def test_a_run_that_ended_with_a_spec_fault_is_no_strict_pass(tmp_path):
+    spec = tmp_path / "meter.spec"
+    spec.write_text(
+        "protocol meter\nsingle process Meter\n    var n: 0..2 = 0\n    action Add\n        n += 1\n"
+    )
+
+    class Meter(Driver, spec=spec):
+        n = 0
+
+        @action
+        def Add(self):
+            self.n += 1
+
+        def observe(self):
+            return {"n": self.n}
+
+    assert spectrace.run(spec, record=tmp_path / "run.ndjson").verdict == "spec_fault"
+    result = spectrace.drive(Meter, replay=tmp_path / "run.ndjson", strict=True)
+    assert result.exit == 20 and [x.subject for x in result.not_checked] == ["last step"]
+
+
+def test_a_set_network_has_the_faults_that_it_declares(tmp_path):
+    text = MIRROR.read_text().replace("network fifo", "network set").rstrip()
+    (tmp_path / "mirror.spec").write_text(text + ", fault loss <= 1, fault duplication <= 1\n")
+    result = spectrace.run(tmp_path / "mirror.spec", duration=1, faults="loss=0.9")
+    assert {x.subject for x in result.not_checked} & {"loss", "duplication"} == {"duplication"}
+
+
 def check_round_trip(spec, record, monkeypatch, **options):
     """The driver shows the variables that the nodes had in memory, so it reads no record."""
     taken = []

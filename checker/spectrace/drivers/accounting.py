@@ -23,6 +23,7 @@ from spectrace.drivers.assertions import list_used_names
 from spectrace.drivers.driver import MARKS, Driver
 from spectrace.drivers.graph import InputGraph
 from spectrace.drivers.methods import FAULT_HOOKS, REFUSED, RESULT, DriverMethods
+from spectrace.drivers.models.recorded import DrivenRecord
 from spectrace.drivers.player import Player
 from spectrace.drivers.result import DriveResult
 
@@ -39,6 +40,9 @@ def list_unused(result: DriveResult, player: Player, has_threads: bool) -> list[
         _enter_refusals(account, result, player, has_threads)
         _enter_properties(account, graph)
         for entry in graph.spec.list_omissions():
+            account.supply(entry)
+    if isinstance(graph.spec, DrivenRecord):
+        for entry in graph.spec.list_unrecorded_steps():
             account.supply(entry)
     _enter_members(account, graph.methods)
     _enter_requests(account, player, result.reproduced is not None)
@@ -115,7 +119,9 @@ def _enter_members(account: Account, methods: DriverMethods) -> None:
     driver = methods.driver
     classes = [cls for cls in driver.__mro__ if issubclass(cls, Driver) and cls is not Driver]
     members = [member for cls in classes for member in vars(cls).items()]
-    called = set(dir(Driver)) - {"crash", *FAULT_HOOKS.values()}
+    hooks = {"crash", *FAULT_HOOKS.values()}
+    is_record = isinstance(methods.spec, DrivenRecord)  # it knows only the faults of its own run
+    called = set(dir(Driver)) | hooks if is_record else set(dir(Driver)) - hooks
     called |= {name for name, member in members if hasattr(member, MARKS)}
     for signature in methods.spec.actions:
         called |= {signature.kind, FAULT_HOOKS.get(signature.kind, "")}

@@ -139,6 +139,9 @@ def drive(
                 with runtime:
                     runner = Runner(player, options, started)
                     result = runner.replay(script) if script else runner.search(store)
+    if result.scenario and spec.source and (sizes or faults):
+        remark = "  # with the sizes and faults of this run"
+        result.scenario = result.scenario.replace("\n", f"{remark}\n", 1)
     for text in warnings:
         remedy = "let it exit with 0 at the end of its input"
         result.add_not_checked(NotChecked(Unchecked.RESULT, "exit", text, remedy, warning=text))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 from collections.abc import Sequence
@@ -19,6 +20,7 @@ from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Plan, Situa
 from spectrace.drivers.methods import DriverMethods
 from spectrace.drivers.models.machine import DrivenModel, KeyPath
 from spectrace.drivers.models.recorded import DrivenRecord, load_record
+from spectrace.drivers.models.spec import DrivenSpec
 from spectrace.drivers.player import Behaviour, Player
 
 MAX_TURNS = 10_000  # of the event loop, in one replay
@@ -165,7 +167,14 @@ def encode_step(spec: DrivenModel, number: int) -> tuple[str, dict[str, Any]]:
     if own.process and sum((s.kind, s.name) == (own.kind, own.name) for s in spec.actions) > 1:
         name = f"{own.process} {name}"
     picks = {key: {"tag": "Some", "value": x} for key, x in spec.encode_arguments(label).items()}
-    return re.sub(r"\W", "_", name), picks
+    return re.sub(r"\W", "_", name), convert_units(spec, picks)
+
+
+def convert_units(spec: DrivenModel, encoded: Any) -> Any:
+    """ITF whose empty variants, such as `None`, have Quint's value instead of Apalache's."""
+    if not isinstance(spec, DrivenSpec):  # in TLA+, that string is a value like any other
+        return encoded
+    return json.loads(json.dumps(encoded).replace('"value": "U_OF_UNIT"', '"value": {"#tup": []}'))
 
 
 def _identify(step: Step) -> tuple[object, ...]:

@@ -42,6 +42,7 @@ PHASES = {
     "refused": "the inputs that the spec refuses",
     "schedules": "a random schedule",
 }
+MAX_PASSED_STEPS = 20  # a longer replay that passes shows its steps only with --verbose
 COLOURS = {"accept": text.GOOD, "inconclusive": text.DOUBT}  # the other verdicts are BAD
 
 
@@ -340,7 +341,8 @@ class DriveResult(CommandResult):
         lines = to_lines(heading)
         for warning in text.format_warnings(self.list_other_warnings()):
             lines += to_lines(warning.splitlines())  # one may end with the stacks of threads
-        if self.report:
+        is_long_pass = self.verdict == "accept" and self.steps > MAX_PASSED_STEPS
+        if self.report and (verbose or not is_long_pass):
             lines += ["", *to_lines(self.report.lines())]
         if self.failure:
             lines += self._format_failure(self.failure)

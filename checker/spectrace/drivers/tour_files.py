@@ -23,7 +23,7 @@ from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.machine import Key
 from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
 from spectrace.drivers.models.machine import DrivenModel, KeyPath
-from spectrace.drivers.replay import ACTION, PICKS, encode_step
+from spectrace.drivers.replay import ACTION, PICKS, convert_units, encode_step
 from spectrace.drivers.result import DriveResult
 from spectrace.drivers.runner import DriveOptions, Stopwatch
 from spectrace.drivers.strategies import MAX_NEARBY
@@ -132,7 +132,7 @@ class TourEncoder:
             for number, (name, picks) in steps.items()
         }
         self._encode_state = cache(
-            lambda key: spec.presenter.show(spec.make_trace((key, []))).itf()
+            lambda key: convert_units(spec, spec.presenter.show(spec.make_trace((key, []))).itf())
         )
 
     def encode(self, path: KeyPath) -> str:

@@ -103,6 +103,7 @@ class RecordedMachine(CompiledMachine):
     def list_identities(self) -> Iterator[Id]:
         """The identities that enter the run: in its initial state, or as arguments and choices."""
         values: list[Value] = [*self.start.values(), *(step.arguments for step in self.recorded)]
+        values += [call.arguments for call in self._different_reads]
         while values:
             value = values.pop()
             if isinstance(value, Id):

@@ -6,7 +6,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 
 from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
 from spectrace.core.interface.spec import FaultDecl
-from spectrace_impl.records.faults import read_budgets
+from spectrace_impl.records.faults import FAULT_OF_EVENT, read_budgets
 from spectrace_impl.requests.history import LINEARIZABLE
 from spectrace_impl.runtime.plan import ClusterPlan
 
@@ -44,7 +44,10 @@ def list_missing_faults(
     It is intended that a fault is missing if the user has not asked for it.
     """
     instance = plan.nodes.instance
+    suffered = {kind for event, kind in FAULT_OF_EVENT.items() if event in taken}
     for fault in read_budgets(instance):
+        if plan.network == "set" and fault.kind in suffered:  # there it needs no budget
+            continue
         if fault in injected or (fault.kind == "crash" and f"restart {fault.target}" in taken):
             continue
         is_requested = bool(rates.get(fault.kind))

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any
 
 from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.loading import LoadOptions, find_tla_options, model_of
 from spectrace.core.interface.machine import Key
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.search import Trace
-from spectrace.core.interface.spec import Instance, SpecPresenter
+from spectrace.core.interface.spec import Instance, SpecPresenter, types
 from spectrace.drivers.models.spec import DrivenSpec
 
 
@@ -18,9 +20,25 @@ class DrivenRecord(DrivenSpec):
     def __init__(self, run: Any) -> None:
         super().__init__(run.instance, native=False, presenter=SpecPresenter(run))
         self.run = run
-        for identity in run.list_identities():
+        self.title = f"{self.presenter.title}, at the sizes of the recorded run"
+        # Of a sort that is too large to list, the driver sees the values that the run has used.
+        huge = {
+            name: self.find_shape(types.Sort(name, size))
+            for name, size in self.instance.sorts.items()
+            if size > types.MAX_DENSE_KEYS
+        }
+        for identity in sorted(set(run.list_identities())):
             if self._display.data(identity) is None:
                 self._unlisted[identity.sort, self._display.identity(identity)] = identity
+            if shape := huge.get(identity.sort):
+                self.sorts[identity.sort].append(shape.to_key(identity))
+
+    def list_unrecorded_steps(self) -> Iterator[NotChecked]:
+        """A step with a spec fault ends the run, and is not in its record."""
+        rejection = self.run.rejection
+        if rejection and not rejection.property:
+            remedy = "correct the spec, and record another run"
+            yield NotChecked(Unchecked.ACTION, "last step", rejection.reasons[0], remedy)
 
     def record(self, source: Key, number: int) -> None:
         """Asks the machine for the branches, as the interpreter would list whole types."""

@@ -58,6 +58,10 @@ class TypedShape:
             return value
         return self._to_plain(value, self.type, False)
 
+    def to_key(self, value: Value) -> Any:
+        """Like `to_plain`, but hashable."""
+        return self._to_plain(value, self.type, True)
+
     def _to_plain(self, value: Value, t: types.Type, is_key: bool) -> Any:
         """`is_key`: the result has to be hashable."""
         if isinstance(value, Id):

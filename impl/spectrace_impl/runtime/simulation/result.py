@@ -87,6 +87,8 @@ class Run(CommandResult):
         for event, names in EVENTS.items():
             if outcome.counts[event]:
                 counts.append(format_count(outcome.counts[event], *names))
+        if outcome.refusals:
+            counts.append(format_count(outcome.refusals, "refusal"))
         bug = f"; with the bug {self.bug}" if self.bug else ""
         lines: list[str | Text] = [
             report.make_title(instance.model.name, instance.name, "")

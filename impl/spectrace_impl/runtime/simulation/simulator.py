@@ -92,6 +92,8 @@ class RunOutcome:
     answered: dict[str, bool] = field(default_factory=dict)
     # The instance's faults of messages that have happened.
     injected: set[FaultDecl] = field(default_factory=set)
+    # How many requests the protocol has taken and then refused.
+    refusals: int = 0
 
 
 class Simulator:
@@ -401,6 +403,7 @@ class Simulator:
         else:
             self.history.end(name, call.key, outcome, self.number)
             self.outcome.counts[event] -= outcome.status is not Status.OK  # it is no answer
+            self.outcome.refusals += outcome.status is Status.REFUSED
 
     # timers
 

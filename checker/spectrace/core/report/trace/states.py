@@ -152,4 +152,5 @@ def _decode(codec: ItfCodec, state_index: int, var: Var, encoded: Any) -> Any:
     try:
         return codec.decode(var.type, encoded)
     except UsageError as error:
-        raise UsageError(f"state {state_index}, `{var.name}`: {error.text}", error.hint) from None
+        hint = error.hint and f"{error.hint}; if the trace has other sizes, give them with -D"
+        raise UsageError(f"state {state_index}, `{var.name}`: {error.text}", hint) from None
