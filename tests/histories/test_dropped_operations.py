@@ -48,6 +48,9 @@ def list_open(result):
         ({"ok": False}, "not ok"),
         ({"result": {"error": "gone"}}, "gone"),
         ({"status": "info", "result": 9}, "9"),
+        ({"error": "max_connections not found"}, "max_connections not found"),
+        ({"status": "fail", "code": 404}, "404"),
+        ({"status": "fail", "reason": "timeout"}, None),
         ({"status": "info"}, None),
         ({"status": 503}, None),
         ({"ok": False, "error": "read timed out"}, None),
@@ -70,6 +73,7 @@ def test_a_declared_reply_covers_no_other():
     [
         [WRITE, READ | {"key": "b", "result": None}],
         [{"op": "enqueue", "value": 1}] * 2,
+        [READ | {"result": None}, WRITE],
         [{"op": "add", "value": 1}] * 2,
         [{"op": "txn", "value": [["w", "a", 1], ["w", "b", 1]]}] * 2,
     ],
@@ -78,10 +82,35 @@ def test_updates_that_nothing_reads_do_not_pass(lines):
     assert list_open(check(*lines)) == ["event unobserved"]
 
 
+@pytest.mark.parametrize(
+    ("update", "query", "result"),
+    [
+        ({"op": "enqueue", "value": 1}, {"op": "dequeue"}, 1),
+        ({"op": "add", "value": 1}, {"op": "contains", "value": 1}, True),
+    ],
+)
+def test_the_failed_queries_of_other_objects_are_listed(update, query, result):
+    lines = [update, query | {"status": "fail", "error": "empty"}, query | {"result": result}]
+    assert list_open(check(*lines)) == [f"result {query['op']} empty"]
+
+
+def test_an_update_that_misses_its_key_is_listed():
+    missed = {"op": "delete", "key": "a", "status": "fail", "error": "NotFound"}
+    assert list_open(check(WRITE, READ, missed)) == ["result delete NotFound"]
+
+
+@pytest.mark.parametrize("status", ["fail", 503])
+def test_a_store_that_takes_no_write_does_not_pass(status):
+    empty = READ | {"result": None}
+    assert list_open(check(WRITE | {"status": status}, empty, empty)) == ["event updates"]
+
+
 def test_one_unread_key_is_only_counted():
     result = check(WRITE, READ, WRITE | {"key": "b"})
     assert result.exit == 0
-    assert [x.reason for x in result.not_checked] == ["nothing reads the keys of 1 operation"]
+    assert [x.reason for x in result.not_checked] == [
+        "nothing reads the keys of 1 operation after an update"
+    ]
 
 
 def test_keys_that_look_alike_do_not_pass():

@@ -112,7 +112,7 @@ class HistoryResult(AccountedResult):
         keys += obj.spellings if isinstance(obj, StoreObject) else []
         doubts: list[NotChecked] = []
         if self.verdict == "accept":
-            doubts += caveats.list_doubts(history.operations)
+            doubts += caveats.list_doubts(history)
             doubts += caveats.list_unobserved([x.operations for x in self._all_parts.values()])
         self._settle(keys, self.initial, doubts)
         if self.verdict == "reject":

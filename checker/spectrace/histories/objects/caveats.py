@@ -26,6 +26,9 @@ from spectrace.logs.look_alikes import find_look_alikes
 
 KEY_TYPES = {str, int, float}
 UPDATES = {"write", "append", "enqueue", "add", "increment", "decrement", "remove"}
+QUERIES = {"read", "contains", "peek", "dequeue"}  # their replies say what the object held
+EXPLANATIONS = ("code", "status_code", "error_code", "reason", "message", "msg")  # of a failure
+ABSENT = re.compile(r"not.?found|not.exist|no.?such.?key", re.IGNORECASE)
 ERROR_WORDS = ("error", "failed", "failure", "exception")  # a client may say so for a missing key
 # Errors of the transport, which say nothing about the object.
 NO_REPLY = re.compile(r"^(5\d\d|408)$|time[d\W_]*out|deadline|connect|unavailable", re.IGNORECASE)
@@ -60,14 +63,20 @@ def list_dropped_replies(history: History) -> Iterator[NotChecked]:
 
     The subject has the reply, as in `get 404`, so that a declaration covers no other one.
     """
-    places: dict[str, str] = {}
+    first: dict[str, ClientOperation] = {}
     for operation in [op for op in history.operations if not op.known] + history.aborted:
         if reply := _find_dropped_reply(operation, history.has_custom_object):
-            places.setdefault(f"{operation.title} {reply:.60}", results.place_of(operation))
+            first.setdefault(f"{operation.title} {reply:.60}", operation)
     reason = "this reply was read as an unknown or failed outcome, and not as a result"
-    remedy = f'if it is one, such as "no value", log `status` ok and its `result`; or {DECLARE}'
-    for subject, place in places.items():
-        yield NotChecked(Unchecked.RESULT, subject, reason, remedy, place)
+    for subject, operation in first.items():
+        remedy = f'if it is one, such as "no value", log `status` ok and its `result`; or {DECLARE}'
+        if not (operation.failed or _is_query(operation)):
+            remedy = f"log `status` fail if it had no effect, or ok and its `result`; or {DECLARE}"
+        yield NotChecked(Unchecked.RESULT, subject, reason, remedy, results.place_of(operation))
+
+
+def _is_query(operation: ClientOperation) -> bool:
+    return not QUERIES.isdisjoint(possible_actions(operation.f))
 
 
 def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | None:
@@ -79,40 +88,51 @@ def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | No
     is_word = type(answer) is str and fields.parse_outcome(answer) in ("fail", "info")
     if is_word and is_custom:  # the user's object may return it
         return str(answer)
-    if operation.failed and not is_read(operation.f):  # that it had no effect is checked
-        return None
     if operation.explicit and isinstance(answer, dict):
         data = data | fields.normalize_fields(answer)
+    is_query = _is_query(operation)
     statuses = [data.get(name) for name in fields.OUTCOMES]
     said: list[Any] = [x for x in statuses if type(x) is int and fields.parse_outcome(x) == "info"]
     said += filter(fields.is_error, map(data.get, fields.ERRORS))
+    if is_query:
+        said += filter(fields.is_error, map(data.get, EXPLANATIONS))
+
+    # This comes first, as a text may quote a key: "connection_limit not found".
+    if any(x == 404 or ABSENT.search(str(x)) for x in said):
+        return str(said[0])
     if any(NO_REPLY.search(str(x)) for x in (*statuses, *said)):
         return None
-    if is_read(operation.f):
+    if is_query:
         said += [x for x in statuses if str(x).lower() in ERROR_WORDS]
         if operation.explicit and not (is_word or fields.is_blank(answer) or data.get("unknown")):
             said.append(value_text(answer))
-    elif data.get("unknown") or "info" in statuses or "unknown" in statuses:
-        return None
+    elif operation.failed or data.get("unknown") or "info" in statuses or "unknown" in statuses:
+        return None  # the client has stated the outcome of this update
     if any(fields.parse_bool(x) is False for x in (*statuses, data.get("ok"), operation.changed)):
         said.append("not ok")
     return str(said[0]) if said else None
 
 
 def list_unobserved(parts: list[list[ClientOperation]]) -> Iterator[NotChecked]:
-    """The updates of subhistories in which nothing returns a value, so that any order fits.
+    """The updates of subhistories in which no reply can show one, so that any order fits.
 
     A random workload leaves some keys unread, so that is intended unless it holds for all of them.
     """
     updated = [part for part in parts if not all(is_read(op.f) for op in part)]
-    unobserved = [part for part in updated if not any(map(_observes, part))]
+    unobserved = [part for part in updated if not _is_observed(part)]
     if unobserved:
         count = format_count(sum(map(len, unobserved)), "operation")
-        reason = f"nothing reads the keys of {count}"
+        reason = f"nothing reads the keys of {count} after an update"
         remedy = f"let the clients read what they write, or {DECLARE}"
         place = unobserved[0][0].at.place
         is_intended = len(unobserved) < len(updated)
         yield NotChecked(Unchecked.EVENT, "unobserved", reason, remedy, place, is_intended)
+
+
+def _is_observed(operations: list[ClientOperation]) -> bool:
+    """Does any of them return a value after the first update has begun?"""
+    start = min(op.call for op in operations if not is_read(op.f))
+    return any(op.ret > start and _observes(op) for op in operations)
 
 
 def _observes(operation: ClientOperation) -> bool:
@@ -125,8 +145,13 @@ def _observes(operation: ClientOperation) -> bool:
     return not transaction or any(step[0] not in ("w", "append") for step in transaction.steps)
 
 
-def list_doubts(operations: list[ClientOperation]) -> Iterator[NotChecked]:
+def list_doubts(history: History) -> Iterator[NotChecked]:
     """What a linearization does not show."""
+    operations = history.operations
+    is_empty = all(_is_query(op) and not op.answer for op in operations if op.known)
+    if is_empty and not all(map(_is_query, [*operations, *history.aborted])):
+        reason = "no update is known to have succeeded, and no read shows one"
+        yield NotChecked(Unchecked.EVENT, "updates", reason, f"let some succeed, or {DECLARE}")
     if _all_overlap(operations):
         reason = "all operations overlap in time, so their order was not checked"
         yield doubt(Unchecked.ORDER, "order", reason)
