@@ -15,6 +15,8 @@ ABOUT_OTHER_THINGS = [
     r"cache|one thread was used|fewer threads",  # speed
     r"is given twice|was rotated",  # how the arguments and line numbers are read
     r"is never (read|used)|never changes",  # the style of a spec, which is checked as it stands
+    r"no action sends|no process handles",  # likewise; a handler that never runs has an entry
+    r"writes no -dump|despite -continue",  # the output, and what follows a violation
 ]
 ALGORITHM = """(* --algorithm Lamp { variable lit = TRUE;
 macro Set(k) { with (k \\in {k, FALSE}) { lit := k } }
@@ -63,6 +65,7 @@ DOUBTS: dict[str, tuple[str, dict[str, str], str]] = {
         "",
     ),
     "vacuous": (r"\.spec|sweep", extend_spec("invariant V: lit and not used implies not lit"), ""),
+    "unlike Python": ("^check.*spec", extend_spec("invariant P: 2 in {2} | {1} - {1}"), ""),
     "ignored flag": ("^prove", {}, "--depth 3"),
     "missing await": (
         "^drive",

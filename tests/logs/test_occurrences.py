@@ -100,6 +100,47 @@ def test_each_value_of_a_list_is_counted_as_read_or_unread(spec, expression, see
     assert ("field coins[].worth" in list_open(result)) == (read < coins)
 
 
+@pytest.mark.parametrize(
+    ("expression", "first", "second", "unread"),
+    [
+        ("due[who]", {"x": 1}, {"x": 7, "y": 1}, "due.x"),
+        ("get(due.net, due.gross)", {"gross": 1}, {"net": 1, "gross": 7}, "due.gross"),
+        (
+            "sum(d.n for d in due if d.age > 3)",
+            [{"n": 1, "age": 5}],
+            [{"n": 7, "age": 2}],
+            "due[].n",
+        ),
+        (
+            "sum(d.n for d in due if d.to != who)",
+            [{"n": 1, "to": "y"}],
+            [{"n": 7, "to": "y"}],
+            "due[].n",
+        ),
+    ],
+)
+def test_a_part_that_only_a_later_line_skips_is_listed(expression, first, second, unread):
+    lines = [{"who": "x", "due": first}, {"who": "y", "due": second}]
+    binding = f'[[event]]\ndo = "Pay(c = who, sum = {expression})"'
+    assert list_open(validate(lines, binding)) == [f"field {unread}"]
+
+
+def test_a_list_is_declared_and_offered_for_one_rule():
+    binding = """
+event = [{ when = "pays", do = "Pay(c = 'x', sum = sum(due))" }, { do = "Rest(c = 'x')" }]"""
+    lines = [{"pays": due == [1], "due": due} for due in ([1], [2], [])]
+    offered = str(validate(lines, binding)).partition("declare in the binding:")[2]
+    assert '["field due[] of Rest", "field due of Rest"]' in offered
+    for declared in (offered.splitlines()[1], 'not_checked = ["due of Rest"]'):
+        assert validate(lines, declared + binding).exit == 0
+
+
+def test_a_line_without_its_clock_is_no_gap():
+    lines = [rest("x", vc={"x": 1}), rest("x"), rest("x", vc={"x": 3})]
+    assert list_open(validate(lines)) == ["clock lines without vc"]
+    assert "clock gaps of x" in list_open(validate([*lines, rest("x", vc={"x": 5})]))
+
+
 def test_the_lines_that_are_kept_do_not_grow_with_the_log():
     lines = [rest("x", seen={f"id{n}": [n]}) for n in range(600)]
     result = validate([{"ev": "Note"}, *lines], """ignore = ["ev == 'Note'"]""")

@@ -85,6 +85,8 @@ class NotChecked:
     """Its text in the result's `warnings`, if programs look for it there."""
     covered_by: str | None = field(default=None, repr=False, compare=False)
     """The bare kind or wildcard that has made it intended, if no declaration names it."""
+    declare_as: tuple[str, ...] | None = field(default=None, repr=False, compare=False)
+    """The declarations to offer in place of its title; empty if the user can add none."""
     _declare_in: DeclaredIn | None = field(default=None, repr=False, compare=False)
     """Where the user can declare it; None if no declaration applies to it."""
     _declared: tuple[str, ...] = field(default=(), repr=False, compare=False)
@@ -131,6 +133,14 @@ class Account:
         return [entry for key, entry in self._supplied.items() if key not in self._used]
 
 
+def describe_saved_search(doubt: str) -> NotChecked:
+    """The entry for a doubt about `--resume`. A declaration would make it another spec."""
+    remedy = "search again without it"
+    return NotChecked(
+        Unchecked.CONFIGURATION, "--resume", doubt, remedy, warning=doubt, declare_as=()
+    )
+
+
 def split_declarations(text: str) -> list[str]:
     return [part.strip() for part in re.findall(DECLARATION, text) if part.strip()]
 
@@ -153,6 +163,8 @@ def mark_intended(
 
     def mark(entry: NotChecked) -> NotChecked:
         matching = [x for x in names if (entry.subject == x if x in items else entry.matches(x))]
+        if entry.declare_as == ():
+            return entry
         if not matching:
             return replace(entry, _declare_in=where, _declared=tuple(declarations))
         is_broad = all(
@@ -254,7 +266,9 @@ def format_strict_failure(entries: Iterable[NotChecked], owner: str = "") -> lis
             places.setdefault(entry._declare_in, []).append(entry)
     lines = []
     for where, group in places.items():
-        titles = list(dict.fromkeys(entry.title for entry in group))
+        titles = list(
+            dict.fromkeys(x for entry in group for x in entry.declare_as or [entry.title])
+        )
         if where is None:
             lines.append(f"--strict: exit code 20; no declaration covers {', '.join(titles)}")
             continue

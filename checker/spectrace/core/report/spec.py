@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import VERDICTS, Exit, StopCause
 from spectrace.core.base.fast_dataclass import dataclass, field
-from spectrace.core.base.not_checked import DeclaredIn, NotChecked
+from spectrace.core.base.not_checked import DeclaredIn, NotChecked, Unchecked
 from spectrace.core.base.source import LINES_PER_MODULE
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.base.styled_text import Text
@@ -211,6 +211,14 @@ class SpecReport(SearchReport):
         if not (any(claims) or self.checks_deadlock or self.walked):
             yield NO_PROPERTY
         yield from list_spec_omissions(instance, self.result, self.walked)
+        for lint in instance.model.warnings:
+            if lint.code in ("W606", "W607"):  # the spec may not mean what its author thinks
+                place = f"{lint.source.name}:{lint.span.line}"
+                remedy = lint.hint or "rewrite it"
+                warning = f"{lint.message} ({place})"
+                yield NotChecked(
+                    Unchecked.CONFIGURATION, lint.code, lint.message, remedy, place, warning=warning
+                )
 
     def list_counts(self) -> list[str]:
         result = self.result

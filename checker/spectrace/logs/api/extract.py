@@ -92,5 +92,5 @@ def extract(
         omissions=report.list_not_checked(),
     )
     extracted.strict = strict
-    extracted.summary = [*report.summary(), *extracted.format_not_checked()]
+    extracted.summary = [*report.summary(), *extracted.format_not_checked(verbose=True)]
     return extracted

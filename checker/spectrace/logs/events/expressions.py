@@ -154,6 +154,33 @@ def key_of(x: Any) -> Any:
         return MISSING
 
 
+def _list_conditions(node: ast.AST) -> list[str]:
+    """The conditions on which it depends whether an expression skips a part of its operands."""
+    match node:
+        case ast.IfExp(test):
+            return [ast.unparse(test)]
+        case ast.BoolOp(values=operands):
+            return [ast.unparse(x) for x in operands[:-1]]
+        case ast.Call(ast.Name("get"), [value, default]) if set(free_names(default)) - {*WORDS}:
+            return [f"has({ast.unparse(value)})"]
+        case ast.Subscript(ast.Name() | ast.Attribute() as whole, key):
+            if set(free_names(key)) - {"i"}:  # `stock[item]` reads one entry of several
+                return [f"len({ast.unparse(whole)}) > 1"]
+    return []
+
+
+def _list_computed_filters(loop: ast.comprehension) -> Iterator[str]:
+    """For each filter such as `x.to == node` or `x.age > 3`, the condition that it keeps all items.
+
+    A filter by a word needs none, since the survey tells items apart by their words.
+    """
+    for test in loop.ifs:
+        reads_line = set(free_names(test)) - {*free_names(loop.target), *WORDS, "has"}
+        text = ast.unparse(test)
+        if reads_line or "<" in text or ">" in text:
+            yield f"all(({text}) for {ast.unparse(loop.target)} in ({ast.unparse(loop.iter)}))"
+
+
 class FieldCompiler:
     """Compiles expressions.
 
@@ -323,22 +350,23 @@ class FieldCompiler:
     def read_branches(self, texts: list[str]) -> list[Getter]:
         """The conditions that decide which fields expressions read, as `c` in `a if c else b`.
 
-        They are evaluated for every line, so those in and over comprehensions are left out.
+        They are evaluated for every line, so those over the results of comprehensions are left out.
         """
         nodes: list[ast.AST] = [_parse_cached(x) for x in self._add_definitions(texts)]
-        conditions = []
+        conditions: list[str] = []
+        filters: list[str] = []
         for node in nodes:
-            if isinstance(node, ast.IfExp):
-                conditions.append(ast.unparse(node.test))
-            elif isinstance(node, ast.BoolOp):
-                conditions += map(ast.unparse, node.values[:-1])
-            if not hasattr(node, "generators"):
+            if isinstance(node, ast.ListComp | ast.SetComp | ast.DictComp | ast.GeneratorExp):
+                filters += _list_computed_filters(node.generators[0])
+            else:
+                conditions += _list_conditions(node)
                 nodes += ast.iter_child_nodes(node)
-        return [
-            self._without_logs.read_leniently(text)
-            for text in dict.fromkeys(conditions)
-            if not any(" for " in x for x in self._add_definitions([text]))
-        ]
+        cheap = [x for x in conditions if self._count_loops(x) == 0]
+        cheap += [x for x in filters if self._count_loops(x) == 1]
+        return [self._without_logs.read_leniently(x) for x in dict.fromkeys(cheap)]
+
+    def _count_loops(self, text: str) -> int:
+        return sum(x.count(" for ") for x in self._add_definitions([text]))
 
     def _add_definitions(self, texts: list[str]) -> list[str]:
         """These expressions, and those of [fields] that they use."""

@@ -118,7 +118,7 @@ class Ordering:
         if clock:
             self.clock_account.add(event, clock)
         elif (may_move or event.node is not None) and not self.is_ignored(event):
-            self.clock_account.without_clock.add(event.place)
+            self.clock_account.add_without_clock(event)
 
     def _sort_by_clocks(self, events: Iterable[LogEvent]) -> Iterator[LogEvent]:
         """Each node keeps its places, but fills them in the order of its own count.

@@ -9,6 +9,7 @@ Both classes see the events in the order of the search, and keep a few facts for
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from math import inf
 from typing import Any
@@ -27,13 +28,19 @@ class ClockAccount:
         self._counts: dict[str, int] = {}  # node → its own count in its last event
         self._named: dict[str, tuple[int, LogEvent]] = {}  # node → a count that it had not reached
         self._gaps: dict[str, Tally] = {}  # by node, with the description of the first
-        self.without_clock = Tally()
+        self._without_clock = Tally()
+        self._uncounted = Counter[str]()  # node → its lines without a clock since the last with one
+
+    def add_without_clock(self, event: LogEvent) -> None:
+        self._without_clock.add(event.place)
+        if str(event.node) in self._counts:  # a log may have any number of other names
+            self._uncounted[str(event.node)] += len(event.lines)
 
     def add(self, event: LogEvent, clock: dict[str, int]) -> None:
         counts = self._counts
         own = str(event.node)
         # Each line of a group may advance the clock.
-        if clock[own] > counts.get(own, 0) + len(event.lines):
+        if clock[own] > counts.get(own, 0) + len(event.lines) + self._uncounted.pop(own, 0):
             before = " in its first line"
             if own in counts:
                 before = f", but was {counts[own]} in its previous line"
@@ -53,10 +60,10 @@ class ClockAccount:
             warning = f"{gaps.first}: are lines missing?{more}"
             yield NotChecked(Unchecked.CLOCK, f"gaps of {node}", reason, remedy, warning=warning)
         for node, (count, event) in self._named.items():
-            if (missing := count - self._counts.get(node, 0)) > 0:
+            if (missing := count - self._counts.get(node, 0) - self._uncounted[node]) > 0:
                 reason = f"the clocks name {format_count(missing, 'event')} that no log has"
                 yield NotChecked(Unchecked.CLOCK, f"end of {node}", reason, remedy, event.place)
-        if self._counts and (lines := self.without_clock).count:
+        if self._counts and (lines := self._without_clock).count:
             reason = f"no clock confirms the order of {format_count(lines.count, 'event')}"
             remedy = f"give each line its node and its clock, {DECLARE}"
             yield NotChecked(Unchecked.CLOCK, f"lines without {name}", reason, remedy, lines.first)

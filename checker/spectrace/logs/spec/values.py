@@ -18,6 +18,7 @@ from spectrace.core.interface.machine import (
 )
 from spectrace.core.interface.reports import truncate
 from spectrace.core.interface.spec import Display, Id, Instance, Value, types
+from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.values import FieldDecoder, FieldReader
 from spectrace.logs.files.lines import json_text
 
@@ -78,11 +79,15 @@ class Decoder(PlainReader, FieldDecoder):
         return Id(t.name, 0)
 
     def show(self, given: Any) -> str:
-        return truncate(json_text(given), 60)
+        return "a missing value" if given is MISSING else truncate(json_text(given), 60)
 
     def suggest(self, t: types.Type, error: ConversionError) -> str:
         if not self.gives_hints:
             return ""
+        if error.given is MISSING:
+            return "an item lacks a field that this expression reads; `get(x, default)` allows that"
+        if isinstance(t, types.Bool) and isinstance(error.given, str):
+            return 'it is a text; `[values.bool]` maps such spellings, as in `True = "true"`'
         hint = super().suggest(t, error)
         if self.list_names(t) is None:
             return hint

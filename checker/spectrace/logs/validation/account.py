@@ -119,6 +119,8 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
 def _list_fields(result: LogResult) -> Iterator[NotChecked]:
     judged = result.survey.judged
     read = {x.path for x in judged if x.is_read}
+    # An empty list or object is a value, and its field is read where it has parts.
+    read |= {path[: sign.start()] for path in read for sign in re.finditer(r"[.\[]", path)}
     misspelt = find_misspelt_fields(result.rules.reader.logs[0], [x.path for x in judged])
     clock = result.binding.order.clock
     unread: dict[str, list[JudgedValues]] = {}
@@ -153,14 +155,20 @@ def _describe_partly_read(
 ) -> NotChecked:
     """The entry for a field that is read elsewhere. `term of Vote` declares it for one rule."""
     path = entry.subject
-    undeclared = [x for x in unread if f"{path} of {x.first.kind.brief_title}" not in declared]
+
+    def is_declared(rule: EventRule) -> bool:
+        suffix = f" of {rule.brief_title}"
+        return any(entry.matches(x.removesuffix(suffix)) for x in declared if x.endswith(suffix))
+
+    undeclared = [x for x in unread if not is_declared(x.first.kind)]
     events = [x.first for x in undeclared or unread]
     titles = list(dict.fromkeys(x.kind.brief_title for x in events))
     where = "items" if "[]" in path else "lines"
     reason = f"not read in some {where} of {truncate(', '.join(titles), 100)}"
     remedy = f"{entry.remedy}, for one rule as `FIELD of {titles[0]}`"
-    place = events[0].event.place
-    return replace(entry, reason=reason, remedy=remedy, place=place, intended=not undeclared)
+    entry = replace(entry, reason=reason, remedy=remedy, place=events[0].event.place)
+    for_each_rule = tuple(f"{entry.title} of {title}" for title in titles)
+    return replace(entry, intended=not undeclared, declare_as=for_each_rule)
 
 
 def _list_clock(result: LogResult) -> Iterator[NotChecked]:

@@ -13,7 +13,7 @@ from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.deadline import limit_loading
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import NotChecked, Unchecked, describe_saved_search
 from spectrace.core.checking.interface import ModelLoader, ModelTest
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.spec.model import SpecModel
@@ -74,10 +74,11 @@ class SpecLoader(ModelLoader):
             reason = "liveness and refinement need all states"
             model.omissions += [NotChecked(Unchecked.CONFIGURATION, "--reduce", reason, "omit it")]
         if released:
-            model.warnings.append(
+            doubt = (
                 f"{options.resume} was saved with an earlier release's text of {released.name}, "
                 "so the result is for that text"
             )
+            model.omissions.append(describe_saved_search(doubt))
         return model
 
     def load_for_walks(self, options: WalkOptions) -> SpecModel:

@@ -55,7 +55,6 @@ class SpecModel(CheckedModel[SpecConclusion]):
         self.has_liveness = any(prop.kind != "recoverable" for prop in instance.temporal)
         self._for_lassos: Instance | None = None  # with the capacities that `find_lasso` has needed
         self.watched: WatchedExpressions | None = None
-        self.warnings: list[str] = []
         self.omissions: list[NotChecked] = []
         """The flags that have no effect."""
         self._removes_messages = False
@@ -130,7 +129,6 @@ class SpecModel(CheckedModel[SpecConclusion]):
         return result.with_(
             trace=namer.trace(result.trace),
             witness_traces={name: namer.trace(t) for name, t in result.witness_traces.items()},
-            warnings=[*result.warnings, *self.warnings],
             reporter=reporter,
         )
 

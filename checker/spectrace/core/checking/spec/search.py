@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 from spectrace.core.base import hooks
 from spectrace.core.base.errors import Disagreement, UsageError
 from spectrace.core.base.exits import StopCause
+from spectrace.core.base.not_checked import describe_saved_search
 from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.core.checking.options import SearchOptions, shorten_limits
 from spectrace.core.checking.paging import repeat_with_paging
@@ -99,7 +100,7 @@ def _search_once(
 ) -> tuple[SpecConclusion, SearchFolder | None]:
     """Also returns the folder of the search, if it has one."""
     _reject_conflicts(instance, options)
-    warnings = []
+    doubts = []
     if instance.view:
         options = replace(options, disk=False)
     if options.resume is not None:
@@ -107,7 +108,7 @@ def _search_once(
 
         instance = widening.with_saved_capacities(instance, Path(options.resume))
         if lacks_checksums(Path(options.resume)):
-            warnings.append(
+            doubts.append(
                 f"{options.resume} was saved without checksums, "
                 "so damage to its files could go unnoticed"
             )
@@ -129,7 +130,7 @@ def _search_once(
         instance, result = widening.explore_with_widening(
             instance, limits, attempt, checkpoints is None, masks
         )
-    result.warnings += warnings
+    result.omit(*map(describe_saved_search, doubts))
     return SpecConclusion(result, instance, end=end), native.checkpoints
 
 

@@ -13,6 +13,7 @@ from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.lazy import compile_on_use
+from spectrace.core.base.not_checked import describe_saved_search
 from spectrace.core.base.source import decode_text
 from spectrace.core.base.spec_files import find_configs, load_bytes
 from spectrace.core.checking.interface import ModelLoader, ModelTest
@@ -127,7 +128,11 @@ def _adapt_to_released(opened: OpenModel, folder: Path) -> None:
         return
     for text in texts:
         opened.evaluator.order.rank(text)
-    opened.model = replace(opened.model, warnings=(*opened.model.warnings, UNRECORDED_DATA))
+    opened.model = replace(
+        opened.model,
+        warnings=(*opened.model.warnings, UNRECORDED_DATA),
+        omissions=(*opened.model.omissions, describe_saved_search(UNRECORDED_DATA)),
+    )
 
 
 def _read_config(config: Path) -> str:

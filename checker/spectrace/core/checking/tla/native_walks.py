@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import StopCause
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.tla.periodic import PeriodicCheck
@@ -154,6 +155,10 @@ class PlainWalks:
         }
         is_too_wide = draws_values and options.mode != "generate"
         self.result.warnings = [UNLISTED_START] * draws_start + [TOO_WIDE] * is_too_wide
+        self.result.omissions = [  # intended, since a simulation is meant to take a sample
+            NotChecked(Unchecked.STATES, "states", text, "use `check`", intended=True)
+            for text in self.result.warnings
+        ]
         self._taken = 0
         inherits = any(uses_register(term) or term.data == "TLC!TLCGet" for term in ordered)
         return Simulator(machine, settings, threads, inherits, self._end)
