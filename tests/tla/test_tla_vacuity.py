@@ -78,6 +78,9 @@ BRANCHES = {
     r"Turn \/ (y + 1 <= Zero /\ Jump(1))": ["(Jump)"],
     r"Turn \/ (y > 0 /\ Jump(1))": ["(Jump)"],
     r"Turn \/ (y = 1 /\ Jump(1)) \/ (Off /\ y' = 1 /\ x' = x)": ["(Jump)", "(Next at line 10)"],
+    r"Turn \/ \E n \in {m \in 0..2 : m \in Nobody} : Jump(n)": ["(Jump)"],
+    r"Turn \/ \E n \in {m \in 0..Many : m # m} : Jump(n)": ["Jump"],
+    r"Turn \/ \E Q \in SUBSET {1, 2} : Cardinality(Q) > Many /\ Jump(1)": ["Jump"],
     r"Turn \/ (y >= Many /\ Jump(1))": ["Jump"],
     r"Turn \/ (Many - x < 0 /\ Jump(1))": ["Jump"],
     r"Turn \/ ((Off \/ x = 7) /\ Jump(x))": ["Jump"],
@@ -89,6 +92,13 @@ BRANCHES = {
 def test_branches(check, relation, engine):
     result = check(f"{DIAL}Next == {relation}", CONSTANTS + STEPS, engine)
     assert list_entries(result) == BRANCHES[relation]
+
+
+@pytest.mark.parametrize("mode", ['"slow"', '"Fast"', "fast"])
+def test_a_misspelt_mode_is_no_switch(check, mode):
+    body = DIAL + r'CONSTANT Mode Next == Turn \/ (Mode = "fast" /\ Jump(1))'
+    (entry,) = check(body, f"{CONSTANTS} Mode = {mode} {STEPS}").not_checked
+    assert entry.intended == (mode == '"slow"')
 
 
 def test_a_relation_without_primes(check):
@@ -118,6 +128,11 @@ CLAIMS = {
     r"[](\A m \in 1..2, n \in 1..y : m = n => x = 9)": r"`\A m \in 1..2, n \in 1..y` is always",
     r"\A n \in 5..6 : x = n ~> y = 1": "`x = n` is never true",
     r"[][x' = x + 2 => y' = 1]_vars": "`x' = x + 2` is never true",
+    r"[](IF x = 7 THEN y = 1 ELSE TRUE)": "vacuously: the premise `x = 7` is never true",
+    r"[](IF x < 7 THEN TRUE ELSE y = 1)": "the negation of `x < 7` is never true",
+    r"[](IF Off THEN y = 1 ELSE TRUE)": "switched off by a constant",
+    r"[](IF x = 1 THEN TRUE ELSE y = 0)": None,
+    r"[](\A n \in {m \in 5..6 : m = x} : y = n)": r"{m \in 5..6 : m = x}` is always empty",
     r"x = 1 => <>(y = 1)": "not true in any initial state",
     r"<>(x = 7) => <>(y = 1)": "is never true",
     r"[](Off /\ x = 1 => y = 1)": "switched off by `Off`",

@@ -35,6 +35,8 @@ def describe_vacuous(
         finding = f"empty in every {states}" if is_set else f"not true in any {states}"
     reason = f"holds vacuously{'' if is_whole else ' in part'}: {condition} is {finding}"
     remedy = f"correct it, or choose sizes that {'fill it' if is_set else 'make it true'}"
+    if is_initial:
+        remedy = "write `[]` or `~>` if it is meant for all states"
     return NotChecked(Unchecked.PROPERTY, name, reason, remedy, place)
 
 

@@ -104,7 +104,8 @@ class Weakening(CommandResult):
         if undecided := self._counts()["undecided"]:
             changes = report.format_count(undecided, "undecided change")
             reason = f"{changes} with too many states, or too large ones"
-            entries.append(NotChecked(Unchecked.STATES, "states", reason, "raise --max-states"))
+            remedy = "add an invariant that bounds what grows, or raise --max-states"
+            entries.append(NotChecked(Unchecked.STATES, "states", reason, remedy))
         if not self.changes:
             reason, remedy = "the spec has no place for such a change", "try other kinds"
             entries.append(NotChecked(Unchecked.CONFIGURATION, "--kinds", reason, remedy))
@@ -178,9 +179,7 @@ class Weakening(CommandResult):
     def _format(self, verbose: bool) -> list[str]:
         sections = {
             "unnoticed, and the protocol can do more:": [t for t in self.unnoticed if t.more],
-            "unnoticed, and it does less, or takes other steps:": [
-                t for t in self.unnoticed if not t.more
-            ],
+            "unnoticed, and it reaches no new state:": [t for t in self.unnoticed if not t.more],
         }
         title = "how many changes each property notices:"
         if self.instances:

@@ -18,8 +18,16 @@ from spectrace.core.tla.effects import DRAWS, list_effects, name_effect
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.routes import is_definition, list_subactions
-from spectrace.core.tla.semantics.terms import Kind, Level, Location, Term, conjuncts, walk
-from spectrace.core.tla.vacuity.parts import Branches, Part, Premises, is_unchanged, list_actions
+from spectrace.core.tla.semantics.terms import TRUE, Kind, Level, Location, Term, conjuncts, walk
+from spectrace.core.tla.vacuity.fairness import list_doubtful_fairness
+from spectrace.core.tla.vacuity.parts import (
+    Branches,
+    Part,
+    Premises,
+    cut_body,
+    is_unchanged,
+    list_actions,
+)
 from spectrace.core.tla.vacuity.switches import Switches
 
 if TYPE_CHECKING:
@@ -156,8 +164,9 @@ class VacuityReport:
         for part in (part for part in is_used if not is_used[part]):
             location = part.location
             is_set = part.parent.kind is Kind.FORALL
-            text = _quote(location.arms[0]) if location.arms else _quote(location).split(":")[0]
-            condition = f"the {'set of' if is_set else 'premise'} `{text.strip()}`"
+            text = _quote(location.arms[0]) if location.arms else cut_body(_quote(location))
+            noun = "negation of" if part.parent.operands[1] is TRUE else "premise"  # THEN TRUE
+            condition = f"the {'set of' if is_set else noun} `{text.strip()}`"
             entry = describe_vacuous(
                 name,
                 location.place,
@@ -182,7 +191,8 @@ def describe_unfair(formula: Formula, is_whole: bool, has_fair: bool, model: Mod
     scope = " within the constraints" if model.bounds else ""
     cause = f"no fair behaviour{scope} triggers it" if has_fair else f"no behaviour{scope} is fair"
     reason = f"holds vacuously{'' if is_whole else ' in part'}: {cause}"
-    remedy = "see that each step of a fair action is a step of the next-state action"
+    places = ", ".join(dict.fromkeys(x.location.place for x in list_doubtful_fairness(model)))
+    remedy = f"see that the next-state action has the steps that the fairness at {places} demands"
     return NotChecked(Unchecked.PROPERTY, formula.name, reason, remedy, formula.location.place)
 
 
@@ -201,7 +211,7 @@ def _is_only_claim(premises: Premises, part: Part) -> bool:
     """Is the whole property true where this premise is false?"""
 
     def is_covered(term: Term) -> bool:
-        if term.location is part.location:
+        if term is TRUE or term.location is part.location:
             return True
         inner = [term.operands[position] for position in premises.list_positions(term)]
         if term.kind is Kind.OR:

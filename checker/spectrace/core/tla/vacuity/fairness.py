@@ -13,11 +13,16 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterator
 
 from spectrace.core.base.temporal import formulas
-from spectrace.core.tla.semantics.model import Model
+from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.terms import Kind, Term, location_stripper, walk
 
 
 def is_machine_closed(model: Model) -> bool:
+    return not list_doubtful_fairness(model)
+
+
+def list_doubtful_fairness(model: Model) -> list[Formula]:
+    """The conditions that are not plainly WF or SF of actions of `Next`."""
     strip = location_stripper()
 
     def list_actions(term: Term, domains: dict[Term, Term]) -> Iterator[Hashable]:
@@ -44,7 +49,7 @@ def is_machine_closed(model: Model) -> bool:
         return any(steps.issuperset(list_actions(each, domains)) for each in weaker)
 
     steps = set(list_actions(model.next, {})) if model.next and model.fairness else set()
-    return all(is_about_next(each.term, {}) for each in model.fairness)
+    return [each for each in model.fairness if not is_about_next(each.term, {})]
 
 
 def drop_goal(formula: formulas.Formula) -> formulas.Formula:

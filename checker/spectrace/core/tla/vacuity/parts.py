@@ -159,7 +159,8 @@ class Branches(Parts):
 class Premises(Parts):
     r"""The formulas after `=>`, `~>` and `\A` in the conjuncts of one property.
 
-    Those under a negation or in another premise are left out: they make a property stronger.
+    An IF with TRUE as one branch is an implication too.
+    Formulas under a negation or in another premise are left out: they make a property stronger.
     """
 
     def __init__(self, model: Model, formulas: Sequence[Formula]) -> None:
@@ -190,7 +191,7 @@ class Premises(Parts):
 
     def _locate(self, term: Term, position: int) -> Location | None:
         claim = term.operands[position]
-        if term.kind not in (Kind.IMPLIES, Kind.FORALL) or claim in (TRUE, FALSE):
+        if not (term.kind is Kind.FORALL or _is_implication(term)) or claim in (TRUE, FALSE):
             return None  # `P => FALSE` says that P is never true
         if term.level is Level.CONSTANT:
             return None  # it claims nothing about states
@@ -238,6 +239,24 @@ def is_unchanged(term: Term) -> bool:
     kinds = [term.kind, *(operand.kind for operand in term.operands)]
     is_equation = kinds == [Kind.EQUAL, Kind.NEXT, Kind.VARIABLE]
     return is_equation and term.operands[0].data is term.operands[1].data
+
+
+def cut_body(quantifier: str) -> str:
+    r"""`\A n \in S` for the text `\A n \in S : P`, where S may have colons of its own."""
+    quantifier = quantifier.removeprefix("{")  # a filter
+    depth = 0
+    for position, character in enumerate(quantifier):
+        depth += (character in "([{") - (character in ")]}")
+        if character == ":" and not depth:
+            return quantifier[:position]
+    return quantifier
+
+
+def _is_implication(term: Term) -> bool:
+    if term.kind is Kind.IF and term.location:
+        has_one_condition = len(term.location.arms) == len(term.operands)  # unlike a longer CASE
+        return has_one_condition and TRUE in term.operands[1:]
+    return term.kind is Kind.IMPLIES
 
 
 def _does_nothing(action: Term) -> bool:

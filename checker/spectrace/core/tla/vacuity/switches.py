@@ -10,6 +10,7 @@ A route is switched off if each of its ways has a false condition of one of thes
    `role[n] = "crashed"`.
 
 A threshold that is never reached, such as `votes >= Quorum`, is no switch. It may be the bug.
+So may some conditions of the first kind: see `_may_be_mistake`.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.terms import Kind, Level, Location, Term, conjuncts, make, walk
 from spectrace.core.tla.semantics.values import Value, boolean
-from spectrace.core.tla.vacuity.parts import is_unchanged, locate_operands
+from spectrace.core.tla.vacuity.parts import cut_body, is_unchanged, locate_operands
 
 ROUTE_UNITS = 50_000  # of work, for one route
 _ORDERS = {"Naturals!<": 1, "Naturals!<=": 1, "Naturals!>": 0, "Naturals!>=": 0}  # the greater side
@@ -98,18 +99,19 @@ class Switches:
         domain, body = term.operands
         if switch := self._refute(body, wanted, term.location, values):
             return switch
-        if (value := self._evaluate(domain, values)) is None:
-            return self._refute_filter(domain, values)
-        if elements := list(self._evaluator.elements(value)):
+        value = self._evaluate(domain, values)
+        if value is not None and (elements := list(self._evaluator.elements(value))):
             cases = (values | {term.data: element} for element in elements)
             return _refute_all(self._refute(body, wanted, None, case) for case in cases)
-        return self._explain(domain, term.location.text.split(":")[0] if term.location else "")
-
-    def _refute_filter(self, domain: Term, values: Values) -> str | None:
-        is_filter = domain.kind is Kind.FILTER
-        return self._refute_quantifier(domain, True, values) if is_filter else None
+        if domain.kind is Kind.FILTER:  # its condition must be a switch, whatever the set is called
+            return self._refute_quantifier(domain, True, values)
+        if value is None:
+            return None
+        return self._explain(domain, cut_body(term.location.text) if term.location else "")
 
     def _refute_atom(self, term: Term, wanted: bool, text: str, values: Values) -> str | None:
+        if _may_be_mistake(term):
+            return None
         is_refuted = self._evaluate(term, values) is boolean(not wanted)
         if term.kind is Kind.BUILTIN and term.data in _ORDERS:
             side = -1 if _ORDERS[term.data] == wanted else 0
@@ -150,6 +152,20 @@ class Switches:
             with suppress(EvaluationError):
                 return self._evaluator.evaluate(term, bound=values)
         return None
+
+
+def _may_be_mistake(condition: Term) -> bool:
+    """Does a condition on constants test the size of a quorum, or two spellings of one word?
+
+    `Mode = "fast"` is false if Mode is "Fast", or the model value `fast`. Neither is a choice.
+    """
+    if condition.level is not Level.CONSTANT:
+        return False
+    if condition.kind is Kind.EQUAL and all(side.kind in _LABELS for side in condition.operands):
+        left, right = condition.operands
+        return left is not right and left.data.casefold() == right.data.casefold()
+    sizes = (term for term in walk([condition]) if term.data == "FiniteSets!Cardinality")
+    return any(size.operands[0].kind is Kind.BOUND for size in sizes)
 
 
 def _refute_all(switches: Iterable[str | None]) -> str | None:
