@@ -356,7 +356,6 @@ def test_a_false_counterexample_is_not_shown(cli: Command, monkeypatch: pytest.M
 @pytest.mark.parametrize(
     "words",
     [
-        "check Lock.tla --reduce",
         "check Lock.tla --crosscheck",
         "check Lock.tla --faults loss",
         "check Lock.tla --witness Few",

@@ -68,3 +68,22 @@ def test_progress_reports_the_last_levels(threads: int, monkeypatch: pytest.Monk
         "two_phase_commit", sizes={"RM": 7}, symmetry=False, threads=threads, progress=seen.append
     )
     assert any(len(p.levels) == 8 and min(p.levels) > 0 for p in seen)
+
+
+def test_the_time_includes_the_level_that_is_being_expanded() -> None:
+    estimate = forecast([16_000, 8_000, 4_000], states_per_second=100)
+    assert estimate and estimate.short == "< 4,000 to come (1 min 20 s)"
+    assert str(estimate).endswith("they would take 1 min 20 s")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("engine", ["python", "compiled"])
+def test_an_unfinished_level_of_tla_is_left_out(engine, tmp_path) -> None:
+    (tmp_path / "Tree.cfg").write_text("INIT Init NEXT Next")
+    (tmp_path / "Tree.tla").write_text(
+        "---- MODULE Tree ----\nEXTENDS Naturals\nVARIABLE n\n"
+        "Init == n = 1\nNext == n' \\in {2 * n, 2 * n + 1}\n===="
+    )
+    result = spectrace.check(tmp_path / "Tree.tla", engine=engine, max_states=17_500, swarm=False)
+    assert result.levels == [2**depth for depth in range(14)]
+    assert "each level has 2.0 times the states of the last" in str(result)

@@ -72,7 +72,8 @@ def check(
 
     - spec: A path (`.spec` or `.tla`), the name of a shipped protocol, or a model from `load`.
     - sizes: Overrides of sort sizes and parameters, or of the constants of a TLA+ module.
-    - reduce: Merge states with equal futures. The counts then differ from TLC's.
+    - reduce: Merge states with equal futures; in TLA+, by the symmetry of model values. The counts
+      then differ from TLC's.
     - threads: The number of threads. None, as in the command: all cores once the search is large.
     - engine: "python" is the slow reference interpreter. "native" is machine code, except for TLA+
       models that take less time to explore than to compile; "compiled" makes no such exception.
@@ -114,14 +115,13 @@ def check(
         all_cores=threads is None,
         engine="native" if engine == "auto" else engine,
         tries_interpreter=engine == "auto",
+        suggests_flags=not (ray or depth_first),
         witnesses=tuple(witnesses),
         watch=tuple(watch),
         audit=parse_budget(audit),
     )
     loading = LoadOptions(instance, sizes, faults, allow_writes, on_print, **tla)
-    loader = choose_loader(
-        spec, loading, reduce=reduce, witnesses=options.witnesses, crosscheck=crosscheck
-    )
+    loader = choose_loader(spec, loading, witnesses=options.witnesses, crosscheck=crosscheck)
     return _load_and_check(loader, options, started)
 
 

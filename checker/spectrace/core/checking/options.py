@@ -87,6 +87,9 @@ class SearchOptions:
     States then take up to twice the memory.
     """
 
+    suggests_flags: bool = False
+    """May a long search of TLA+ suggest `--reduce`, which only `check` has?"""
+
     def __post_init__(self) -> None:
         if self.ray:
             require_posix("check --ray")

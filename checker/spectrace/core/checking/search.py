@@ -17,6 +17,7 @@ def check_model(model: CheckedModel[C], options: SearchOptions, end: float | Non
     """The result with its report. `end` is the time limit. Raises UsageError, AuditError."""
     conclusion, was_interrupted = _search(model, options, end)
     result = model.report(conclusion, options)
+    result.resumed = options.resume is not None
     if options.every and not was_interrupted:
         result.others = tuple(_find_further_failures(model, conclusion, result, options, end))
     return result

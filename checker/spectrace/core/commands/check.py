@@ -16,8 +16,8 @@ FLAGS = [
     Flag("--no-symmetry", "Disable symmetry reduction."),
     Flag(
         "--reduce",
-        "Merge states that differ only in data that can no longer matter. "
-        "State counts change; the verdict does not.",
+        "Merge states that differ only in data that can no longer matter, or in TLA+ by a "
+        "permutation of model values. State counts change; the verdict does not.",
     ),
     Flag("--depth-first", "TLA+: expand the newest state first, for trace specs."),
     reword(
@@ -49,7 +49,7 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
     """Explore every reachable state of an instance.
 
     Random walks get a share of a long search's time, to find bugs that are too deep for it.
-    TLA+ takes all flags but --faults, --reduce, --witness and --crosscheck.
+    TLA+ takes all flags but --faults, --witness and --crosscheck.
 
     Exit codes: 0 holds, 1 usage, 2 error in the spec, 10 assumption fails, 11 deadlock, 12
     violated, 13 liveness violated, 20 unknown or a limit was hit, 71 the audit or --crosscheck

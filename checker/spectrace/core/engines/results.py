@@ -302,6 +302,8 @@ class Result(LazilyReported):
     """
     omissions: list[NotChecked] = field(default_factory=list, repr=False)
     """What the engines know to have left out. The report adds the rest of `not_checked`."""
+    resumed: bool = field(default=False, repr=False, compare=False)
+    """Has the search continued a saved one? Then `seconds` are those of the last run only."""
 
     def __str__(self) -> str:
         return super().__str__() if self.reporter else repr(self)

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from math import exp, log
 
 from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.report.units import format_bytes
+from spectrace.core.report.units import format_bytes, format_seconds
 
 MIN_LEVEL = 1_000  # the growth of smaller levels is ignored
 FITTED_LEVELS = 7  # levels used for the fit
@@ -29,6 +29,8 @@ class Forecast:
     """The number of states still to be found, or None if it cannot be estimated."""
     bytes_per_state: float = 0.0
     """0 if it is not known."""
+    seconds: float = 0.0
+    """The time that the rest would take; 0 if it is not known."""
 
     def __str__(self) -> str:
         if self.left is None:
@@ -37,8 +39,8 @@ class Forecast:
             text = f"growth is slowing: about {self.left:,} states remain, or a few times as many"
         else:
             text = f"levels are shrinking: about {self.left:,} states remain, or fewer"
-        if self.left and self.bytes_per_state:
-            text += f"; they would take {format_bytes(self.left * self.bytes_per_state)}"
+        if costs := self._list_costs():
+            text += f"; they would take {' and '.join(costs)}"
         return text
 
     @property
@@ -48,24 +50,36 @@ class Forecast:
             return f"levels ×{self.growth:.1f}, end unknown"
         qualifier = "about" if self.growth >= 1 else "<"
         text = f"{qualifier} {round_estimate(self.left):,} to come"
-        if self.bytes_per_state:
-            text += f" ({format_bytes(self.left * self.bytes_per_state)})"
+        if costs := self._list_costs():
+            text += f" ({', '.join(costs)})"
         return text
 
+    def _list_costs(self) -> list[str]:
+        costs = [format_seconds(self.seconds)] if self.seconds else []
+        if self.left and self.bytes_per_state:
+            costs.append(format_bytes(self.left * self.bytes_per_state))
+        return costs
 
-def forecast(levels: Sequence[int], bytes_per_state: float = 0.0) -> Forecast | None:
+
+def forecast(
+    levels: Sequence[int], bytes_per_state: float = 0.0, states_per_second: float = 0.0
+) -> Forecast | None:
     """Estimates from the sizes of the finished levels. Returns None if they are too small."""
     if len(levels) < 3 or min(levels[-3:]) < MIN_LEVEL:
         return None
     growth = (levels[-1] / levels[-3]) ** 0.5
     if growth < 0.95:  # the rest is a geometric series
-        return Forecast(growth, round_estimate(levels[-1] * growth / (1 - growth)), bytes_per_state)
-    estimate = _extrapolate(levels)
-    previous_estimate = _extrapolate(levels[:-1])
-    left = None
-    if estimate and previous_estimate and 0.5 < (estimate + levels[-1]) / previous_estimate < 2:
-        left = round_estimate(estimate)
-    return Forecast(max(growth, 1.0), left, bytes_per_state)
+        left = levels[-1] * growth / (1 - growth)
+    else:
+        growth = max(growth, 1.0)
+        estimate = _extrapolate(levels)
+        previous = _extrapolate(levels[:-1])
+        if not (estimate and previous and 0.5 < (estimate + levels[-1]) / previous < 2):
+            return Forecast(growth, None, bytes_per_state)
+        left = estimate
+    # The last finished level has been found, but it is still being expanded.
+    seconds = (left + levels[-1]) / states_per_second if states_per_second else 0.0
+    return Forecast(growth, round_estimate(left), bytes_per_state, seconds)
 
 
 def _extrapolate(levels: Sequence[int]) -> float | None:

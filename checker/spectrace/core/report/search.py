@@ -273,7 +273,10 @@ class SearchReport(CommandResult, ABC):
                 yield result.message
             estimate = None
             with recording_bugs(result.internal_errors, "hint"):
-                estimate = forecast(result.levels, result.bytes_per_state)
+                # The time of the runs before a resumed one is not known.
+                seconds = 0 if result.resumed else result.seconds.get("explore", 0)
+                rate = sum(result.levels) / seconds if seconds else 0.0
+                estimate = forecast(result.levels, result.bytes_per_state, rate)
             if estimate and result.stopped_by not in (StopCause.VIEW, StopCause.EFFECTS):
                 yield str(estimate)
         yield from verdicts.format_origin(result)

@@ -26,6 +26,8 @@ class TlaConclusion(Conclusion):
     """The parts of `Next` that never happen, if they have been looked for."""
     unfair: tuple[NotChecked, ...] = ()
     """The temporal properties that no fair behaviour triggers."""
+    symmetric_sets: tuple[str, ...] = ()
+    """The sets of model values that `--reduce` has permuted."""
 
     @property
     def holds(self) -> bool:

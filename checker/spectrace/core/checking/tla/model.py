@@ -8,6 +8,8 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.limits import Progress
+from spectrace.core.base.stops import recording_bugs
 from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.conclusion import TlaConclusion
@@ -27,6 +29,8 @@ from spectrace.core.tla.semantics.values import State
 if TYPE_CHECKING:
     from spectrace.core.checking.walk_options import WalkOptions
     from spectrace.core.engines.native.swarm.crew import Pace
+
+HINT_SECONDS = 10.0  # of a search, after which it looks for a symmetry to suggest
 
 
 class TlaModel(CheckedModel[TlaConclusion]):
@@ -54,11 +58,40 @@ class TlaModel(CheckedModel[TlaConclusion]):
 
     def search(self, options: SearchOptions, end: float | None) -> TlaConclusion:
         def run(options: SearchOptions) -> TlaConclusion:
+            if options.reduce:
+                from spectrace.core.checking.tla.reduction import ReducedSearch
+
+                return ReducedSearch(self.opened, options, end).run()
+            if options.suggests_flags and options.symmetry and self.opened.model.model_values:
+                return self._search_with_hint(options, end)
             return ModelSearch(self.opened, options, end).run()
 
         if self.opened.model.periodic is None:
             return run(options)
         return PeriodicCheck(self.opened.evaluator).accompany(run, options)
+
+    def _search_with_hint(self, options: SearchOptions, end: float | None) -> TlaConclusion:
+        """Once the search is long, says how to shorten it: at that moment, and in the report."""
+        hint: str | None = None
+        errors: dict[str, str] = {}
+
+        def watch(progress: Progress) -> None:
+            nonlocal hint
+            if hint is None and progress.seconds >= HINT_SECONDS:
+                from spectrace.core.checking.tla.symmetry_hint import suggest_symmetry
+
+                hint = ""
+                with recording_bugs(errors, "hint"):
+                    hint = suggest_symmetry(self.opened.model, end)
+                progress = replace(progress, note=f"hint: {hint}" if hint else "")
+            if options.progress:
+                options.progress(progress)
+
+        conclusion = ModelSearch(self.opened, replace(options, progress=watch), end).run()
+        result = conclusion.result
+        result.advice = "; ".join(filter(None, [result.advice, hint]))
+        result.internal_errors.update(errors)
+        return conclusion
 
     def complete(
         self, conclusion: TlaConclusion, options: SearchOptions, end: float | None
@@ -104,6 +137,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
             fairness=conclusion.fairness,
             deepest=conclusion.deepest,
             untaken=conclusion.untaken,
+            symmetric_sets=conclusion.symmetric_sets,
         )
         warnings = [*model.warnings, *conclusion.result.warnings]
         result = conclusion.result.with_(
@@ -198,7 +232,8 @@ class TlaModel(CheckedModel[TlaConclusion]):
         return Discovery(failure, claim, len(failure.behaviour.steps) if failure.behaviour else 0)
 
     def adopt_walk(self, conclusion: TlaConclusion, discovery: Discovery) -> TlaConclusion:
-        return TlaConclusion(conclusion.result, discovery.failure, conclusion.threads)
+        adopted = TlaConclusion(conclusion.result, discovery.failure, conclusion.threads)
+        return replace(adopted, symmetric_sets=conclusion.symmetric_sets)
 
 
 def _reload(options: TlaOptions, deadlock: bool, dropped: Collection[str]) -> TlaModel:

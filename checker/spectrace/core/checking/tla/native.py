@@ -112,6 +112,9 @@ class NativeModelSearch:
             levels=[] if self.options.depth_first else list(outcome.levels),
             depth_first=self.options.depth_first,
         )
+        if result.stopped_by not in (None, StopCause.EVENT) and exploration.search:
+            # A forecast would take an unfinished level for a shrinking one.
+            del result.levels[max(1, len(exploration.search.finished_levels)) :]
         if result.stopped_by not in (None, StopCause.EVENT) and outcome.resumable:
             result.message = f"--resume {outcome.resumable} continues the search"
         elif result.stopped_by == StopCause.MEMORY and (obstacle := exploration.disk_obstacle):

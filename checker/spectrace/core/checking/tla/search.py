@@ -312,7 +312,7 @@ def complete_search(
     model = evaluator.model
     result = conclusion.result
     is_whole = result.stopped_by is None
-    result.symmetry = model.symmetry is not None
+    result.symmetry = model.symmetry is not None or result.reduced
     result.viewed = model.view is not None
     draws = _list_draws(model)
     result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed or draws)

@@ -107,6 +107,8 @@ def _has_witness(evaluator: Evaluator, predicate: Term, states: Sequence[State])
 def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) -> None:
     if not (conclusion.holds and conclusion.result.distinct_states):
         return
+    if evaluator.model.unguarded:  # the guards of --reduce are no parts of the user's text
+        evaluator = evaluator.copy(model=evaluator.model.unguarded)
     model = evaluator.model
     properties: dict[str, list[Formula]] = {}
     for formula in model.properties:

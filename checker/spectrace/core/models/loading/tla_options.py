@@ -24,7 +24,6 @@ PlusCalChoice = Literal["algorithm", "translation"]
 LIBRARY_VARIABLE = "TLA_PATH"
 NOT_FOR_TLA = {  # a keyword of the library: its flag, and what to do instead
     "faults": ("--faults", "write the faults as actions of the module"),
-    "reduce": ("--reduce", "SYMMETRY and VIEW in the configuration merge states"),
     "witnesses": ("--witness", "check the negation of the condition as an INVARIANT"),
     "crosscheck": ("--crosscheck", "--audit compares the search with the reference evaluator"),
     "ray": ("--ray", "--threads uses several cores of one machine"),

@@ -103,9 +103,12 @@ class ProgressLine:
         self.active = is_terminal(sys.stderr)
         self.shown = False
         self.found = ""
+        self._first: Progress | None = None
+        self._last_seconds = 0.0
 
     def __call__(self, progress: Progress) -> None:
         if progress.note:
+            self.done()
             write_stderr(progress.note + "\n")
             return
         if progress.found and progress.found != self.found:  # news, so also for a pipe
@@ -118,8 +121,18 @@ class ProgressLine:
         if self.active:
             # Only a line that has not wrapped can be overwritten.
             sys.stderr.write(CLEAR_LINE)
-            write_stderr(_format_progress(progress, _stderr_columns() - 1))
+            write_stderr(
+                _format_progress(progress, _stderr_columns() - 1, self._measure_rate(progress))
+            )
             self.shown = True
+
+    def _measure_rate(self, progress: Progress) -> float:
+        """States a second since the first report, since a resumed search starts with many."""
+        if self._first is None or progress.seconds < self._last_seconds:  # it has started again
+            self._first = progress
+        self._last_seconds = progress.seconds
+        seconds = progress.seconds - self._first.seconds
+        return max(0, progress.distinct - self._first.distinct) / seconds if seconds else 0.0
 
     def first_run(self) -> None:
         """Says why the first run takes some seconds."""
@@ -137,7 +150,7 @@ class ProgressLine:
             self.shown = False
 
 
-def _format_progress(progress: Progress, width: int) -> str:
+def _format_progress(progress: Progress, width: int, states_per_second: float = 0.0) -> str:
     """The line, without its least useful figures if it would be too wide."""
     rate = progress.distinct / progress.seconds if progress.seconds else 0.0
     memory = format_bytes(progress.memory)
@@ -154,7 +167,7 @@ def _format_progress(progress: Progress, width: int) -> str:
         format_seconds(progress.seconds),
     ]
     bytes_per_state = (progress.disk or progress.memory) / max(1, progress.distinct)
-    if estimate := forecast(progress.levels, bytes_per_state):
+    if estimate := forecast(progress.levels, bytes_per_state, states_per_second):
         parts.append(estimate.short)
     for part in (frontier, speed, memory):
         if len(" · ".join(parts)) > width:

@@ -73,6 +73,8 @@ class TlaReport(SearchReport):
     deepest: Deepest = ()
     untaken: Sequence[NotChecked] | None = None
     """The parts of `Next` that never happen, if they have been looked for."""
+    symmetric_sets: Sequence[str] = ()
+    """Those that `--reduce` has permuted."""
 
     @property
     def verdict_exit(self) -> int:
@@ -230,6 +232,8 @@ class TlaReport(SearchReport):
 
     def format_states(self, noun: str = "state") -> str:
         states = text.format_count(self.result.distinct_states, noun)
+        if self.symmetric_sets:
+            return f"{states} up to symmetry of {', '.join(self.symmetric_sets)}"
         merging = {"the symmetry": self.model.symmetry, "the view": self.model.view}
         names = [f"{kind} {formula.name}" for kind, formula in merging.items() if formula]
         return f"{states} up to {' and '.join(names)}" if names else states
@@ -255,6 +259,10 @@ class TlaReport(SearchReport):
             yield f"within the constraint {self.bound}"
         if self.view and self.has_failed:
             yield f"with the view {self.view}"
+        if self.symmetric_sets and self.has_failed:
+            yield f"searched up to symmetry of {', '.join(self.symmetric_sets)}"
+        for obstacle in result.obstacles:
+            yield f"not reduced further: {obstacle}"
         if result.depth_first:
             yield "searched depth first"
         yield from self.caveats
@@ -414,7 +422,7 @@ class TlaReport(SearchReport):
             "beyond_bound": "one step checked" if result.cut or result.excluded else None,
             "needed": {},
             "faults": [],
-            "symmetric_sorts": [],
+            "symmetric_sorts": list(self.symmetric_sets),
             "hint": error.hint if error else None,
             "warnings": [*result.warnings, *self.caveats],
             "printed": result.printed,

@@ -186,6 +186,8 @@ APPLY_OPERATOR = "Folds!apply operator"
 """Likewise, a LAMBDA and its arguments."""
 GET_RECENT = "TLC!TLCGet recent"
 """Likewise, `TLCGet` where a value from a moment ago will do."""
+REQUIRE_UNMOVED = "TLC!require unmoved"
+"""Likewise, TRUE if a value contains none of a set of model values, and else an error."""
 FACTORIAL_AT = "Combinatorics!factorial at"
 """Likewise, `factorial[n]`."""
 

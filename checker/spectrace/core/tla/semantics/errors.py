@@ -64,6 +64,14 @@ class AssertionFailed(EvaluationError):
     kind = "assertion"
 
 
+class OrderMatters(EvaluationError):
+    """A guard of `--reduce` has failed: an operator could tell these model values from others."""
+
+    def __init__(self, values: frozenset[object]) -> None:
+        super().__init__("the result depends on the order or the names of model values")
+        self.values = values
+
+
 class UnsupportedOperator(EvaluationError):
     """An operator that TLC evaluates and spectrace does not, such as `IOExec`."""
 

@@ -12,6 +12,7 @@ from spectrace.core.tla.semantics.terms import FALSE, Location, Term, Variable
 
 if TYPE_CHECKING:
     from spectrace.core.tla.pluscal.translate import ActionLabel
+    from spectrace.core.tla.semantics.values import ModelValue
 
 
 @dataclass(frozen=True)
@@ -150,6 +151,10 @@ class Model:
     find_definition: Callable[[str, tuple[int, ...]], Term | None] = lambda _key, _arities: None
     """Gives a LAMBDA for a built-in operator, if that has a definition to compile. Its body applies
     a parameter that is an operator to the tuple of the arguments."""
+    swaps: tuple[tuple[ModelValue, ModelValue], ...] = ()
+    """With `--reduce`, these generate the permutations, in place of the term of `symmetry`."""
+    unguarded: Model | None = None
+    """If `--reduce` has added guards to the terms: the same model without them."""
 
     def find_label(self, location: Location | None) -> ActionLabel | None:
         """The PlusCal label whose action contains a location."""

@@ -71,6 +71,8 @@ def _read_permutations(evaluator: Evaluator) -> list[Permutation]:
     symmetry = evaluator.model.symmetry
     if symmetry is None:
         return []
+    if swaps := evaluator.model.swaps:
+        return [{one: other, other: one} for one, other in swaps]
     functions = evaluator.evaluate(symmetry.term)
     permutations = []
     for function in evaluator.elements(functions) if is_set(functions) else [None]:

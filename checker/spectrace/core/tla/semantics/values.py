@@ -248,6 +248,23 @@ def is_record(value: Value) -> bool:
     return type(value) is Function and all(type(key) is str for key in value)
 
 
+def collect_model_values(value: Value) -> frozenset[ModelValue]:
+    """Those that occur anywhere in a value. Raises NotComputable if a part of it is lazy."""
+    found = set()
+    pending = [value]
+    while pending:
+        part = pending.pop()
+        if isinstance(part, ModelValue):
+            found.add(part)
+        elif isinstance(part, Function):
+            pending += part.items()
+        elif isinstance(part, tuple | frozenset):
+            pending += part
+        elif isinstance(part, LazySet | LazyFunction):
+            raise NotComputable("cannot list the model values of a very large set or function")
+    return frozenset(found)
+
+
 def describe_kind(value: Value) -> str:
     """The kind of a value for messages, such as "the number"."""
     if is_set(value):

@@ -9,12 +9,13 @@ import zlib
 from collections.abc import Callable
 
 from spectrace.core.tla.semantics import sets
-from spectrace.core.tla.semantics.builtins import GET_RECENT
+from spectrace.core.tla.semantics.builtins import GET_RECENT, REQUIRE_UNMOVED
 from spectrace.core.tla.semantics.comparison import equal, make_set
 from spectrace.core.tla.semantics.context import Context
 from spectrace.core.tla.semantics.errors import (
     AssertionFailed,
     EvaluationError,
+    OrderMatters,
     UnsupportedOperator,
 )
 from spectrace.core.tla.semantics.library.registry import Operator, define, refuse
@@ -41,6 +42,7 @@ from spectrace.core.tla.semantics.values import (
     State,
     Value,
     boolean,
+    collect_model_values,
     make_function,
 )
 
@@ -92,6 +94,13 @@ def permutations(collection: Value) -> Value:
     keys = list(as_finite_set(collection))
     images = itertools.permutations(keys)
     return LazySet.collect(make_function(dict(zip(keys, image, strict=True))) for image in images)
+
+
+@define(REQUIRE_UNMOVED, stored=(0,))
+def require_unmoved(value: Value, moved: Value) -> Value:
+    if found := collect_model_values(value).intersection(moved):
+        raise OrderMatters(found)
+    return TRUE
 
 
 @define("TLC!SortSeq")

@@ -1,0 +1,120 @@
+"""`check --reduce` for TLA+: searches with the symmetric sets, and again with fewer if one fails.
+
+The search stores the first state that it finds of each orbit, and not a canonical form. So its
+counterexamples are behaviours of the model as it is written. See tla/reduction/ for the analysis.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from copy import copy
+
+from spectrace.core.base.deadline import enforce_limits, memory_limit
+from spectrace.core.base.errors import Disagreement, UsageError
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.tla.conclusion import TlaConclusion
+from spectrace.core.checking.tla.search import ModelSearch
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.tla.reduction.sets import SymmetricSets
+from spectrace.core.tla.replay import Failure, Inspector, ReplayError, rehearse
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.model import Model
+
+NO_SETS = "no set of model values is left to permute"
+
+
+class ReducedSearch:
+    """Like `ModelSearch`. Its conclusion refers to the model without guards."""
+
+    def __init__(self, opened: OpenModel, options: SearchOptions, end: float | None) -> None:
+        self._opened = opened
+        self._options = options
+        self._end = end
+        self._inspector = Inspector(opened.model, opened.evaluator)
+
+    def run(self) -> TlaConclusion:
+        """Raises UsageError, AuditError."""
+        if self._options.ray or self._options.depth_first:
+            raise UsageError("--reduce cannot be combined with --ray or --depth-first")
+        conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0))
+        with conclusion.catch_limits():
+            conclusion = self._analyse_and_search()
+        if self._opened.model.temporal_properties:
+            reason = "temporal properties need all states"
+            entry = NotChecked(Unchecked.CONFIGURATION, "--reduce", reason, "omit it")
+            conclusion.result.omit(entry)
+        return conclusion
+
+    def _analyse_and_search(self) -> TlaConclusion:
+        plain = ModelSearch(self._opened, self._options, self._end)
+        if not self._opened.model.actions:
+            return plain.run()
+        try:
+            with enforce_limits(self._end, memory_limit(self._options.limits.setup_memory)):
+                sets = SymmetricSets(self._opened.evaluator.copy(quiet=True))
+        except EvaluationError:  # in the SYMMETRY, which the search reports
+            return plain.run()
+        conclusion = None
+        while conclusion is None:
+            conclusion = self._try_sets(sets) if sets.choose() else plain.run()
+        result = conclusion.result
+        result.obstacles = sets.list_obstacles() or ([] if result.reduced else [NO_SETS])
+        return conclusion
+
+    def _try_sets(self, sets: SymmetricSets) -> TlaConclusion | None:
+        """The conclusion of a reduced search, or None if it has made `sets` give some up."""
+        chosen = sets.choose()
+        guarded = copy(self._opened)
+        guarded.model = sets.make_guarded_model(chosen)
+        guarded.evaluator = self._opened.evaluator.copy(model=guarded.model)
+        conclusion = ModelSearch(guarded, self._options, self._end).run()
+
+        if findings := _list_asymmetries(conclusion.result):
+            sets.give_up_all(findings[0])
+            return None
+        failure = conclusion.failure
+        if failure and failure.error:
+            conclusion.failure = self._reproduce_error(failure, failure.error)
+            if conclusion.failure is None:
+                sets.give_up(failure.error)
+                return None
+        elif failure:
+            conclusion.failure = self._restore_terms(failure, guarded.model)
+        # The postconditions are still to come.
+        self._opened.evaluator.context.registers = guarded.evaluator.context.registers
+        conclusion.result.reduced = True
+        conclusion.symmetric_sets = tuple(map(sets.describe, chosen))
+        return conclusion
+
+    def _reproduce_error(self, failure: Failure, error: EvaluationError) -> Failure | None:
+        """The same error at the same point without the guards, if it happens there too."""
+        states = failure.behaviour.states if failure.behaviour else []
+        for prefix in (states, states[:-1]):  # it is in the last state, or in the step to it
+            with suppress(ReplayError), rehearse(self._opened.evaluator):
+                found = self._inspector.find_failure(prefix)
+                path = found.behaviour.states if found.behaviour else []
+                if found.error and found.error.text == error.text and path == states:
+                    return found
+        return None
+
+    def _restore_terms(self, failure: Failure, guarded: Model) -> Failure:
+        """A violation or deadlock with the user's formula and actions, which the report shows."""
+        assert failure.behaviour
+        try:
+            with rehearse(self._opened.evaluator):
+                behaviour = self._inspector.replay(failure.behaviour.states)
+        except (ReplayError, EvaluationError) as error:
+            raise Disagreement(f"--reduce has found a counterexample, but {error}") from None
+        originals = dict(zip(guarded.properties, self._opened.model.properties, strict=True))
+        formula = originals[failure.formula] if failure.formula else None
+        return replace(failure, behaviour=behaviour, formula=formula)
+
+
+def _list_asymmetries(result: Result) -> list[str]:
+    """What the audit has found against the symmetry, such as an error that no guard covers."""
+    entries = [entry for entry in result.omissions if entry.subject == "SYMMETRY"]
+    hidden = [warning for warning in result.warnings if warning.startswith("the SYMMETRY hides")]
+    return [f"{entry.reason} ({entry.place})" for entry in entries] + hidden

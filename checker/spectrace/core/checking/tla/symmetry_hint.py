@@ -1,0 +1,114 @@
+"""Tells the user of a long search which symmetry would shorten it.
+
+A few random walks give a sample of states. The sets whose guards pass there are offered with
+`--reduce`. Any other set that behaves symmetrically there is offered as an unproved SYMMETRY.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from itertools import islice
+from random import Random
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.checking.tla.audit_symmetry import SymmetryAudit
+from spectrace.core.tla.reduction.constants import ModelValues
+from spectrace.core.tla.reduction.sets import MAX_PERMUTATIONS, SymmetricSets, count_permutations
+from spectrace.core.tla.replay import Behaviour, Inspector
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Model
+from spectrace.core.tla.semantics.values import State, collect_model_values
+
+UNITS = 30_000  # of work, for the walks and for each test of their states
+INITIAL_STATES = 200  # among which a walk chooses
+WALKS = 4
+WALK_LENGTH = 40
+MIN_COMPARED = 8  # states, before a set is said to look symmetric
+
+Sample = list[tuple[State, int]]
+"""States with their levels."""
+
+
+def suggest_symmetry(model: Model, end: float | None) -> str:
+    """The hint, or "" if there is none. It shares nothing with the search, which is running."""
+    inspector = _make_inspector(replace(model, data_hashes={}))
+    if model.temporal_properties or not inspector.is_repeatable() or inspector.writes_files():
+        return ""
+    try:
+        sets = SymmetricSets(inspector.evaluator)
+        undeclared = [x for x in sets.named if sets.declared_values.isdisjoint(sets.named[x])]
+        sample = _take_sample(inspector) if undeclared or sets.choose() else []
+        occurring = collect_model_values(tuple(sample))
+    except EvaluationError:  # the search will report it
+        return ""
+    while (chosen := sets.choose()) and (error := _find_error(sets, chosen, sample)):
+        sets.give_up(error)
+
+    hints = []
+    if chosen:
+        names = ", ".join(map(sets.describe, chosen))
+        gain = f"up to {sets.compute_gain(chosen):,} times fewer states"
+        hints.append(f"--reduce may explore {gain}, by the symmetry of {names}")
+    untested = occurring.difference(*chosen)
+    candidates = [name for name in undeclared if sets.named[name] <= untested]
+    if unproved := [x for x in candidates if _looks_symmetric(sets, sets.named[x], sample, end)]:
+        hints.append(_format_declaration(model, unproved))
+    return "; ".join(hints)
+
+
+def _make_inspector(model: Model) -> Inspector:
+    return Inspector(model, Evaluator(model))
+
+
+def _take_sample(inspector: Inspector) -> Sample:
+    random = Random(0)
+    levels: dict[State, int] = {}
+    with suppress(WorkLimitExceeded), Meter(UNITS).running(), inspector.evaluator.session():
+        initial = list(islice(inspector.evaluator.initial_states(), INITIAL_STATES))
+        for _ in range(WALKS):
+            choices = [state for state in initial if inspector.allows_state(state, 1)]
+            level = 1
+            while choices and level <= WALK_LENGTH:
+                state = random.choice(choices)
+                levels.setdefault(state, level)
+                steps = inspector.list_steps(state, level)
+                unseen = dict.fromkeys(step.state for step in steps if step.state not in levels)
+                choices = [after for after in unseen if inspector.allows_step(state, after, level)]
+                level += 1
+    return random.sample(list(levels.items()), len(levels))
+
+
+def _find_error(
+    sets: SymmetricSets, chosen: list[ModelValues], sample: Sample
+) -> EvaluationError | None:
+    inspector = _make_inspector(replace(sets.make_guarded_model(chosen), initial_properties=()))
+    with suppress(WorkLimitExceeded), Meter(UNITS).running(), inspector.evaluator.session():
+        for state, _ in sample:
+            failure = inspector.check_last(Behaviour(state))
+            if failure and failure.error:
+                return failure.error
+    return None
+
+
+def _looks_symmetric(
+    sets: SymmetricSets, values: ModelValues, sample: Sample, end: float | None
+) -> bool:
+    if count_permutations([values]) > MAX_PERMUTATIONS or len({x.type for x in values}) > 1:
+        return False
+    remaining = iter(sample)
+    audit = SymmetryAudit(_make_inspector(sets.declare([values])), Meter(2 * UNITS))
+    differences = audit.run(remaining, end)
+    compared = len(sample) - len(list(remaining))
+    return not differences and compared >= MIN_COMPARED
+
+
+def _format_declaration(model: Model, names: list[str]) -> str:
+    declared = [model.symmetry.name] if model.symmetry else []
+    union = " \\cup ".join([*declared, *(f"Permutations({name})" for name in names)])
+    return (
+        f"a sample of states looks symmetric in {', '.join(names)}, but that is unproved: to rely "
+        f"on it, extend TLC and add `AssumedSymmetry == {union}` to the module, and "
+        "`SYMMETRY AssumedSymmetry` to the configuration"
+    ) + (" in place of the present one" if declared else "")

@@ -1,0 +1,13 @@
+"""Finds the sets of model values in which a TLA+ model is symmetric, for `check --reduce`.
+
+A term is symmetric if permuting the values of its names permutes its own value. If the steps, the
+constraints and the properties are symmetric, all permutations of a state have the same future, and
+the search needs only the first that it finds. By induction, a term is symmetric if
+
+- the permutations leave its constant parts as they are (constants.py), and
+- each of its other operators ignores the order of model values (operators.py), or has no choice
+  among values that contain permuted ones. The search checks that as it goes (guards.py).
+
+A guard is symmetric itself, so if it passes in the stored states, it passes in all.
+sets.py keeps the sets that remain, and the reason why each other one was given up.
+"""

@@ -1,0 +1,197 @@
+r"""Rewrites a model so that its search fails wherever the order of permuted values could matter.
+
+    CHOOSE x \in S : P        requires one candidate, or no permuted value in any candidate
+    (CHOOSE x \in S : P).f    also passes if the candidates agree on the field
+    SetToSeq(S), folds        require the same of the elements of S
+    ToString(v)               requires that v has no permuted value
+    \E x \in S : P            evaluates P for all elements, and so does \A
+
+The last rule is about errors: a quantifier stops at its first witness, and in a permuted state an
+element for which P is undefined may come before that.
+
+Invariant: a guarded term has the value of the original, or it raises an EvaluationError.
+"""
+
+from __future__ import annotations
+
+from functools import cache
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.tla.reduction.constants import Constants, ModelValues
+from spectrace.core.tla.reduction.operators import (
+    MESSAGES,
+    SPELLING,
+    find_ordered_set,
+    get_operator,
+)
+from spectrace.core.tla.semantics.builtins import REQUIRE_UNMOVED
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.terms import (
+    LITERALS,
+    TRUE,
+    Function,
+    Kind,
+    Term,
+    make,
+    new_bound,
+    number,
+    walk,
+    with_operands,
+)
+
+_ASSIGNMENTS = (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ)
+_MESSAGE_FORMS = (Kind.TUPLE, Kind.RECORD, r"Sequences!\o", *SPELLING)
+_UNREACHABLE = make(Kind.FAIL, data="a guard of --reduce is false")  # they raise their own errors
+
+
+class Guards:
+    """Guards the terms of a model. moved: the model values that the search permutes."""
+
+    def __init__(self, model: Model, constants: Constants, moved: ModelValues) -> None:
+        self._model = model
+        self._constants = constants.by_term
+        self._moved = moved
+        names = sorted(value.name for value in moved)
+        # It is a tuple, since a set cannot hold model values of two types.
+        self._moved_term = make(Kind.TUPLE, *[make(Kind.MODEL_VALUE, data=name) for name in names])
+        self._in_actions = set(walk(action.term for action in model.actions))
+        self._functions: dict[Function, Function] = {}
+        self._guard = cache(self._guard_anew)
+        self._guard_claim = cache(self._guard_claim_anew)
+
+    def guard_model(self) -> Model:
+        """The initial predicate needs no guards, since all its states are generated anyway."""
+        model = self._model
+
+        def guard_claims(formulas: tuple[Formula, ...]) -> tuple[Formula, ...]:
+            return tuple(replace(each, term=self._guard_claim(each.term)) for each in formulas)
+
+        def guard_conditions(formulas: tuple[Formula, ...]) -> tuple[Formula, ...]:
+            return tuple(replace(each, term=self._guard(each.term)) for each in formulas)
+
+        return replace(
+            model,
+            next=model.next and self._guard(model.next),
+            actions=tuple(replace(each, term=self._guard(each.term)) for each in model.actions),
+            invariants=guard_claims(model.invariants),
+            initial_properties=guard_claims(model.initial_properties),
+            action_properties=guard_claims(model.action_properties),
+            constraints=guard_conditions(model.constraints),
+            action_constraints=guard_conditions(model.action_constraints),
+            unguarded=model,
+        )
+
+    def _guard_claim_anew(self, term: Term) -> Term:
+        r"""In a formula that must be true, an outer `\A` stops early only at a violation."""
+        if term in self._constants:
+            return term
+        if term.kind is Kind.AND:
+            return with_operands(term, map(self._guard_claim, term.operands))
+        if term.kind in (Kind.FORALL, Kind.IMPLIES):
+            scope, claim = term.operands
+            return with_operands(term, [self._guard(scope), self._guard_claim(claim)])
+        return self._guard(term)
+
+    def _guard_anew(self, term: Term) -> Term:
+        if term in self._constants:
+            return term
+        if _is_field_of_choice(term) and term.operands[0] not in self._constants:
+            choice, field = term.operands
+            return with_operands(term, [self._guard_order(choice, field), field])
+        if term.kind in (Kind.EXISTS, Kind.FORALL):
+            return self._guard_quantifier(term)
+        if get_operator(term) in SPELLING:
+            term = self._guard_operands(term)
+            return _precede(self._require_unmoved(make(Kind.SET, *term.operands)), term)
+        return self._guard_order(term)
+
+    def _guard_operands(self, term: Term) -> Term:
+        operands = list(map(self._guard, term.operands))
+        if get_operator(term) in MESSAGES:
+            position = MESSAGES[term.data]
+            operands[position] = self._guard_message(term.operands[position])
+        data = self._guard_function(term.data) if term.kind is Kind.CALL else term.data
+        return make(term.kind, *operands, data=data, location=term.location)
+
+    def _guard_message(self, term: Term) -> Term:
+        """Text that is only shown may spell out model values."""
+        if get_operator(term) in _MESSAGE_FORMS and term not in self._constants:
+            return with_operands(term, map(self._guard_message, term.operands))
+        return self._guard(term)
+
+    def _guard_function(self, old: Function) -> Function:
+        if old not in self._functions:
+            new = Function(old.name, old.parameters, old.free, old.level, old.has_effects)
+            self._functions[old] = new
+            new.body = self._guard(old.body)
+        return self._functions[old]
+
+    def _guard_order(self, original: Term, field: Term | None = None) -> Term:
+        """field: the only part of the chosen element that is used."""
+        term = self._guard_operands(original)
+        candidates = find_ordered_set(term)
+        if candidates is None or self._is_unmoved(candidates):
+            return term
+        outcomes = candidates
+        if field:
+            name = new_bound("candidate")
+            outcomes = make(Kind.MAP, candidates, make(Kind.APPLY, name, field), data=name)
+        has_no_choice = _call("Naturals!<=", _call("FiniteSets!Cardinality", outcomes), number(1))
+        return _precede(make(Kind.OR, has_no_choice, self._require_unmoved(candidates)), term)
+
+    def _guard_quantifier(self, original: Term) -> Term:
+        term = self._guard_operands(original)
+        domain, body = term.operands
+        parts = list(walk([original]))
+        if self._is_unmoved(domain) or _may_assign(original, parts):
+            return term
+        is_universal = term.kind is Kind.FORALL
+        test = make(Kind.LAMBDA, make(Kind.NOT, body) if is_universal else body, data=(term.data,))
+        count = _call("FiniteSetsExt!Quantify", domain, test)
+        has_none = make(Kind.EQUAL, count, number(0), location=term.location)
+        strict = has_none if is_universal else make(Kind.NOT, has_none)
+        if original in self._in_actions and any(part.kind is Kind.OR for part in parts):
+            # An action also evaluates the disjuncts after a true one, and they may fail.
+            return make(Kind.AND, strict, original)
+        return strict
+
+    def _is_unmoved(self, collection: Term) -> bool:
+        """Does the form of a set show that no permuted value occurs in it?"""
+        if collection in self._constants:
+            return self._moved.isdisjoint(self._constants[collection].model_values)
+        if collection.kind in (Kind.FILTER, Kind.DIFFERENCE, Kind.CAP, Kind.POWERSET):
+            return self._is_unmoved(collection.operands[0])
+        if collection.kind in (Kind.CUP, Kind.PRODUCT, Kind.FUNCTION_SET, Kind.RECORD_SET):
+            return all(map(self._is_unmoved, collection.operands))
+        return get_operator(collection) == "Naturals!.."
+
+    def _require_unmoved(self, collection: Term) -> Term:
+        """Machine code asks the reference evaluator, and remembers the answer for each element."""
+        name = new_bound("element")
+        test = _call(REQUIRE_UNMOVED, name, self._moved_term)
+        return make(Kind.FORALL, collection, test, data=name)
+
+
+def _call(operator: str, *operands: Term) -> Term:
+    return make(Kind.BUILTIN, *operands, data=operator)
+
+
+def _precede(guard: Term, term: Term) -> Term:
+    """Evaluates a guard before a term. Its errors get the location of the term."""
+    located = make(Kind.EQUAL, guard, TRUE, location=term.location)
+    return make(Kind.IF, located, term, _UNREACHABLE)
+
+
+def _is_field_of_choice(term: Term) -> bool:
+    if term.kind is not Kind.APPLY:
+        return False
+    function, key = term.operands
+    return function.kind is Kind.CHOOSE and key.kind in LITERALS
+
+
+def _may_assign(quantifier: Term, parts: list[Term]) -> bool:
+    """May a quantifier with these subterms give a variable its next value, or name a step?"""
+    if any(part.kind in (Kind.ACTION, Kind.COMPOSE) for part in parts):
+        return True
+    targets = {part.operands[0] for part in parts if part.kind in _ASSIGNMENTS}
+    return any(name.kind is Kind.NEXT for name in targets & quantifier.free)

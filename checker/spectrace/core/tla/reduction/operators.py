@@ -1,0 +1,99 @@
+"""How the built-in operators behave when model values are permuted.
+
+An operator that is in none of these tables prevents the reduction, unless it is part of a constant.
+So a new operator is harmless until somebody lists it.
+"""
+
+from __future__ import annotations
+
+from spectrace.core.tla.replay import is_level
+from spectrace.core.tla.semantics import builtins
+from spectrace.core.tla.semantics.terms import Kind, Term, make
+
+_NUMERIC_MODULES = ("Naturals", "Integers", "Bitwise", "Combinatorics", "DyadicRationals")
+_SYMMETRIC_BY_MODULE = {
+    "Sequences": r"Seq Len \o Append Head Tail SubSeq SelectSeq",
+    "FiniteSets": "IsFiniteSet Cardinality",
+    "Bags": r"""IsABag BagToSet SetToBag BagIn EmptyBag (+) (-) BagUnion \sqsubseteq SubBag BagOfAll
+        BagCardinality CopiesIn""",
+    "TLC": "Print PrintT Assert :> @@ Permutations SortSeq Any TLCEval",
+    "TLCExt": "AssertEq TLCNoOp",
+    "_Possible": "_Track _CheckName",
+    "Folds": "MapThenFoldSet",  # an argument does the choosing
+    "Functions": """Restrict RestrictDomain RestrictValues IsRestriction Range Pointwise
+        AntiFunction IsInjective Injection Surjection Bijection ExistsInjection ExistsSurjection
+        ExistsBijection SumFunction SumFunctionOnSet""",
+    "FiniteSetsExt": """SumSet ProductSet MapThenSumSet FlattenSet SymDiff Quantify kSubset Max Min
+        Choices ChooseUnique""",
+    "SequencesExt": """ToSet ToBag SetToSeqs SetToAllKPermutations TupleOf SeqOf BoundedSeq Contains
+        IsSorted Reverse Remove ReplaceAll SelectInSeq SelectInSubSeq SelectLastInSeq
+        SelectLastInSubSeq InsertAt ReplaceAt RemoveAt RemoveFirst RemoveFirstMatch Cons Snoc Front
+        Last IsPrefix IsStrictPrefix IsSuffix IsStrictSuffix Prefixes CommonPrefixes
+        LongestCommonPrefix Suffixes SeqMod FoldLeft FoldRight FoldLeftDomain FoldRightDomain
+        FlattenSeq Zip Interleave SubSeqs AllSubSeqs""",
+    "BagsExt": "BagAdd BagRemove BagRemoveAll SumBag ProductBag",
+    "Relation": """IsReflexive IsIrreflexive IsSymmetric IsAntiSymmetric IsAsymmetric IsTransitive
+        TransitiveClosure ReflexiveTransitiveClosure IsConnected""",
+    "Graphs": """IsDirectedGraph Transpose SimplePath AreConnectedIn IsStronglyConnected
+        ConnectionsIn IsTreeWithRoot HasCycle IsDag Successors Predecessors Ancestors Descendants
+        InDegree OutDegree Roots Leaves""",
+    "UndirectedGraphs": "SimplePath AreConnectedIn ConnectedComponents IsStronglyConnected",
+}
+SYMMETRIC = frozenset(
+    f"{module}!{name}" for module, names in _SYMMETRIC_BY_MODULE.items() for name in names.split()
+)
+SPELLING = frozenset({"TLC!ToString", "TLCExt!TLCFP", "Json!ToJson"})
+"""Their results depend on the names of the model values in their argument."""
+MESSAGES = {"TLC!Print": 0, "TLC!PrintT": 0, "TLC!Assert": 1}
+"""The position of an argument that is only shown."""
+
+# The position of the set, or of the function, whose elements or keys an operator takes in order.
+_ORDERED_SETS = {
+    "SequencesExt!SetToSeq": 0,
+    "SequencesExt!SetToSortSeq": 0,
+    "FiniteSetsExt!FoldSet": 2,
+    "FiniteSetsExt!ReduceSet": 1,
+    "Functions!FoldFunctionOnSet": 3,
+    "Functions!Inverse": 1,
+    builtins.SUBSETS_IN_ORDER: 1,
+}
+_ORDERED_DOMAINS = {"Functions!FoldFunction": 2, "SequencesExt!FoldSeq": 2, "BagsExt!FoldBag": 2}
+_KNOWN = SYMMETRIC.union(SPELLING, _ORDERED_SETS, _ORDERED_DOMAINS)
+_COMMUTATIVE = (Kind.CUP, Kind.CAP, "Naturals!+", "Naturals!*")  # and associative
+
+
+def get_operator(term: Term) -> Kind | str:
+    """The key of a built-in operator, or else the kind of the term."""
+    return str(term.data) if term.kind in (Kind.BUILTIN, Kind.EFFECT) else term.kind
+
+
+def is_known(term: Term) -> bool:
+    """Is the operator of a term symmetric, at least with a guard?"""
+    operator = get_operator(term)
+    if isinstance(operator, Kind) or is_level(term):
+        return True
+    return operator in _KNOWN or operator.partition("!")[0] in _NUMERIC_MODULES
+
+
+def find_ordered_set(term: Term) -> Term | None:
+    """The set on whose order the result of a term's own operator may depend."""
+    if term.kind is Kind.CHOOSE:
+        return make(Kind.FILTER, *term.operands, data=term.data)
+    if term.kind is not Kind.BUILTIN:
+        return None
+    if term.data in _ORDERED_SETS and not _is_commutative_fold(term):
+        return term.operands[_ORDERED_SETS[term.data]]
+    if term.data in _ORDERED_DOMAINS and not _is_commutative_fold(term):
+        return make(Kind.DOMAIN, term.operands[_ORDERED_DOMAINS[term.data]])
+    return None
+
+
+def _is_commutative_fold(term: Term) -> bool:
+    """Does it fold with an operator like `LAMBDA item, total : total + Weight(item)`?"""
+    combine = term.operands[0]
+    if combine.kind is not Kind.LAMBDA:
+        return False
+    total = combine.data[0 if term.data == "BagsExt!FoldBag" else 1]
+    (body,) = combine.operands
+    readers = [operand for operand in body.operands if total in operand.free]
+    return get_operator(body) in _COMMUTATIVE and readers == [total]

@@ -1,0 +1,167 @@
+"""Partitions the model values into sets within which every permutation is a symmetry.
+
+Two values are in one set if swapping them changes no constant. That is an equivalence, since
+(a c) = (a b)(b c)(a b), and swaps generate all permutations. So `Node = {a, b, c}` with `Boss = a`
+leaves the set `{b, c}`. A set is given up as a whole when a guard fails for one of its values.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from itertools import chain, pairwise
+from math import factorial, prod
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.tla.effects import name_effect
+from spectrace.core.tla.reduction.constants import Constant, Constants, ModelValues
+from spectrace.core.tla.reduction.guards import Guards
+from spectrace.core.tla.semantics.errors import EvaluationError, OrderMatters
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.symmetry import Canonicalizer, permute
+from spectrace.core.tla.semantics.terms import TRUE, Location
+from spectrace.core.tla.semantics.values import ModelValue
+
+MAX_PERMUTATIONS = 1_500  # the engines list them all, and may try each on a new value
+
+
+class SymmetricSets:
+    """The sets of a model that are symmetric unless a guard fails.
+
+    Creating it raises EvaluationError for a SYMMETRY that is no set of permutations.
+    """
+
+    @with_deep_stack
+    def __init__(self, evaluator: Evaluator) -> None:
+        self._evaluator = evaluator
+        self._model = model = evaluator.model
+        with evaluator.session():
+            self._constants = constants = Constants(evaluator)
+        self.named = constants.name_sets()
+        self._declared = Canonicalizer(evaluator).permutations
+        self.declared_values = frozenset(chain(*self._declared))
+        used = self.declared_values.union(*(x.model_values for x in constants.by_term.values()))
+        unused = [name for name, values in self.named.items() if values.isdisjoint(used)]
+        self._reasons = dict.fromkeys(unused, "no action or property depends on its elements")
+        self._sets = [used]
+
+        for constant in {each.value: each for each in constants.by_term.values()}.values():
+            if constant.model_values:
+                parts = [part for values in self._sets for part in self._split(values, constant)]
+                self._refine(parts, f"{_quote(constant.location)} tells its elements apart")
+        for term in constants.unknown:
+            place = f" at {term.location.place}" if term.location else ""
+            self.give_up_all(f"`{name_effect(term)}`{place} is not known to be symmetric")
+        if model.view:
+            place = model.view.location.place
+            self.give_up_all(f"the VIEW at {place} might hide other states than it does now")
+        for formula in model.temporal_properties:
+            self.give_up_all(f"{formula.name} at {formula.location.place} is a temporal property")
+
+    def give_up_all(self, reason: str) -> None:
+        self._refine([], reason)
+
+    def give_up(self, error: EvaluationError) -> None:
+        """Drops the sets that may have caused an error which only the guarded model has."""
+        culprit = _quote(next(iter(error.locations), None))
+        if isinstance(error, OrderMatters):
+            kept = [values for values in self._sets if values.isdisjoint(error.values)]
+            self._refine(kept, f"{culprit} depends on the order or the names of its elements")
+        else:
+            self.give_up_all(f"{culprit} may fail if elements are taken in another order")
+
+    def choose(self) -> list[ModelValues]:
+        """The sets for a search. They include the declared SYMMETRY, and add something to it."""
+        if not self._proves_declared():
+            return []
+        sets = self._limit_permutations()
+        return sets if self.compute_gain(sets) > 1 else []
+
+    def compute_gain(self, sets: Iterable[ModelValues]) -> int:
+        """The largest factor by which chosen sets can reduce the states of the configuration."""
+        return count_permutations(sets) // (1 + len(self._declared))
+
+    @with_deep_stack
+    def make_guarded_model(self, sets: list[ModelValues]) -> Model:
+        return Guards(self.declare(sets), self._constants, frozenset(chain(*sets))).guard_model()
+
+    def declare(self, sets: list[ModelValues]) -> Model:
+        """The model with the permutations of some sets as its SYMMETRY."""
+        pairs = [pair for values in sets for pair in pairwise(self._evaluator.order.sort(values))]
+        symmetry = Formula("--reduce", TRUE, self._model.actions[0].location)
+        return replace(self._model, symmetry=symmetry, swaps=tuple(pairs))
+
+    def describe(self, values: ModelValues) -> str:
+        r"""`Node`, `Node \ {n1}`, or `{n2, n3}` if no set with a name has these values."""
+        supersets = [name for name, whole in self.named.items() if values <= whole]
+        if not supersets:
+            return self._format_set(values)
+        name = min(supersets, key=lambda name: len(self.named[name]))
+        rest = self.named[name] - values
+        return f"{name} \\ {self._format_set(rest)}" if rest else name
+
+    def list_obstacles(self) -> list[str]:
+        """Why sets, or some of their elements, are not among the chosen ones."""
+        obstacles = [f"{name}: {reason}" for name, reason in self._reasons.items()]
+        if self._model.symmetry and not self._proves_declared():
+            place = self._model.symmetry.location.place
+            reason = f"the SYMMETRY at {place} is not proved; --no-symmetry leaves it out"
+            left_out = [values for values in self._sets if not values <= self.declared_values]
+        else:
+            reason = f"at most {MAX_PERMUTATIONS:,} permutations are used"
+            limited = self._limit_permutations()
+            left_out = [values for values in self._sets if values not in limited]
+        return obstacles + [f"{self.describe(values)}: {reason}" for values in left_out if values]
+
+    def _split(self, values: ModelValues, constant: Constant) -> list[ModelValues]:
+        """The parts of a set within which swaps leave a constant as it is."""
+
+        def may_swap(one: ModelValue, other: ModelValue) -> bool:
+            image = permute(constant.value, {one: other, other: one}, {})
+            return one.type == other.type and image == constant.value
+
+        parts: list[list[ModelValue]] = []
+        for value in self._evaluator.order.sort(values & constant.model_values):
+            if part := next((part for part in parts if may_swap(part[0], value)), None):
+                part.append(value)
+            else:
+                parts.append([value])
+        return [*map(frozenset, parts), values - constant.model_values]
+
+    def _refine(self, sets: list[ModelValues], reason: str) -> None:
+        """Replaces the sets, and notes the reason for each named one that loses permutations."""
+        for name, whole in self.named.items():
+            before = count_permutations(whole & values for values in self._sets)
+            if count_permutations(whole & values for values in sets) < before:
+                self._reasons[name] = reason
+        self._sets = [values for values in sets if len(values) > 1]
+        self._sets.sort(key=lambda values: min(map(self._evaluator.order.key, values)))
+
+    def _proves_declared(self) -> bool:
+        """A wrong SYMMETRY loses states, and with further sets it would lose other ones."""
+        moves = {move for permutation in self._declared for move in permutation.items()}
+        return all(any(values.issuperset(move) for values in self._sets) for move in moves)
+
+    def _limit_permutations(self) -> list[ModelValues]:
+        """Takes undeclared elements from the largest sets, until few enough permutations remain."""
+        sets = list(self._sets)
+        while count_permutations(sets) > MAX_PERMUTATIONS:
+            shrinkable = [values for values in sets if values - self.declared_values]
+            if not shrinkable:
+                return []
+            largest = max(shrinkable, key=len)
+            last = self._evaluator.order.sort(largest - self.declared_values)[-1]
+            sets = [values - {last} for values in sets]
+        return [values for values in sets if len(values) > 1]
+
+    def _format_set(self, values: ModelValues) -> str:
+        return "{" + ", ".join(map(repr, self._evaluator.order.sort(values))) + "}"
+
+
+def count_permutations(sets: Iterable[Collection[ModelValue]]) -> int:
+    return prod(factorial(len(values)) for values in sets)
+
+
+def _quote(location: Location | None) -> str:
+    return f"`{location.text}` at {location.place}" if location else "an expression"

@@ -1,0 +1,262 @@
+"""`check --reduce` finds the symmetric sets of a TLA+ model, and changes no answer."""
+
+from itertools import permutations
+from random import Random
+
+import pytest
+from tiers import chunks
+
+import spectrace
+from spectrace.core.checking.tla.symmetry_hint import suggest_symmetry
+from spectrace.core.engines.python import tla as reference
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.tla.reduction.operators import SYMMETRIC
+from spectrace.core.tla.semantics.library import find_implementation
+from spectrace.core.tla.semantics.symmetry import permute
+from spectrace.core.tla.semantics.values import ModelValue
+
+ENGINES = pytest.mark.parametrize(
+    "engine", ["python", pytest.param("compiled", marks=pytest.mark.slow)]
+)
+MODULE = r"""---- MODULE Docks ----
+EXTENDS Integers, SequencesExt, BagsExt, Json, TLCExt
+CONSTANTS Dock, Flag, Home, Pairs
+VARIABLES load, raised, bell
+Busy == {{d \in Dock : load[d] > 0}}
+Late == SumFunction(load) >= {late}
+RECURSIVE Total(_)
+Total(S) == IF S = {{}} THEN 0 ELSE LET d == CHOOSE d \in S : TRUE IN load[d] + Total(S \ {{d}})
+Test == Late => ({test})
+Other == Late => ({other})
+Init == load = [d \in Dock |-> 0] /\ raised = {{}} /\ bell = 0
+Add(d) == load[d] < 2 /\ {guard} /\ load' = [load EXCEPT ![d] = @ + 1] /\ UNCHANGED <<raised, bell>>
+Raise(f) == raised = {{}} /\ raised' = {{f}} /\ UNCHANGED <<load, bell>>
+Ring == ~{ring} /\ bell' = 1 /\ UNCHANGED <<load, raised>>
+Rest == SumFunction(load) = 2 * Cardinality(Dock) /\ UNCHANGED <<load, raised, bell>>
+Next == Ring \/ Rest \/ (\E d \in Dock : Add(d)) \/ \E f \in Flag : Raise(f)
+Calm == bell = 0 /\ {invariant}
+Steady == [][bell' >= bell /\ {step}']_load
+Bound == bell < 2 /\ {bound}
+Allowed == bell' < 2 /\ {allowed}'
+Idle == \A d \in Busy : load[d] > 2 => bell = 1
+Swaps == Permutations(Dock)
+Loads == <<load, bell>>
+Ends == [](bell = 1 => <>(bell = 1))
+Counted == TLCGet("stats").distinct = 81
+Uneven == Cardinality(Busy) = 2 /\ load[Home] = 0
+===="""
+CONFIG = """CONSTANTS Dock = {a, b, c} Flag = {f, g} Home = a Pairs = {{a, b}, {b, c}, {a, c}}
+INIT Init NEXT Next INVARIANT Calm Idle PROPERTY Steady CONSTRAINT Bound ACTION_CONSTRAINT Allowed
+"""
+PLACES = ["guard", "ring", "invariant", "step", "bound", "allowed"]
+# The search fills the first dock first. So each of these is true in the states that it would store
+# with the symmetry of Dock, and false or undefined in some of their permutations.
+FULLEST = "load[{}] = Max(Range(load))".format
+SPECIAL = [
+    FULLEST("Home"),
+    FULLEST(r"CHOOSE d \in Dock : TRUE"),
+    FULLEST('TLCModelValue("a")'),
+    r"\E d \in Busy : <<d, load[d]>> \in {Home} \X Nat",
+    r"[n \in Nat |-> Home][bell] \in Busy",
+]
+ORDERED = [
+    FULLEST(r"CHOOSE d \in Busy : TRUE"),
+    FULLEST(r"(CHOOSE r \in [at : Busy] : TRUE).at"),
+    FULLEST("SetToSeq(Busy)[1]"),
+    FULLEST("SetToSeq(Dock)[bell + 1]"),
+    FULLEST("SetToSortSeq(Busy, LAMBDA x, y : FALSE)[1]"),
+    FULLEST("FoldSet(LAMBDA d, s : Append(s, d), <<>>, Busy)[1]"),
+    FULLEST("ReduceSet(LAMBDA d, s : Append(s, d), Busy, <<>>)[1]"),
+    FULLEST("FoldBag(Append, <<>>, SetToBag(Busy))[1]"),
+    FULLEST(r"Inverse([d \in Busy |-> 0], Busy, {0})[0]"),
+    FULLEST(
+        r"MapThenFoldSet(LAMBDA d, r : d, 0, LAMBDA d : d, LAMBDA S : CHOOSE d \in S : TRUE, Busy)"
+    ),
+    r"\A d \in (CHOOSE S \in kSubset(1, Busy) : TRUE) : " + FULLEST("d"),
+    "FoldFunction(LAMBDA n, r : n, 0, load) = Min(Range(load))",
+    "FoldFunctionOnSet(LAMBDA n, r : n + 0 * r, 0, load, Dock) = Min(Range(load))",
+    r'\E d \in Busy : ToString(d) = "a"',
+    r'\E d \in Busy : ToJson(<<d>>) = ToJson(<<"a">>)',
+]
+UNATTRIBUTED = [  # these cost the other set too
+    r"\E d \in Dock : 2 \div load[d] > 0",
+    r'~\A d \in Dock : ~Assert(load[d] > 0, "empty")',
+    FULLEST('TLCModelValue(IF bell < 2 THEN "a" ELSE "b")'),
+]
+HARMLESS = [
+    r"\E P \in Pairs : P \subseteq Busy",
+    r"(CHOOSE n \in Range(load) : TRUE) < 3",
+    r"Cardinality(Busy) = 2 => load[CHOOSE d \in Dock : d \notin Busy] = 0",
+    r"(CHOOSE r \in [at : Busy, n : {bell}] : TRUE).n = bell",
+    "FoldSet(LAMBDA d, n : n + load[d], 0, Busy) = FoldFunction(+, 0, load)",
+    'ToString(bell) # "2" /\\ Assert(bell < 2, "at " \\o ToString(Busy))',
+    r"load \in [Dock -> Nat] /\ Len(SetToSeq(raised)) < 2",
+]
+FAILING = [  # in all permutations of some state
+    r"\E d \in Dock : load[d] = 0",
+    r"\A d \in Dock : 2 \div (2 - load[d]) > 0",
+    r"\E d \in Busy : load[d] > 0 \/ 1 \div bell = 1",
+    r"load[CHOOSE d \in Dock : load[d] = 0] = 0",
+]
+
+
+def write_model(folder, test="TRUE", settings="", **parts):
+    defaults = dict.fromkeys([*PLACES, "other"], "TRUE") | {"late": 3, "test": test}
+    (folder / "Docks.cfg").write_text(CONFIG + settings)
+    (folder / "Docks.tla").write_text(MODULE.format(**defaults | (parts or {"invariant": "Test"})))
+    return folder / "Docks.tla"
+
+
+def summarise(result):
+    unused = [(x.kind, x.subject, x.place) for x in result.not_checked if x.subject != "--reduce"]
+    report = result.data()
+    failure = result.property, result.message, report["trace"], report["reason"]
+    return result.verdict, result.exit, result.exhaustive, failure, unused, result.internal_errors
+
+
+def compare(file, engine="python", audit=False, **options):
+    """The reduced result, which must say the same as the plain one. An audit could mask a bug."""
+    plain = spectrace.check(file, engine="python", audit=audit, **options)
+    reduced = spectrace.check(file, reduce=True, engine=engine, audit=audit, **options)
+    assert summarise(reduced) == summarise(plain), file.read_text()
+    assert list(map(summarise, reduced.others)) == list(map(summarise, plain.others))
+    return reduced
+
+
+def list_sets(result):
+    return result.data()["symmetric_sorts"]
+
+
+def count_orbits(file, names):
+    """By brute force, from all states."""
+    elements = {"Dock": "abc", r"Dock \ {a}": "bc", "Flag": "fg"}
+    group = [{}]
+    for name in names:
+        values = list(map(ModelValue, elements[name]))
+        group = [old | dict(zip(values, new)) for old in group for new in permutations(values)]
+    states = reference.search(OpenModel(TlaOptions(file)).evaluator).states
+    return len({frozenset(permute(state, each, {}) for each in group) for state in states})
+
+
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize("test", HARMLESS)
+def test_operators_without_a_choice_keep_the_sets(test, tmp_path):
+    result = compare(write_model(tmp_path, test))
+    assert "all 20 reachable states up to symmetry of Dock, Flag, exhaustive" in str(result)
+    assert result.reduced and not result.obstacles
+    assert {"Ring", "Idle"} <= {entry.subject for entry in result.not_checked}
+
+
+@pytest.mark.mostly_slow(every=5)
+@pytest.mark.parametrize("test", SPECIAL + ORDERED + UNATTRIBUTED)
+def test_each_asymmetry_is_found_and_located(test, tmp_path):
+    result = compare(write_model(tmp_path, test))
+    assert result.verdict in ("violated", "spec_fault")
+    kept = [r"Dock \ {a}", "Flag"] if test in SPECIAL else ["Flag"] if test in ORDERED else []
+    assert list_sets(result) == kept
+    assert result.obstacles[0].startswith("Dock: ") and "Docks.tla:9" in result.obstacles[0]
+    declared = write_model(tmp_path, test, "SYMMETRY Swaps")
+    assert spectrace.check(declared, engine="python", audit=False).verdict == "holds"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("test", [ORDERED[0], UNATTRIBUTED[0], HARMLESS[1]])
+def test_machine_code_evaluates_the_guards(test, tmp_path):
+    result = compare(write_model(tmp_path, test, ring="Test"), "compiled")
+    assert ("Dock" in list_sets(result)) == (test in HARMLESS)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(20))
+def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path):
+    random = Random(chunk)
+    kinds = [SPECIAL, ORDERED, ORDERED, UNATTRIBUTED, HARMLESS, HARMLESS, FAILING]
+    for trial in range(30):
+        test, other = (random.choice(random.choice(kinds)) for _ in range(2))
+        places = dict(zip(random.sample(PLACES, 2), ["Test", "Other"]))
+        settings = random.choice(["", "", "", "", "SYMMETRY Swaps", "VIEW Loads"])
+        file = write_model(
+            tmp_path, test, settings, other=other, late=random.randint(1, 5), **places
+        )
+        switches = {name: random.random() < 0.5 for name in ("deadlock", "every", "audit")}
+        result = compare(file, "native" if trial else "compiled", **switches)
+        if result.verdict == "holds" and not settings:
+            file.with_suffix(".cfg").write_text(CONFIG + "CHECK_DEADLOCK FALSE")
+            assert result.distinct_states == count_orbits(file, list_sets(result))
+
+
+@ENGINES
+def test_the_audit_finds_an_error_that_no_guard_covers(engine, tmp_path):
+    test = r"ENABLED \E d \in Dock : bell' = 2 \div load[d]"
+    assert compare(write_model(tmp_path, test), engine, audit=True).verdict == "spec_fault"
+
+
+@pytest.mark.parametrize(
+    ("settings", "reason"),
+    [
+        ("VIEW Loads", "the VIEW at"),
+        ("PROPERTY Ends", "is a temporal property"),
+        ("POSTCONDITION Counted", '`TLCGet("stats")` at'),
+    ],
+)
+def test_what_needs_the_configured_states(settings, reason, tmp_path):
+    result = compare(write_model(tmp_path, settings=settings))
+    assert result.verdict == "holds" and not result.reduced and reason in str(result)
+
+
+def test_a_possibility_may_tell_elements_apart(tmp_path):
+    result = compare(write_model(tmp_path, settings="_POSSIBLE Uneven"))
+    assert result.verdict == "holds" and "Dock" not in list_sets(result)
+
+
+def test_only_a_proved_symmetry_is_extended(tmp_path):
+    assert list_sets(compare(write_model(tmp_path, settings="SYMMETRY Swaps"))) == ["Dock", "Flag"]
+    file = write_model(tmp_path, "Total(Busy) < 7", "SYMMETRY Swaps")
+    result = compare(file)
+    assert not result.reduced and "Flag: the SYMMETRY at" in str(result)
+    assert list_sets(compare(file, symmetry=False)) == ["Flag"]
+
+
+@ENGINES
+def test_model_values_of_two_types(engine, tmp_path):
+    sizes = {"Dock": "{d_1, d_2, d_3}", "Flag": "{f_1, f_2}"}
+    assert compare(write_model(tmp_path, HARMLESS[1]), engine, sizes=sizes).distinct_states == 20
+
+
+def test_a_large_set_is_used_in_part(tmp_path, monkeypatch):
+    monkeypatch.setattr("spectrace.core.tla.reduction.sets.MAX_PERMUTATIONS", 5)
+    result = compare(write_model(tmp_path))
+    assert list_sets(result) == [r"Dock \ {c}", "Flag"]
+    assert result.obstacles == ["Dock: at most 5 permutations are used"]
+
+
+@pytest.mark.parametrize("flag", ["save", "depth_first"])
+def test_flags_that_do_not_combine(flag, tmp_path):
+    value = tmp_path / "saved" if flag == "save" else True
+    with pytest.raises(spectrace.Error, match="--reduce"):
+        spectrace.check(write_model(tmp_path), reduce=True, **{flag: value})
+
+
+def test_the_listed_operators_exist():
+    assert all(map(find_implementation, SYMMETRIC))
+
+
+@ENGINES
+def test_a_long_search_gets_the_hint_once(engine, tmp_path, monkeypatch):
+    monkeypatch.setattr("spectrace.core.checking.tla.model.HINT_SECONDS", 0)
+    monkeypatch.setattr(reference, "_PROGRESS_SECONDS", 0)
+    monkeypatch.setattr("spectrace.core.engines.native.searching.running.PROGRESS_SECONDS", 0.0)
+    seen = []
+    result = spectrace.check(write_model(tmp_path), engine=engine, progress=seen.append)
+    hint = "--reduce may explore up to 12 times fewer states, by the symmetry of Dock, Flag"
+    assert result.distinct_states == 81 and hint in str(result)
+    assert [each.note for each in seen if each.note] == [f"hint: {hint}"]
+
+
+@pytest.mark.parametrize(("test", "is_offered"), [("Total(Busy) < 7", True), (ORDERED[0], False)])
+def test_the_hint_offers_what_only_looks_symmetric(test, is_offered, tmp_path):
+    file = write_model(tmp_path, test, guard="Test")
+    hint = suggest_symmetry(OpenModel(TlaOptions(file)).model, None)
+    assert "up to 2 times fewer states, by the symmetry of Flag" in hint
+    assert ("unproved" in hint and "== Permutations(Dock)`" in hint) == is_offered
