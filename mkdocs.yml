@@ -91,6 +91,7 @@ nav:
       - reference/expressions.md
       - reference/semantics.md
       - reference/vacuity.md
+      - reference/tla-symmetry.md
       - reference/tla-evaluation.md
       - reference/commands.md
       - reference/systems.md

@@ -9,7 +9,8 @@ a new process, on a copy of the folder. The exit code is 1 if an answer differs 
     python benchmarks/tla.py Examples --runtime 10 300 --tlc tla2tools.jar --table long.json
 
 prints a Markdown table of the Examples whose manifests give 10 to 300 seconds. The file keeps each
-answer as soon as it is known, so a later call measures only what is missing.
+answer as soon as it is known, so a later call measures only what is missing. With `--reduce`,
+each model is also checked with that flag, which must not change the answer.
 """
 
 from __future__ import annotations
@@ -78,6 +79,7 @@ class Answer:
     peak_mib: float | None = None
     remark: str = ""
     wall: float | None = None
+    length: int | None = None  # of the counterexample
 
 
 @dataclass(frozen=True)
@@ -99,6 +101,16 @@ class Comparison:
     model: Model
     ours: Answer
     tlc: Answer
+    reduced: Answer = Answer()
+    """Ours with `--reduce`."""
+
+    @property
+    def gain(self) -> float | None:
+        """How many times as fast `--reduce` is, if both searches have finished."""
+        ours, reduced = self.ours, self.reduced
+        if "unknown" in (ours.verdict, reduced.verdict) or not (ours.cpu and reduced.cpu):
+            return None
+        return ours.cpu / reduced.cpu
 
     @property
     def has_counts(self) -> bool:
@@ -109,6 +121,9 @@ class Comparison:
     def status(self) -> str:
         if self.ours.verdict == "unknown":
             return "unfinished"
+        outcomes = {(answer.verdict, answer.length) for answer in (self.ours, self.reduced)}
+        if self.reduced.verdict != "unknown" and len(outcomes) > 1:
+            return "DIFFERS"
         if self.tlc.verdict == "unknown":
             return "no reference"
         if self.ours.verdict != self.tlc.verdict:
@@ -213,7 +228,7 @@ def starts_programs(module: Path, seen: set[Path]) -> bool:
 # ── the checkers ──
 
 
-def run_spectrace(model: Model, folder: Path, options: argparse.Namespace) -> Answer:
+def run_spectrace(model: Model, folder: Path, options: argparse.Namespace, *flags: str) -> Answer:
     command = [*spectrace_command(), "check", model.module, "--config", model.config, "--json"]
     command += ["--allow-writes", "--time-limit", f"{options.time_limit}s", "--disk", "none"]
     command += ["--threads", str(options.threads), "--no-swarm"]  # --allow-writes implies that
@@ -221,7 +236,7 @@ def run_spectrace(model: Model, folder: Path, options: argparse.Namespace) -> An
         command.append("--no-deadlock")
     for library in options.library:
         command += ["--library", str(library.resolve())]
-    run = measure(command, folder, options.time_limit + GRACE_SECONDS)
+    run = measure([*command, *flags], folder, options.time_limit + GRACE_SECONDS)
     answer = _start_answer(run, OUR_VERDICTS)
     if not run.stdout.startswith("{"):
         return replace(answer, remark=run.stderr.strip().rpartition("\n")[2])
@@ -233,7 +248,12 @@ def run_spectrace(model: Model, folder: Path, options: argparse.Namespace) -> An
         distinct=report["distinct_states"],
         generated=report["generated_states"],
         remark=report["message"],
+        length=len(report["trace"]) if report["trace"] else None,
     )
+
+
+def run_reduced(model: Model, folder: Path, options: argparse.Namespace) -> Answer:
+    return run_spectrace(model, folder, options, "--reduce")
 
 
 def run_tlc(model: Model, folder: Path, options: argparse.Namespace) -> Answer:
@@ -284,7 +304,7 @@ class Answers:
         self, checker: Callable[[Model, Path, argparse.Namespace], Answer], model: Model
     ) -> Answer:
         key = f"{checker.__name__} {self.options.threads} {model.config}"
-        if key not in self.known or (self.options.again and checker is run_spectrace):
+        if key not in self.known or (self.options.again and checker is not run_tlc):
             self.known[key] = asdict(checker(model, self.folder, self.options))
             if self.file:
                 self.file.write_text(json.dumps(self.known, indent=1))
@@ -297,8 +317,8 @@ class Answers:
 def format_table(comparisons: list[Comparison]) -> Iterator[str]:
     """Markdown. A model on which the two do not agree has no ratio."""
     times = "spectrace, s | TLC, s | TLC/spectrace"
-    yield f"| model | distinct states | {times} | spectrace, MiB | TLC, MiB |"
-    yield "|---|" + "--:|" * 6
+    yield f"| model | distinct states | {times} | spectrace, MiB | TLC, MiB | gain of `--reduce` |"
+    yield "|---|" + "--:|" * 7
     for comparison in comparisons:
         ours = comparison.ours
         tlc = comparison.tlc
@@ -313,10 +333,11 @@ def format_table(comparisons: list[Comparison]) -> Iterator[str]:
             _format_number(comparison.speedup, ".0f", 0),
             _format_number(ours.peak_mib, ",.0f", 0),
             _format_number(None if has_failed else tlc.peak_mib, ",.0f", 0),
+            _format_number(comparison.gain, ".1f", 0),
         ]
         yield f"| {' | '.join(cells)} |"
     if ratios := [comparison.speedup for comparison in comparisons if comparison.speedup]:
-        yield f"| geometric mean | | | | {statistics.geometric_mean(ratios):.0f} | | |"
+        yield f"| geometric mean | | | | {statistics.geometric_mean(ratios):.0f} | | | |"
 
 
 def format_row(comparison: Comparison) -> str:
@@ -340,6 +361,9 @@ def format_row(comparison: Comparison) -> str:
         cells.append(f"(TLC: {tlc.verdict}, {tlc.distinct} states) {ours.remark}")
     elif comparison.status == "agrees" and comparison.has_counts and generated_differs:
         cells.append(f"({ours.generated} states generated; TLC: {tlc.generated})")
+    if gain := comparison.gain:
+        reduced = comparison.reduced
+        cells.append(f"(--reduce: {reduced.verdict}, {reduced.distinct} states, gain {gain:.1f})")
     return " ".join(cells)
 
 
@@ -385,6 +409,7 @@ def parse_options() -> argparse.Namespace:
     )
     parser.add_argument("--table", type=Path, metavar="JSON", help="keep answers, print Markdown")
     parser.add_argument("--again", action="store_true", help="keep only TLC's answers of --table")
+    parser.add_argument("--reduce", action="store_true", help="also check with --reduce")
     return parser.parse_args()
 
 
@@ -413,7 +438,8 @@ def main() -> int:
         for model in models:
             ours = answers.get(run_spectrace, model)
             tlc = answers.get(run_tlc, model) if options.tlc else model.recorded
-            comparisons.append(Comparison(model, ours, tlc))
+            reduced = answers.get(run_reduced, model) if options.reduce else Answer()
+            comparisons.append(Comparison(model, ours, tlc, reduced))
             print(format_row(comparisons[-1]), flush=True)
     print("", *summarise(comparisons), sep="\n")
     if options.table:

@@ -117,7 +117,7 @@ def summarise(result):
 
 def compare(file, engine="python", audit=False, **options):
     """The reduced result, which must say the same as the plain one. An audit could mask a bug."""
-    plain = spectrace.check(file, engine="python", audit=audit, **options)
+    plain = spectrace.check(file, engine=engine, audit=audit, **options)
     reduced = spectrace.check(file, reduce=True, engine=engine, audit=audit, **options)
     assert summarise(reduced) == summarise(plain), file.read_text()
     assert list(map(summarise, reduced.others)) == list(map(summarise, plain.others))
@@ -161,7 +161,8 @@ def test_each_asymmetry_is_found_and_located(test, tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("test", [ORDERED[0], UNATTRIBUTED[0], HARMLESS[1]])
+@pytest.mark.mostly_long(every=3)
+@pytest.mark.parametrize("test", ORDERED + UNATTRIBUTED + HARMLESS)
 def test_machine_code_evaluates_the_guards(test, tmp_path):
     result = compare(write_model(tmp_path, test, ring="Test"), "compiled")
     assert ("Dock" in list_sets(result)) == (test in HARMLESS)
@@ -180,7 +181,10 @@ def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path):
             tmp_path, test, settings, other=other, late=random.randint(1, 5), **places
         )
         switches = {name: random.random() < 0.5 for name in ("deadlock", "every", "audit")}
-        result = compare(file, "native" if trial else "compiled", **switches)
+        # The engines end the trace of an error in a constraint differently, so the clock must not
+        # choose between them.
+        engine = "python" if places.keys() & {"bound", "allowed"} else "native"
+        result = compare(file, engine if trial else "compiled", **switches)
         if result.verdict == "holds" and not settings:
             file.with_suffix(".cfg").write_text(CONFIG + "CHECK_DEADLOCK FALSE")
             assert result.distinct_states == count_orbits(file, list_sets(result))
@@ -248,10 +252,15 @@ def test_a_long_search_gets_the_hint_once(engine, tmp_path, monkeypatch):
     monkeypatch.setattr(reference, "_PROGRESS_SECONDS", 0)
     monkeypatch.setattr("spectrace.core.engines.native.searching.running.PROGRESS_SECONDS", 0.0)
     seen = []
-    result = spectrace.check(write_model(tmp_path), engine=engine, progress=seen.append)
-    hint = "--reduce may explore up to 12 times fewer states, by the symmetry of Dock, Flag"
-    assert result.distinct_states == 81 and hint in str(result)
-    assert [each.note for each in seen if each.note] == [f"hint: {hint}"]
+    # Machine code reports no progress in a very small search.
+    docks, gain = ("abc", 12) if engine == "python" else ("abcdehij", 1_440)
+    sizes = {"Dock": "{" + ", ".join(docks) + "}"}
+    result = spectrace.check(
+        write_model(tmp_path), sizes=sizes, engine=engine, progress=seen.append
+    )
+    hint = f"--reduce may explore up to {gain:,} times fewer states, by the symmetry of Dock"
+    assert result.distinct_states == 3 * 3 ** len(docks) and hint in str(result)
+    assert [each.note for each in seen if each.note] == [f"hint: {result.advice}"]
 
 
 @pytest.mark.parametrize(("test", "is_offered"), [("Total(Busy) < 7", True), (ORDERED[0], False)])

@@ -96,7 +96,7 @@ class ReducedSearch:
             with suppress(ReplayError), rehearse(self._opened.evaluator):
                 found = self._inspector.find_failure(prefix)
                 path = found.behaviour.states if found.behaviour else []
-                if found.error and found.error.text == error.text and path == states:
+                if found.error and _identify(found.error) == _identify(error) and path == states:
                     return found
         return None
 
@@ -111,6 +111,10 @@ class ReducedSearch:
         originals = dict(zip(guarded.properties, self._opened.model.properties, strict=True))
         formula = originals[failure.formula] if failure.formula else None
         return replace(failure, behaviour=behaviour, formula=formula)
+
+
+def _identify(error: EvaluationError) -> tuple[str, str | None]:
+    return error.text, error.place
 
 
 def _list_asymmetries(result: Result) -> list[str]:

@@ -22,6 +22,7 @@ from spectrace.core.tla.semantics.model import Model
 from spectrace.core.tla.semantics.values import State, collect_model_values
 
 UNITS = 30_000  # of work, for the walks and for each test of their states
+UNITS_PER_STEP = 5  # for building and checking a successor, which the evaluator hardly counts
 INITIAL_STATES = 200  # among which a walk chooses
 WALKS = 4
 WALK_LENGTH = 40
@@ -72,8 +73,9 @@ def _take_sample(inspector: Inspector) -> Sample:
             level = 1
             while choices and level <= WALK_LENGTH:
                 state = random.choice(choices)
-                levels.setdefault(state, level)
                 steps = inspector.list_steps(state, level)
+                inspector.evaluator.context.spend(UNITS_PER_STEP * len(steps))
+                levels.setdefault(state, level)
                 unseen = dict.fromkeys(step.state for step in steps if step.state not in levels)
                 choices = [after for after in unseen if inspector.allows_step(state, after, level)]
                 level += 1
