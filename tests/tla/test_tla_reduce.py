@@ -44,7 +44,7 @@ Swaps == Permutations(Dock)
 Loads == <<load, bell>>
 Ends == [](bell = 1 => <>(bell = 1))
 Counted == TLCGet("stats").distinct = 81
-Uneven == Cardinality(Busy) = 2 /\ load[Home] = 0
+Fails == ~Test
 ===="""
 CONFIG = """CONSTANTS Dock = {a, b, c} Flag = {f, g} Home = a Pairs = {{a, b}, {b, c}, {a, c}}
 INIT Init NEXT Next INVARIANT Calm Idle PROPERTY Steady CONSTRAINT Bound ACTION_CONSTRAINT Allowed
@@ -209,9 +209,11 @@ def test_what_needs_the_configured_states(settings, reason, tmp_path):
     assert result.verdict == "holds" and not result.reduced and reason in str(result)
 
 
-def test_a_possibility_may_tell_elements_apart(tmp_path):
-    result = compare(write_model(tmp_path, settings="_POSSIBLE Uneven"))
-    assert result.verdict == "holds" and "Dock" not in list_sets(result)
+@ENGINES
+@pytest.mark.parametrize("test", [SPECIAL[0], ORDERED[0], FAILING[0]])
+def test_a_possibility_may_tell_elements_apart(test, engine, tmp_path):
+    result = compare(write_model(tmp_path, test, "_POSSIBLE Fails", late=3), engine)
+    assert result.verdict == "holds" and ("Dock" in list_sets(result)) == (test in FAILING)
 
 
 def test_only_a_proved_symmetry_is_extended(tmp_path):
