@@ -24,6 +24,13 @@ invariant Partly: x < 3 and (x == 1 implies (x == 2 implies broken))
 invariant Empty: forall a in seen. a > x implies broken
 invariant Budget: x < spare implies broken
 invariant Waits: broken implies x == 0
+invariant WaitsToo: forall n in 0..2. x == n and broken implies x == 0
+invariant Hidden: forall n in 5..6. not broken and x == n implies x == 0
+invariant Pairs: forall a in 0..2. forall b in 3..4. a > b implies broken
+invariant Spares: forall n in 1..spare. x == n
+def spent() = x < spare implies broken
+invariant Called: x < 3 and spent()
+liveness Unspent: x < spare leads_to broken
 step Late: x == 6 and x' == 0 implies broken
 liveness Untriggered: forall n in 5..6. x == n leads_to broken
 liveness Nested: always (x == 6 implies always broken)
@@ -46,6 +53,12 @@ def test_antecedents(tmp_path):
         "Empty": "holds vacuously: the set of its `forall` is always empty",
         "Budget": "the left side of its `implies` is switched off by spare",
         "Waits": "the left side of its `implies` is switched off by spare",
+        "WaitsToo": "the left side of its `implies` is switched off by spare",
+        "Hidden": "holds vacuously: the left side of its `implies` is never true",
+        "Pairs": "holds vacuously: the left side of its `implies` is never true",
+        "Spares": "the set of its `forall` is switched off by spare",
+        "Called": "the left side of its `implies` is switched off by spare",
+        "Unspent": "the left side of its `leads_to` is switched off by spare",
         "Late": "holds vacuously: the left side of its `implies` is never true",
         "Untriggered": "holds vacuously: the left side of its `leads_to` is never true",
         "Nested": "holds vacuously: the left side of its `implies` is never true",

@@ -302,7 +302,9 @@ class Exploration(NativeInstance):
         if self.antecedents:
             mask = self.true_antecedents()
             if false := [pair for i, pair in enumerate(self.antecedents) if not mask >> i & 1]:
-                result.omit(*vacuous.list_vacuous(result, self.instance, false))
+                result.omit(
+                    *vacuous.list_vacuous(result, self.instance, false, self.true_somewhere)
+                )
 
     # traces
 

@@ -9,8 +9,10 @@ The lowering passes are imported on demand, since a cached check without warning
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.source import line_name
 from spectrace.core.engines.native.codegen.property_bits import split_into_words
@@ -20,6 +22,7 @@ from spectrace.core.engines.results import Result
 from spectrace.core.engines.vacuity import describe_scope, describe_vacuous
 from spectrace.core.spec.lower.packing import StateLayout
 from spectrace.core.spec.lower.program import Program
+from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
 from spectrace.core.spec.typed.antecedents import Antecedent, list_antecedents
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import Expr, Quant, Require
@@ -27,6 +30,7 @@ from spectrace.core.spec.typed.operators.table import apply
 from spectrace.core.spec.typed.traversal import free_names
 from spectrace.core.spec.typed.types import BOOL
 
+CONSTANT_UNITS = 5_000  # of work, for an antecedent that reads no variable
 ENABLE = "correct its guard, or choose sizes that enable it"
 # Returns those of up to MAX_PREDICATES conditions that are true in some stored state.
 Sweep = Callable[[list[Expr]], set[Expr]]
@@ -47,15 +51,28 @@ def find_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
 
     lowering = Lowering(instance)
     for name, antecedent in list_antecedents(instance):
-        if not lowering.checks(antecedent.condition):
-            yield name, antecedent._replace(condition=lowering.total(antecedent.condition))
+        condition = antecedent.condition
+        may_be_false = free_names(condition) or _is_false(condition, instance)
+        if may_be_false and not lowering.checks(condition):
+            yield name, antecedent._replace(condition=lowering.total(condition))
+
+
+def _is_false(constant: Expr, instance: Instance) -> bool:
+    """Most constant antecedents only say that a sort is not empty, and need no machine code."""
+    with suppress(EvaluationError, WorkLimitExceeded), Meter(CONSTANT_UNITS).running():
+        return not evaluate(constant, {}, EvaluationScope(instance, {}))
+    return False
 
 
 def list_vacuous(
-    result: Result, instance: Instance, false: Sequence[tuple[str, Antecedent]]
+    result: Result, instance: Instance, false: Sequence[tuple[str, Antecedent]], sweep: Sweep
 ) -> Iterator[NotChecked]:
     """The entries for the outermost of these antecedents, which were true in no stored state."""
     from spectrace.core.spec.instantiate.switches import find_premise_params
+    from spectrace.core.spec.lower.lowering import Lowering
+
+    def may_be_true(condition: Expr) -> bool:
+        return bool(Lowering(instance).checks(condition) or sweep([condition]))
 
     known = {(name, each.operator, each.span) for name, each in false}
     model = instance.model
@@ -68,7 +85,7 @@ def list_vacuous(
         words = f"the {'set' if is_set else 'left side'} of its `{each.operator}`"
         place = model.source.locate(spans[name] if each.is_whole else each.span or spans[name])
         entry = describe_vacuous(name, place, result, words, is_set=is_set, is_whole=each.is_whole)
-        if params := find_premise_params(instance, each, result.switched_off):
+        if params := find_premise_params(instance, each, result.switched_off, may_be_true):
             reason = f"{words} is switched off by {', '.join(params)}"
             yield replace(entry, reason=reason, intended=True)
         else:

@@ -2,30 +2,37 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.lower.check_elimination import KnownFacts
 from spectrace.core.spec.typed.antecedents import Antecedent
 from spectrace.core.spec.typed.instance import Instance, Transition
 from spectrace.core.spec.typed.ir import (
+    Call,
     Expr,
     ForAll,
     If,
     IfStmt,
+    Let,
     Param,
+    Quant,
     Require,
     Send,
     Stmt,
 )
-from spectrace.core.spec.typed.operators.table import apply
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply
 from spectrace.core.spec.typed.traversal import (
     assigned_variables,
     conjuncts,
+    free_names,
     parts,
     reads,
     statements,
 )
+from spectrace.core.spec.typed.types import BOOL
 
 Conditions = Mapping[Span | None, Expr]  # the conditions of a model, by source span
 
@@ -72,34 +79,75 @@ def find_disabled_actions(instance: Instance, never: Collection[str]) -> dict[st
 
 
 def find_premise_params(
-    instance: Instance, antecedent: Antecedent, off: Mapping[str, tuple[str, ...]]
+    instance: Instance,
+    antecedent: Antecedent,
+    off: Mapping[str, tuple[str, ...]],
+    may_be_true: Callable[[Expr], bool],
 ) -> tuple[str, ...]:
     """The parameters that explain why an antecedent is never true, if any.
 
-    They make its premise false in all states, or they disable every action that assigns a variable
-    which it reads. off: the disabled actions.
+    They make its premise false in all states, or they disable every action that could make one of
+    its conjuncts true. A disabled `Crash` explains `down and P`, but not `not down and P`.
+
+    off: the disabled actions. may_be_true: tests a condition on the stored states.
     """
-    premises = [
-        {e.span: e.cond for p in owner.properties for e in _walk(p.expr) if isinstance(e, If)}
-        for owner in (instance, instance.model)
-    ]
-    bound, written = (each.get(antecedent.span) for each in premises)
-    if antecedent.span and bound and (params := _falsifying_params(bound, written)):
-        return params
+    model = instance.model
+    premises = list(_list_premises(instance, antecedent, model))
+    is_constant = not reads(antecedent.condition) or not any(map(free_names, premises))
+    for premise in premises:
+        for written in _list_premises(model, antecedent, model):
+            if is_constant:
+                params = tuple(x.name for x in _walk(written, model) if isinstance(x, Param))
+            else:
+                params = _falsifying_params(premise, written) if premise.type == BOOL else ()
+            if params:
+                return tuple(dict.fromkeys(params))
     writers: dict[str, list[tuple[str, ...]]] = {}
     for action in instance.actions:
         for variable in assigned_variables(action.body):
             writers.setdefault(variable, []).append(off.get(action.name, ()))
-    for variable in sorted(reads(antecedent.condition)):
-        if variable in writers and all(writers[variable]):
-            return writers[variable][0]
-    return ()
+    frozen = {x for x in reads(antecedent.condition) if x in writers and all(writers[x])}
+    awaited = _keep_conjuncts_on(frozen, antecedent.condition)
+    if not frozen or (awaited != antecedent.condition and may_be_true(awaited)):
+        return ()
+    return writers[min(frozen)][0]
 
 
-def _walk(e: Expr) -> Iterator[Expr]:
-    yield e
-    for part in parts(e):
-        yield from _walk(part)
+def _keep_conjuncts_on(variables: set[str], e: Expr) -> Expr:
+    """A condition without the conjuncts that read only other variables."""
+    if reads(e) and variables.isdisjoint(reads(e)):
+        return TRUE
+    match e:
+        case Quant(kind="exists"):
+            return replace(e, body=_keep_conjuncts_on(variables, e.body))
+        case Let() if variables.isdisjoint(reads(e.value)):
+            return replace(e, body=_keep_conjuncts_on(variables, e.body))
+        case If() if e.orelse == FALSE:
+            first, second = (_keep_conjuncts_on(variables, x) for x in (e.cond, e.then))
+            return replace(e, cond=first, then=second)
+    return e
+
+
+def _list_premises(owner: Instance | Model, antecedent: Antecedent, model: Model) -> Iterator[Expr]:
+    """The left sides or sets at the place of an antecedent, after binding or as written."""
+    if not antecedent.span:
+        return
+    yield from (prop.first for prop in owner.temporal if prop.span == antecedent.span)
+    for prop in owner.properties:
+        for e in _walk(prop.expr, model):
+            if isinstance(e, If | Quant) and e.span == antecedent.span:
+                yield e.cond if isinstance(e, If) else e.domain
+
+
+def _walk(e: Expr, model: Model) -> Iterator[Expr]:
+    """An expression, its parts, and those of the definitions that it calls."""
+    pending = [e]
+    unseen = dict(model.defs)
+    while pending:
+        yield (e := pending.pop())
+        pending += reversed(parts(e))
+        if isinstance(e, Call) and e.name in unseen:
+            pending.append(unseen.pop(e.name).body)
 
 
 def _disabling_params(action: Transition, conditions: Conditions) -> tuple[str, ...]:

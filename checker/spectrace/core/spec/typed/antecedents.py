@@ -17,7 +17,7 @@ from spectrace.core.spec.typed.ir import Expr, If, Let, Quant, Read
 from spectrace.core.spec.typed.model import Temporal
 from spectrace.core.spec.typed.operators.table import FALSE, TRUE
 from spectrace.core.spec.typed.temporal import TemporalExpr, TemporalOp, TemporalQuant
-from spectrace.core.spec.typed.traversal import conjuncts, free_names, parts
+from spectrace.core.spec.typed.traversal import conjuncts, free_names, parts, reads
 from spectrace.core.spec.typed.types import BOOL
 
 
@@ -33,13 +33,15 @@ class Antecedent(NamedTuple):
 
 
 def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
-    """Those that depend on the state, with the names of their properties."""
+    """The antecedents of an instance, with the names of their properties."""
     formulas: dict[str, TemporalExpr] = {
         prop.name: prop.expr for prop in instance.properties if prop.kind != "reachable"
     }
     formulas |= {prop.name: _as_formula(prop) for prop in instance.temporal}
     # A lemma is written for a proof, and its parts may be needed only at larger sizes.
     lemmas = {prop.name for prop in instance.properties if prop.kind == "lemma"}
+    # Only in these can a constant antecedent be traced to the parameter that switches it off.
+    safety = {prop.name for prop in instance.properties if reads(prop.expr)}
     for name, formula in formulas.items():
         # An inlined definition need not say something for each of its callers.
         uses: dict[tuple[str, Span | None], list[Antecedent]] = {}
@@ -47,7 +49,8 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
             uses.setdefault((found.operator, found.span), []).append(found)
         for same in uses.values():
             conditions = [each.condition for each in same]
-            if all(map(free_names, conditions)) and (same[0].is_whole or name not in lemmas):
+            is_examined = name in safety or all(map(free_names, conditions))
+            if is_examined and (same[0].is_whole or name not in lemmas):
                 either = reduce(lambda left, right: If(BOOL, left, TRUE, right), conditions)
                 yield name, same[0]._replace(condition=either)
 
