@@ -191,7 +191,9 @@ class Premises(Parts):
 
     def _locate(self, term: Term, position: int) -> Location | None:
         claim = term.operands[position]
-        if not (term.kind is Kind.FORALL or _is_implication(term)) or claim in (TRUE, FALSE):
+        if not (term.kind is Kind.FORALL or _is_implication(term)) or claim is TRUE:
+            return None
+        if any(each is FALSE or _is_failure(each) for each in conjuncts(claim)):
             return None  # `P => FALSE` says that P is never true
         if term.level is Level.CONSTANT:
             return None  # it claims nothing about states
@@ -264,8 +266,12 @@ def _does_nothing(action: Term) -> bool:
 
 
 def _is_failure(term: Term) -> bool:
-    """A branch with `Assert(FALSE, …)` is meant never to be taken."""
-    return term.data == "TLC!Assert" and term.operands[0] is FALSE
+    """`Assert(FALSE, …)`, `Print(…, FALSE)` and `~PrintT(…)` are meant never to be reached."""
+    if term.kind is Kind.NOT:
+        return term.operands[0].data == "TLC!PrintT"
+    if term.data == "TLC!Print":
+        return term.operands[1] is FALSE
+    return term.kind is Kind.FAIL or (term.data == "TLC!Assert" and term.operands[0] is FALSE)
 
 
 def _drop_stuttering(step: Term) -> Term:
