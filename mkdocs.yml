@@ -108,6 +108,7 @@ nav:
       - reference/values.md
       - reference/tla-input.md
       - reference/compatibility.md
+      - reference/prover.md
       - reference/audit.md
       - reference/coverage.md
       - protocols.md

@@ -10,6 +10,9 @@ safety properties. The work is done on a copy. "With ASSUME" means that `prove` 
 `--strangers` selects one half of strangers.toml; FOLDER then has a checkout of each repository.
 `--mutants` needs `INIT Init NEXT Next`. It puts each bug into up to four variants: they have it
 always, only at size 1, only at larger sizes, or only beyond a constraint.
+`--reuse` repeats each proof from the written files, and lets `check` evaluate the lemmas.
+With `--time-limit`, a failed proof ends with a report, and the summary counts those that help: they
+show a state, or say that the invariant is inductive as configured. `--plain` searches no lemmas.
 The exit code is 1 after a false proof or an internal error.
 """
 
@@ -54,6 +57,7 @@ Row = tuple[str, str]  # an outcome, and details
 BUGS = ("FALSE PROOF", "ERROR")
 STRANGERS = Path(__file__).with_name("strangers.toml")
 MAX_STATES = 1_000  # in each search that judges a variant
+NO_LIMIT = 3600  # seconds; the limit on CPU time comes first
 MAX_EDITS = 20  # that are tried on each model
 CONSENSUS = """CONSTANTS Acceptor = {a1, a2, a3} Value = {v1, v2} Ballot = {0, 1, 2}
 Quorum = {{a1, a2}, {a1, a3}, {a2, a3}} None = None"""
@@ -106,9 +110,8 @@ class Model:
         return translate(open_request(TlaOptions(self.module, self.config), (), options))
 
     def prove(self, **options: float) -> spectrace.Answer:
-        return spectrace.prove(
-            self.module, config=self.config, unbounded=True, jobs=1, time_limit=3600, **options
-        )
+        options.setdefault("time_limit", NO_LIMIT)
+        return spectrace.prove(self.module, config=self.config, unbounded=True, jobs=1, **options)
 
 
 def configure(module: Path, constants: str, safety: str) -> Model:
@@ -147,6 +150,9 @@ def copy_strangers(folder: Path, copy: Path, set_aside: bool) -> Iterator[Model]
             continue
         checkout = folder / entry["repository"].partition("/")[2]
         original = checkout / entry["module"]
+        if not original.exists():
+            print(f"skipped {name}: there is no {original}")
+            continue
         (copy / name).mkdir()
         for module in original.parent.glob("*.tla"):
             shutil.copy(module, copy / name)
@@ -184,17 +190,30 @@ def run_translation(model: Model, options: argparse.Namespace) -> Row:
 def run_proof(model: Model, options: argparse.Namespace) -> Row:
     for old in model.module.parent.glob(f"{model.module.stem}_lemmas.*"):
         old.unlink()
-    result = model.prove(find_lemmas=True, write=True)
+    result = model.prove(
+        find_lemmas=not options.plain, write=options.reuse, time_limit=options.time_limit
+    )
     data = result.data()
     missing = data["missing_assumptions"]
     if options.keep:
         (options.keep / f"{model.name}.txt").write_text(f"{result}\n", "utf-8")
     if result.verdict != "holds" and not missing:
-        return str(result.verdict), result.lines()[1]
+        shown = "no state"
+        if data["cti"] or data["trace"]:
+            shown = "a state"
+        elif data["inductive_as_configured"]:
+            shown = "inductive as configured"
+        return f"{result.verdict}, {shown}", result.lines()[1]
+    if data["not_written"]:
+        return "proved, but not written", data["not_written"]
     if options.reuse and (missing or data["found_lemmas"] or data["warnings"]):
         model.append("\n".join(f"ASSUME {formula}" for formula in missing))
         if (again := model.prove(audit=False)).verdict != "holds":
             return "proved, but not again", again.lines()[1]
+    if path := data["written_to"]:
+        checked = spectrace.check(path, max_states=MAX_STATES, engine="python", deadlock=False)
+        if checked.verdict not in ("holds", "unknown"):
+            return "proved, but not checked", checked.lines()[1]
     is_types = all("type" in name.lower() for name in data["theorem"]["properties"])
     outcome = "proved" + " with ASSUME" * bool(missing) + ", only types" * is_types
     arbitrary = ", ".join(data["theorem"]["arbitrary"]) or "nothing"
@@ -370,7 +389,9 @@ def summarise(counts: Counter[str]) -> str:
     return (
         f"{counts.total()} models, {count('refused|not loaded')} refused, "
         f"{count('^proved(?!, but)')} proved; of these, {count('only types')} only check types, "
-        f"and {count('ASSUME')} need an ASSUME"
+        f"and {count('ASSUME')} need an ASSUME; {count('^proved, but')} more cannot be repeated; "
+        f"{count('a state|as configured')} of {count('state|as configured|out of time')} failures "
+        "show a state, or are inductive as configured"
     )
 
 
@@ -383,6 +404,8 @@ def main() -> int:
     parser.add_argument("--translate", action="store_true", help="translate, and prove nothing")
     parser.add_argument("--audit", action="store_true", help="with --translate: audit that")
     parser.add_argument("--reuse", action="store_true", help="prove again with what was written")
+    parser.add_argument("--plain", action="store_true", help="do not search for lemmas")
+    parser.add_argument("--time-limit", type=float, default=NO_LIMIT, help="that of each proof")
     parser.add_argument("--mutants", type=int, default=0, help="the bugs for each model")
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--cpu-limit", type=int, default=60, help="seconds for each model")

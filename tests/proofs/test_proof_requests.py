@@ -11,6 +11,7 @@ import pytest
 import spectrace
 from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.errors import BindError, UnsupportedError
+from spectrace.core.engines.results import Result, Verdict
 from spectrace.proofs import induction, reachability
 from spectrace.proofs.any_size import UnboundedAttempt
 
@@ -125,6 +126,19 @@ def test_k_induction_is_unknown_if_there_was_no_time_for_its_base(
 
     monkeypatch.setattr(induction, "bmc", run_out_of_time)
     assert prove(path, method="k-induction", time_limit=600).verdict == "unknown"
+
+
+@pytest.mark.parametrize("limit", ["time", "memory"])
+def test_k_induction_is_unknown_if_its_base_case_is_unfinished(
+    limit: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """No path of two states leads to the violation, so only the base case could notice it."""
+    text = "var x: 0..2 = 0\naction Up\n    require x == 0\n    x := 1\ninvariant Never: x != 1\n"
+    stopped = Result(Verdict.UNKNOWN, stopped_by=limit, seconds={"total": 0.0})
+    monkeypatch.setattr(induction, "bmc", lambda *_: stopped)
+    result = prove(write(tmp_path, text), method="k-induction")
+    assert (result.verdict, result.exit) == ("unknown", 20)
+    assert [answer.query.kind for answer in result.proof.status("unknown")] == ["initially"]
 
 
 def test_a_proof_whose_encoding_was_cut_short_asks_its_queries_later(

@@ -1,30 +1,26 @@
 """Proofs for all sizes.
 
-Refuted queries are checked at small sizes, where the reference interpreter can replay them.
+Unproved queries are asked about finite instances (refutation.py), where the reference interpreter
+can replay a counterexample. That begins at the first undecided query: one false query can keep the
+solver busy for a minute, and a missing lemma often causes dozens.
 
 Invariant: the final answer "refuted" means that there is a counterexample at the reported sizes.
-If no small instance confirms a model of the solver, the answer is "unknown".
+If no finite instance confirms a model of the solver, the answer is "unknown".
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from functools import partial
-from itertools import islice, product
+from itertools import islice
 
-from spectrace.core.interface.errors import BindError
-from spectrace.core.interface.runtime import cap_timeout, perf_counter, seconds_left
+from spectrace.core.interface.runtime import cap_timeout, perf_counter
 from spectrace.core.interface.spec import (
     Instance,
     InstanceDecl,
     NoInitialValue,
-    TypeMismatch,
-    bind,
     ir,
     lower,
-    types,
 )
 from spectrace.proofs.induction import (
     Attempt,
@@ -35,33 +31,36 @@ from spectrace.proofs.induction import (
 )
 from spectrace.proofs.proof import Proof, Settings, find_switches
 from spectrace.proofs.reachability import examine_counterexample, search_counterexample
+from spectrace.proofs.refutation import QUERY_SECONDS, SECONDS, CtiSearch
 from spectrace.proofs.sizes import name_sizes, open_sizes, small_instances
-from spectrace.proofs.smt.cti import find_cti
-from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.proofs.smt.plan import (
     NO_START,
     POSSIBLE,
     PRESERVED,
     START,
     STEP_BOUND,
+    Answered,
     Query,
     name_actions,
 )
 from spectrace.proofs.smt.terms import TooLarge
 from spectrace.proofs.smt.unbounded.encoding import initial_value_name
 from spectrace.proofs.smt.unbounded.induction import Unbounded, encode
-from spectrace.proofs.smt.unbounded.small import Small, translate_query
+from spectrace.proofs.smt.unbounded.small import Small
 from spectrace.proofs.smt.unbounded.theories.defaults import assume_default_thresholds
 
 TIMEOUT = 10.0  # seconds for one attempt at a query
-SMALL_SECONDS = 30.0  # for the whole search for counterexamples at small sizes
-# seconds for one query at a small size, and for the rest of that search after its first
-# counterexample
-SMALL_TIMEOUT = 5.0
-QUICK_SECONDS = 2.0  # for such a search before undecided queries get more time
+# An undecided query may yet be proved. So the configured size then gets only these seconds, or this
+# share of the time that has passed.
+QUICK_SECONDS = 2.0
+QUICK_SHARE = 0.15
+SOLVER_SHARE = 0.6  # of a time limit; then the solver pauses for a look at the configured size
 ATTEMPTS = 12  # a query may take this many time-outs, for all its cases and encodings
 START_INSTANCES = 40  # how many small instances are searched for an error in an initial value
-MAX_SORT_SIZE = 4  # the largest size of a sort in the search for counterexamples
+
+
+class _Refuted(Exception):
+    """A finite instance refutes a query, so no further effort can complete the proof."""
 
 
 class UnboundedAttempt(Attempt):
@@ -70,10 +69,13 @@ class UnboundedAttempt(Attempt):
     Of the instance it uses only the switches (bool and enum parameters) and the faults.
     """
 
-    small_seconds = SMALL_SECONDS
+    small_seconds = SECONDS
+    refutes_early = True  # false if only success matters
 
     def encode(self) -> None:
         self.proof, self.encoded = prepare(self.instance, self.settings)
+        self.search = CtiSearch(self.proof, self.encoded.steps)
+        self.last_search = perf_counter()
 
     def solve(self) -> None:
         self.encoded.end = self.proof.settings.end
@@ -85,7 +87,10 @@ class UnboundedAttempt(Attempt):
         if self.encoded.may_start(start_timeout(self.proof.settings)):
             if len(self.proof.plan.invariants) > len(self.proof.plan.lemmas):
                 self._prove_easy_invariants()
-            ask_all(self.proof, self.encoded.ask, self.on_answer, ATTEMPTS, self._is_hopeless)
+            try:
+                ask_all(self.proof, self.encoded.ask, self.on_answer, ATTEMPTS, self._refute)
+            except _Refuted:
+                ask_all(self.proof, self._ask_after_failure, self.on_answer)
         else:
             self.proof.vacuous = NO_START
 
@@ -103,32 +108,72 @@ class UnboundedAttempt(Attempt):
                     break
             proof.answered += answers
 
-    def _is_hopeless(self, undecided: list[Query]) -> bool:
-        """Does a small instance refute one of the queries? Solvers may never find such a model."""
-        queries = [query for query in undecided if query.kind not in (START, POSSIBLE)]
-        if not queries or self.encoded.is_large:
-            return False
-        refuted = _refute_at_small_sizes(self.proof, self.encoded, lambda: queries, QUICK_SECONDS)
-        is_refuted = next(refuted, None) is not None
-        self.proof.largest_proved = None  # it was about these queries only
-        return is_refuted
+    def _refute(self, query: Query) -> None:
+        """Raises _Refuted if the configured size refutes an undecided query."""
+        is_unfit = self.encoded.is_large or self.encoded.keeps_order
+        if is_unfit or not self.refutes_early or query.kind in (START, POSSIBLE):
+            return
+        seconds = max(QUICK_SECONDS, QUICK_SHARE * (perf_counter() - self.last_search))
+        with self.search.within(seconds, 1 / 2):
+            refuted = [x.query for x in self.proof.status("refuted") if x.query.kind != START]
+            self.search.ask(self.search.configured, [*refuted[:1], query])
+        self.last_search = perf_counter()
+        if self.proof.confirmed:
+            raise _Refuted
+
+    def _ask_after_failure(self, query: Query, _timeout: float | None) -> Answered:
+        """A quick answer, which only completes the report."""
+        if query in self.proof.confirmed:
+            return Answered(query, "refuted", 0.0)
+        return self.encoded.ask_quickly(query)
+
+    def secure_counterexample(self, end: float) -> None:
+        """After a limit has stopped `ask`, looks for a counterexample before the solver resumes."""
+        proof = self.proof
+        if not proof.stopped or self.encoded.keeps_order:
+            return
+        proof.settings = replace(proof.settings, end=end)
+        run_stage(proof, "explain", self._ask_cheapest)
+        proof.stopped = not proof.confirmed  # `finish` resumes a stopped proof
+
+    def _ask_cheapest(self) -> None:
+        # The small instance that guides the solver may be encoded already, which can take long.
+        guide = vars(self.encoded.small).get("induction")
+        if guide and self.proof.status("refuted") and not self.proof.confirmed:
+            with self.search.within(SECONDS, 1 / 4):
+                self.search.ask(guide, self.search.list_open())
+        if not self.proof.confirmed:
+            self.search.ask_configured(1 / 2)
 
     def explain(self) -> None:
-        _find_counterexample(self.proof, self.encoded, self.small_seconds)
+        proof = self.proof
+        if not self.search.list_open():
+            return
+        # With ordered channels, a finite query would start from some that the ghosts do not mirror.
+        if not self.encoded.keeps_order:
+            is_finished = self.search.ask_small(QUERY_SECONDS, 1 / 5)
+            if not proof.is_inductive_as_configured:
+                self._ask_cheapest()
+            if not (proof.cti or is_finished):
+                self.search.ask_small(self.small_seconds, 2 / 3)
+        settings = proof.settings
+        if proof.cti and settings.end:  # the other half is for sampling, which gives the hint
+            settings = replace(settings, end=(perf_counter() + settings.end) / 2)
+        if proof.cti:
+            examine_counterexample(proof, settings)
+        if proof.counterexample is None:
+            proof.counterexample = search_counterexample(proof.instance, settings)
 
     def settle(self) -> None:
-        """Marks as refuted exactly the queries that have a counterexample at a small size."""
-        proof = self.proof
-        for i, answer in enumerate(proof.answered):
-            if answer.query in proof.confirmed:
-                proof.answered[i] = replace(answer, status="refuted")
-            elif answer.status == "refuted" and answer.query.kind != POSSIBLE:
-                proof.answered[i] = replace(answer, status="unknown")
+        self.proof.settle()
 
 
 def prove_any(instance: Instance, settings: Settings) -> Proof:
     """Proves a model for any size. Raises NotEncodable."""
-    return UnboundedAttempt(instance, settings).finish(settings.end)
+    attempt = UnboundedAttempt(instance, settings)
+    if settings.end is not None and attempt.ask(SOLVER_SHARE):
+        attempt.secure_counterexample(settings.end)
+    return attempt.finish(settings.end)
 
 
 def search_unencoded(proof: Proof) -> None:
@@ -169,28 +214,7 @@ def _find_initial_error(proof: Proof) -> None:
 
 def _check_initial_values(instance: Instance, settings: Settings) -> None:
     with suppress(TooLarge):
-        widen_for_initial_values(instance, cap_timeout(settings.end, SMALL_TIMEOUT))
-
-
-def _find_counterexample(proof: Proof, encoded: Unbounded, seconds: float = SMALL_SECONDS) -> None:
-    """Looks for counterexamples of unproved queries, at small sizes and in the given instance."""
-    if not _open_queries(proof):
-        return
-    refuted = _refute_at_small_sizes(proof, encoded, partial(_open_queries, proof), seconds)
-    for small, query, induction, finite in refuted:
-        if proof.cti is None:
-            timeout = min(SMALL_TIMEOUT, seconds_left(proof.settings.end))
-            proof.cti = find_cti(induction, finite, timeout)
-            if proof.cti is None:
-                continue
-            proof.small_instance = small
-            proof.confirmed = {query}
-            examine_counterexample(proof)
-            if proof.counterexample is None:
-                proof.counterexample = search_counterexample(proof.instance, proof.settings)
-        proof.confirmed.add(query)
-    if proof.cti is None:
-        proof.counterexample = search_counterexample(proof.instance, proof.settings)
+        widen_for_initial_values(instance, cap_timeout(settings.end, QUERY_SECONDS))
 
 
 def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
@@ -207,60 +231,3 @@ def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     proof.scope = tuple(encoded.scope())
     proof.unencoded = tuple(encoded.unencoded)
     return proof, encoded
-
-
-def _open_queries(proof: Proof) -> list[Query]:
-    """The queries that are neither proved nor refuted at a small size.
-
-    START has its own search.
-    """
-    unproved = [answer.query for answer in (*proof.status("refuted"), *proof.status("unknown"))]
-    return [query for query in unproved if query not in proof.confirmed and query.kind != START]
-
-
-def _refute_at_small_sizes(
-    proof: Proof, encoded: Unbounded, open_queries: Callable[[], list[Query]], seconds: float
-) -> Iterator[tuple[Instance, Query, Induction, Query]]:
-    """Yields each query that a small instance refutes, the smallest instance first.
-
-    An item has the instance, the query, the instance's encoding, and the query in that encoding.
-    """
-    if encoded.keeps_order:  # they would start from channels that the ghosts do not mirror
-        return
-    end = perf_counter() + seconds
-    decided = True
-    for small in _small_instances(proof.instance):
-        if perf_counter() > end or not open_queries():
-            return
-        try:
-            induction = Induction(small, deadlock=False, ignored=CAPACITY_ERRORS)
-        except TooLarge:
-            decided = False
-            continue
-        for query in open_queries():
-            if perf_counter() > end:
-                return
-            finite = translate_query(query, encoded.steps, small)
-            if finite is None:
-                continue
-            status = induction.ask(finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT)).status
-            decided &= status == "proved"
-            if status == "refuted":
-                yield small, query, induction, finite
-                end = min(end, perf_counter() + SMALL_TIMEOUT)
-        if decided:
-            proof.largest_proved = small
-
-
-def _small_instances(instance: Instance) -> Iterator[Instance]:
-    """The same model with the same switches at small sizes, the smallest first."""
-    model = instance.model
-    numbers = [n for n, d in model.params.items() if isinstance(d.type, types.Int)]
-    choices = [range(1, MAX_SORT_SIZE + 1) for _ in model.sorts]
-    choices += [range(MAX_SORT_SIZE) for _ in numbers]
-    names = [*model.sorts, *numbers]
-    for row in sorted(product(*choices), key=lambda r: (sum(r), max(r, default=0), r)):
-        try:
-            yield bind(model, instance.name, instance.sizes | dict(zip(names, row, strict=True)))
-        except (BindError, TypeMismatch, types.Infinite):
-            continue

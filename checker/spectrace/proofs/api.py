@@ -171,6 +171,10 @@ def prove_and_audit(
     with _limit_memory(options.max_memory):
         requested = instance_of(options)
         result = _run_method(options, requested, progress)
+        if isinstance(result, Inductive) and result.proof.cti and not result.lemma_search:
+            from spectrace.proofs.suspects import add_suspects
+
+            add_suspects(result.proof)
     if budget and isinstance(result, Inductive | Bounded):
         try:
             with recording_bugs(result.audit_errors, "audit"):

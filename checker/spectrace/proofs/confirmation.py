@@ -13,7 +13,9 @@ from spectrace.core.interface.runtime import run_in_workers, suspend_limits
 from spectrace.proofs.options import ProveArguments
 
 # Options of cvc5, and seconds. No single strategy decides all queries with quantifiers.
-ATTEMPTS = (("", 2.0), ("enum-inst", 5.0), ("finite-model-find", 30.0), ("", 30.0))
+# `purify-triggers` lets `s[i - 1]` match any item of s, which a claim about `Tail(s)` needs.
+ATTEMPTS = {"": 2.0, "purify-triggers": 2.0, "enum-inst": 5.0, "finite-model-find": 30.0}
+LAST_ATTEMPT = ("", 30.0)
 GRACE = 2.0  # seconds after its time-out until a solver is killed
 MAX_NAMED = 5  # unconfirmed queries in the text of a report
 BASE_CASE = "the base case of k-induction"
@@ -47,7 +49,7 @@ def require_cvc5() -> None:
 def confirm_files(files: Mapping[str, str], options: ProveArguments) -> Confirmation:
     """Raises AuditError if cvc5 has a model of a query that Z3 has found unsatisfiable."""
     answers: dict[str, object] = {}
-    for strategy, default in ATTEMPTS:
+    for strategy, default in (*ATTEMPTS.items(), LAST_ATTEMPT):
         seconds = options.timeout or default
         names = [name for name in files if answers.get(name) not in ("sat", "unsat")]
         with suspend_limits():

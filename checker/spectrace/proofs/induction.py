@@ -25,7 +25,7 @@ from spectrace.core.interface.runtime import (
 from spectrace.core.interface.search import Result, Verdict, explore_with_widening, widen
 from spectrace.core.interface.spec import InitialOverflowError, Instance, SpecReport, lower
 from spectrace.proofs.proof import Proof, Settings
-from spectrace.proofs.reachability import examine_counterexample
+from spectrace.proofs.reachability import describe_counterexample, examine_counterexample
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.bmc import check as bmc
 from spectrace.proofs.smt.cti import find_cti
@@ -56,8 +56,8 @@ class Attempt:
     # `proof` may exist before this is true, but then it has no queries.
     is_encoded: bool = field(default=False, init=False)
 
-    def ask(self) -> bool:
-        """Answers the queries within the time limit.
+    def ask(self, share: float = 1.0) -> bool:
+        """Answers the queries, within this share of the time that is left after encoding them.
 
         False if there was no time to encode them. Raises TooLarge.
         """
@@ -69,6 +69,9 @@ class Attempt:
             return False
         self.is_encoded = True
         self.proof.seconds = {"encode": perf_counter() - started, "solve": 0.0, "explain": 0.0}
+        if (end := self.settings.end) is not None:
+            end -= (1 - share) * (end - perf_counter())
+            self.proof.settings = replace(self.proof.settings, end=end)
         run_stage(self.proof, "solve", self.solve)
         return True
 
@@ -215,12 +218,12 @@ def ask_all(
     ask: Ask,
     on_answer: Callable[[Answered], None] = lambda _: None,
     attempts: int = 1,
-    is_hopeless: Callable[[list[Query]], bool] = lambda _: False,
+    on_undecided: Callable[[Query], None] = lambda _: None,
 ) -> None:
     """Answers every query of the plan that has no answer yet, IMPLIED ones first.
 
     attempts: how many time-outs a query may take.
-    is_hopeless: tells whether one of the undecided queries is false, before they get more time.
+    on_undecided: is called at once for each query that a round leaves undecided.
     """
 
     def record(answer: Answered) -> None:
@@ -245,17 +248,21 @@ def ask_all(
         for answer in answer_all(
             todo, ask_now, settings.jobs, limit, settings.end, settings.memory
         ):
+            if answer.status == "unknown":
+                on_undecided(answer.query)
             if answer.status == "unknown" and seconds != settings.timeout:
                 undecided.append(answer)
             else:
                 record(answer)
         todo = [answer.query for answer in undecided]
-        if proof.status("refuted") or is_hopeless(todo):
+        if proof.status("refuted"):
             for answer in undecided:
                 record(answer)
             break
     order = {q: i for i, q in enumerate(queries)}
     proof.answered.sort(key=lambda answer: order.get(answer.query, -1))
+    if proof.status("unknown"):
+        seconds_left(settings.end)  # if the time limit is to blame, the proof can be resumed
 
 
 def _ask_within(ask: Ask, seconds: float | None, end: float | None, query: Query) -> Answered:
@@ -301,7 +308,7 @@ def _find_counterexample(proof: Proof, induction: Induction) -> None:
     refuted = proof.status("refuted")
     if not refuted:
         return
-    timeout = min(settings.timeout or CTI_SECONDS, seconds_left(settings.end))
-    proof.cti = find_cti(induction, refuted[0].query, timeout)
-    if proof.cti is not None:
+    timeout = min(settings.timeout or CTI_SECONDS, seconds_left(settings.end) / 2)
+    if cti := find_cti(induction, refuted[0].query, timeout):
+        describe_counterexample(proof, proof.instance, cti)
         examine_counterexample(proof)

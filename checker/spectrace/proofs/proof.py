@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from operator import attrgetter
 from typing import Any
 
@@ -94,6 +94,12 @@ class Proof:
     """The formulas of a proof for any size (`Encoding`), until they have been audited."""
     interrupted: bool = False
     """Whether Ctrl-C ended the proof, the search for lemmas, or the audit."""
+    is_inductive_as_configured: bool = False
+    """Whether the queries that a proof for any size leaves open hold at the given sizes."""
+    relevant: list[str] = field(default_factory=list)
+    """The variables and messages on which the counterexample to induction depends."""
+    suspects: list[str] = field(default_factory=list)
+    """Those of them whose values in its first state no sampled reachable state has together."""
 
     # Former names.
     found = property(attrgetter("counterexample"))
@@ -131,7 +137,7 @@ class Proof:
     def cut_short(self) -> None:
         """Ends the proof at a limit: unanswered queries become unknown.
 
-        A counterexample whose reachability was not checked is dropped.
+        A counterexample that has no explanation yet is dropped.
         """
         self.stopped = True
         answered = {a.query for a in self.answered}
@@ -145,6 +151,14 @@ class Proof:
             self.cti = None
             self.cti_report = None
             self.small_instance = None
+
+    def settle(self) -> None:
+        """For any size: marks as refuted exactly the queries that a finite instance refutes."""
+        for i, answer in enumerate(self.answered):
+            if answer.query in self.confirmed:
+                self.answered[i] = replace(answer, status="refuted")
+            elif answer.status == "refuted" and answer.query.kind != p.POSSIBLE:
+                self.answered[i] = replace(answer, status="unknown")
 
     @property
     def cti_instance(self) -> Instance:

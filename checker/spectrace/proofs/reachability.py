@@ -28,18 +28,25 @@ from spectrace.proofs.smt.cti import Cti, find_property
 KILLABLE_FROM = 20.0  # with fewer seconds left, compilation runs in a process that can be killed
 
 
-def examine_counterexample(proof: Proof) -> None:
-    """Explains the counterexample to induction, and checks whether it is reachable."""
-    assert proof.cti
-    settings = proof.settings
-    result = _to_result(proof.cti_instance, proof.cti)
-    proof.cti_report = _explain(proof, result)
-    if proof.cti.query.kind == p.INITIALLY:
-        proof.counterexample = proof.cti_report
+def describe_counterexample(proof: Proof, instance: Instance, cti: Cti) -> None:
+    """Stores a counterexample to induction, ready to be shown even if no time is left."""
+    report = SpecReport(instance, _to_result(instance, cti), proof.settings.deadlock).explain()
+    proof.cti, proof.cti_report = cti, report
+    proof.small_instance = None if proof.scope is None else instance
+    proof.reachability = Reachability(None, why_not="the proof was stopped before that")
+    proof.is_inductive_as_configured = False
+    if cti.query.kind == p.INITIALLY:
+        proof.counterexample = report
         proof.reachability = Reachability(True, 1)
+
+
+def examine_counterexample(proof: Proof, settings: Settings | None = None) -> None:
+    """Checks whether the stored counterexample to induction is reachable."""
+    assert proof.cti
+    if proof.cti.query.kind == p.INITIALLY:
         return
     reachability, counterexample = _search_for_cti(
-        proof.cti_instance, proof.cti, settings, proof.scope is None
+        proof.cti_instance, proof.cti, settings or proof.settings, proof.scope is None
     )
     if (
         proof.small_instance

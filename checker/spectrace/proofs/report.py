@@ -6,7 +6,7 @@ properties that are not proved, or with --verbose of all, and then the counterex
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from spectrace.core.interface.diagrams import JsonEncoder
@@ -20,7 +20,7 @@ from spectrace.core.interface.reports import (
     paragraph,
     text,
 )
-from spectrace.core.interface.search import Result, Verdict
+from spectrace.core.interface.search import Result, Verdict, capacities_of
 from spectrace.core.interface.spec import (
     Bag,
     EvaluationScope,
@@ -40,6 +40,7 @@ COPIES_HINT = (
     "`in_flight` can, and only in an instance); "
     "number the messages, or let the receiver ignore duplicates"
 )
+IN_NETWORK = "in the network"  # the name of the messages in a printed state
 MISSING_LEMMA = "a lemma that excludes it is missing"
 SEARCH_HINT = " (`--find-lemmas` searches for it)"
 STATUS_COLOURS = {"refuted": text.BAD, "unknown": text.DOUBT}
@@ -143,11 +144,23 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
         yield from proof.scope
         if proof.verdict is Verdict.UNKNOWN and not (proof.vacuous or proof.interrupted):
             yield "the undecided queries may be an artefact of the encoding"
+            yield from list_undecided_facts(proof)
             if largest := proof.largest_proved:
                 sizes = _format_sizes("at sizes up to ", proof, largest)
                 yield f"no counterexample {sizes or 'with small numbers and collections'}"
             else:
                 yield "no small instance was checked"
+
+
+def list_undecided_facts(proof: Proof, has_limits: bool = False) -> Iterator[str]:
+    """What is known of an undecided proof. has_limits: a size stands for the end of the numbers."""
+    if proof.stopped and not proof.interrupted:
+        yield "stopped by the time or memory limit"
+    if proof.is_inductive_as_configured:
+        subject = "invariants and lemmas" if proof.plan.lemmas else "invariants"
+        has_limits = has_limits or bool(capacities_of(proof.instance) or proof.instance.bound)
+        limits = ", for small numbers and collections" if has_limits else ""
+        yield f"the {subject} are inductive at the configured size{limits}"
 
 
 def _fits(detail: str) -> bool:
@@ -266,15 +279,33 @@ def _format_cti(proof: Proof, advice: str) -> text.Lines:
     lines = [Text("")]
     if proof.small_instance and (sizes := _format_sizes("at ", proof, proof.small_instance)):
         lines.append(Text(sizes))
-    lines += text.format_trace(proof.cti_instance, trace, heading)
+    marked = [IN_NETWORK if x in proof.instance.messages else x for x in proof.relevant]
+    lines += mark_variables(text.format_trace(proof.cti_instance, trace, heading), marked)
     lines += proof.cti_report.why()
     lines += paragraph([Text(format_reachability(proof.reachability), text.BOLD)])
+    lines += format_suspects(proof)
     if not proof.reachability.why_not:
         condition = "" if proof.reachability.reachable is False else "if it is unreachable, "
         lines.append(Text(f"hint: {condition}{advice}"))
     if _has_duplicate_messages(proof.cti_instance, trace.initial):
         lines.append(Text(COPIES_HINT))
     return lines
+
+
+def mark_variables(trace: text.Lines, names: Sequence[str]) -> text.Lines:
+    """Puts a star before these variables in the first state of a trace. Steps are indented more."""
+    starts = tuple(f"    {name}: " for name in names)
+    return [Text(f"  * {x.plain.lstrip()}") if x.plain.startswith(starts) else x for x in trace]
+
+
+def format_suspects(proof: Proof, rename: Callable[[str], str] = str) -> Iterator[Text]:
+    """What the missing lemma is about. rename: gives a translation the user's names."""
+    if proof.relevant:
+        yield Text(f"the failure depends on {rename(', '.join(proof.relevant))} (marked *)")
+    if proof.suspects:
+        values = "this combination" if proof.suspects[1:] else "this value"
+        names = rename(", ".join(proof.suspects))
+        yield Text(f"no sampled reachable state has {values} of {names}")
 
 
 def _has_duplicate_messages(instance: Instance, state: State) -> bool:
@@ -335,6 +366,9 @@ def to_json(proof: Proof, total: float, omitted: Sequence[NotChecked] = ()) -> d
         "warnings": [entry.warning for entry in omitted if entry.warning],
         "seconds": {**proof.seconds, "total": total},
         "cti": _cti_to_json(proof),
+        "relevant": proof.relevant,
+        "suspects": proof.suspects,
+        "inductive_as_configured": proof.is_inductive_as_configured,
         "trace_sizes": None,
         "trace": None,
         "reason": None,

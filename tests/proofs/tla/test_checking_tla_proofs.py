@@ -180,3 +180,36 @@ def test_an_export_says_if_unsatisfiable_queries_are_no_proof(prove):
     prove(r"VARIABLE x Init == x \in 1..2 /\ x > 2 Next == x' = x + 1 Safe == x > 5")
     exported = spectrace.export("M.tla", "smt2", unbounded=True)
     assert "may be no proof" in exported.warnings[0]
+
+
+GAUGE = r"""VARIABLES level, spilled, poured Init == level = 0 /\ spilled = 0 /\ poured = 0
+    Pour == level < FULL /\ level' = level + 1 /\ poured' = poured + 1 /\ UNCHANGED spilled
+    Tip == level = FULL /\ level' = 0 /\ spilled' = spilled + level /\ UNCHANGED poured
+    Next == Pour \/ Tip Safe == poured = spilled + level"""
+
+
+@slow
+def test_tlc_starts_from_a_state_that_enables_a_late_action(prove):
+    result = prove(GAUGE.replace("FULL", "7 * 9"), write=True, audit=False)
+    assert "Tip" not in [entry.subject for entry in result.not_checked]
+    module = Path("M.tla")
+    module.write_text(module.read_text().replace("level' = 0", "level' = 1"))
+    assert "Invariant Inductive is violated" in run_tlc(result)[0]
+
+
+def test_an_action_that_tlc_may_never_take_is_listed(prove):
+    module = GAUGE.replace("FULL", "90000")
+    result = prove(module, "CHECK_DEADLOCK FALSE", write=True, audit=False, strict=True)
+    (entry,) = (entry for entry in result.not_checked if not entry.intended)
+    assert (result.verdict, result.exit, entry.subject) == ("holds", 20, "Tip")
+    assert "TLC" in entry.reason
+
+
+@slow
+def test_cvc5_confirms_a_claim_about_the_tail_of_a_queue(prove):
+    module = r"""VARIABLES jobs, names Init == jobs = <<>> /\ names = <<TRUE>>
+        Next == \/ jobs' = Append(jobs, Len(names) + 1) /\ names' = Append(names, TRUE)
+                \/ jobs # <<>> /\ jobs' = Tail(jobs) /\ names' = names
+        Safe == \A i \in DOMAIN jobs : jobs[i] \in DOMAIN names /\ names[jobs[i]]"""
+    answers = prove(module, cvc5=True, audit=False).data()["cvc5"]
+    assert answers["confirmed"] and not answers["unconfirmed"]

@@ -124,3 +124,26 @@ def test_a_search_with_a_focus_finds_the_lemmas_too(prove, monkeypatch, name):
     monkeypatch.setattr(search, "LARGE_EFFORT", 0)
     body, config, _, _ = CASES[name]
     assert prove(body, config, find_lemmas=True, audit=False, time_limit=600).verdict == "holds"
+
+
+@pytest.mark.parametrize(
+    ("entry", "slot", "owner"),
+    [
+        ("[slot |-> Len(book), by |-> book[Len(book)]]", ".slot", ".by"),
+        pytest.param("<<Len(book), book[Len(book)]>>", "[1]", "[2]", marks=pytest.mark.long),
+    ],
+    ids=["records", "tuples"],
+)
+def test_a_lemma_about_positions_in_a_queue_can_be_used_again(prove, entry, slot, owner):
+    body = rf"""CONSTANT Node VARIABLES book, mail, wrong
+        Init == book = <<>> /\ mail = <<>> /\ wrong = FALSE
+        Sign == \E n \in Node : book' = Append(book, n) /\ UNCHANGED <<mail, wrong>>
+        Post == book # <<>> /\ mail' = Append(mail, {entry}) /\ UNCHANGED <<book, wrong>>
+        Read == /\ mail # <<>> /\ mail' = Tail(mail) /\ UNCHANGED book
+                /\ wrong' = (book[Head(mail){slot}] # Head(mail){owner})
+        Next == Sign \/ Post \/ Read Safe == ~wrong Few == Len(book) + Len(mail) < 5"""
+    options = {"find_lemmas": True, "write": True, "time_limit": 600, "audit": False}
+    result = prove(body, f"{NODES} CONSTRAINT Few", **options)
+    assert (result.exit, result.warnings) == (0, [])
+    assert spectrace.prove("M.tla", unbounded=True, jobs=1, audit=False).verdict == "holds"
+    assert spectrace.check("M_lemmas.tla").verdict == "holds"

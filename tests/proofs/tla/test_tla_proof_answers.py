@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import json
 import re
+from itertools import product
 from pathlib import Path
+from random import Random
 
 import pytest
 from exports import tlc
@@ -176,3 +178,44 @@ def test_a_lemma_that_the_configuration_refutes_is_not_written(prove, monkeypatc
     result = prove(LOCK, CLIENTS, find_lemmas=True, write=True)
     assert (result.found_lemmas, Path("M_lemmas.tla").exists()) == ({}, False)
     assert "the configuration refutes it" in result.warnings[0]
+
+
+@slow
+@pytest.mark.parametrize(
+    "text", [r"inside \subseteq Client", r"\A n \in Int : n < 0 \/ Owns"], ids=["weak", "infinite"]
+)
+def test_nothing_is_written_unless_the_text_repeats_the_proof(prove, monkeypatch, text):
+    monkeypatch.setattr(api, "print_lemma", lambda *_: text)
+    result = prove(LOCK, CLIENTS, find_lemmas=True, write=True, audit=False)
+    assert (result.verdict, result.exit) == ("holds", 20)
+    assert result.data()["not_written"] == "not inductive: Safe"
+    assert not list(Path().glob("M_*"))
+
+
+def test_a_determined_variable_is_removed_and_the_meaning_is_kept(prove):
+    """Random lemmas are compared with their copies over a range, which keep all variables."""
+    module = r"""CONSTANT Nil VARIABLES ids, row, last Safe == TRUE
+        Init == ids \in SUBSET {0, 1, 3} /\ row \in {<<>>, <<1, 2>>} /\ last \in {Nil, 1, 2}
+        Next == \E n \in ids : ids' = {n + 1} /\ row' = Append(row, n) /\ last' = n"""
+    prove(module, "CONSTANT Nil = Nil", audit=False)
+    request = open_request(TlaOptions("M.tla"), (), ProveArguments("M.tla", unbounded=True))
+    bridge = translate(request).bridge
+    ids, row, last = re.findall(r"var (\w+)", bridge.translation.text)
+    equations = ["j + 1 == i", "i == j - 2", "i + 1 == j", f"{last} == j"]
+    equations.append(f"(i in indices({row}) and {row}[i] == j)")
+    tests = [f"j in {ids}", "j > i", "j != 1", f"(j in indices({row}) and {row}[j] > i)"]
+    shapes = [
+        "forall i, j: int. {0} and {1} and {2} implies {3}",
+        "forall j, i: int. {2} and {1} and {0} implies {3} or i > 2",
+        "forall i, j: int. {0} and {2} implies not ({1})",
+        "exists i, j: int. {2} and {0} and {1}",
+    ]
+    evaluator = request.opened.evaluator
+    states = list(evaluator.initial_states())
+    random = Random(0)
+    for shape, equation in product(shapes, equations):
+        lemma = "lemma L: " + shape.format(f"i in {ids}", equation, *random.sample(tests, 2))
+        texts = [print_lemma(bridge, lemma.replace(": int", x)) for x in (": int", " in (-2..6)")]
+        assert "Int" not in texts[0]
+        short, listed = map(request.opened.parse, texts)
+        assert all(evaluator.holds(short, x) == evaluator.holds(listed, x) for x in states), texts

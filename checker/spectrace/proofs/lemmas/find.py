@@ -15,7 +15,7 @@ from dataclasses import dataclass, field, replace
 from itertools import chain, count
 from operator import attrgetter
 
-from spectrace.core.interface.errors import STOPS, recording_bugs
+from spectrace.core.interface.errors import STOPS
 from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
     Progress,
@@ -31,7 +31,7 @@ from spectrace.proofs.lemmas.atoms import Atom, load_with_lines
 from spectrace.proofs.lemmas.backward import Inexpressible, Statistics, Swamped
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.flow import without_unused
-from spectrace.proofs.lemmas.gaps import GENERAL_GAP, describe_gaps, find_suspects
+from spectrace.proofs.lemmas.gaps import GENERAL_GAP, describe_gaps
 from spectrace.proofs.lemmas.instances import find_int_range
 from spectrace.proofs.lemmas.integers import without_stand_in
 from spectrace.proofs.lemmas.patterns import (
@@ -46,11 +46,16 @@ from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.lemmas.vocabulary import Vocabulary
 from spectrace.proofs.lemmas.writing import write_clause
 from spectrace.proofs.proof import Proof, Settings
-from spectrace.proofs.reachability import examine_counterexample, search_counterexample
+from spectrace.proofs.reachability import (
+    describe_counterexample,
+    examine_counterexample,
+    search_counterexample,
+)
 from spectrace.proofs.sizes import format_sizes, open_sizes
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.proofs.smt.plan import Answered, Query
+from spectrace.proofs.suspects import add_suspects
 
 SECONDS = 120.0  # for everything, by default
 FIRST_PROOF_SHARE = 0.4  # of the time, at most, for a proof without new lemmas
@@ -158,8 +163,18 @@ def prove_with_search(
 
     if search.failure == INTERRUPTED:
         end = min(end, perf_counter() + INTERRUPTED_SECONDS)
-    proof = finder.explain_failure(end)
-    if proof is None:
+    is_explainable = first.is_encoded and search.failure != INTERRUPTED
+    if is_explainable and search.is_out_of_time and isinstance(first, UnboundedAttempt):
+        # The rest of the time may not suffice to encode the spec again with the lemmas.
+        first.secure_counterexample(end)
+    has_state = is_explainable and bool(first.proof.confirmed)
+    proof = None
+    if search.lemmas or not (has_state and search.is_out_of_time):
+        proof = finder.explain_failure(end)
+    is_silent = proof and proof.verdict is Verdict.UNKNOWN and not proof.is_inductive_as_configured
+    if proof is None or (has_state and is_silent and not proof.interrupted):
+        if has_state:
+            first.proof.stopped = False  # its other queries are not worth the time
         search.are_assumed = False
         if search.failure == INTERRUPTED and first.is_encoded:
             first.proof.interrupted = True
@@ -175,10 +190,8 @@ def prove_with_search(
     else:
         search.are_proved = search.are_assumed and _are_proved(proof, finder.names)
         search.open = [_describe_obligation(proof, x.query) for x in proof.status("refuted")]
-        if proof.cti is not None and proof.cti_report:
-            errors = proof.cti_report.result.internal_errors
-            with recording_bugs(errors, "hint"), suppress(*STOPS), enforce_deadline(end):
-                search.suspects = find_suspects(proof.cti_instance, proof.cti.trace.initial, end)
+        add_suspects(proof)
+        search.suspects = proof.suspects
         search.gaps = describe_gaps(instance.model, search.suspects, unbounded)
         if search.failure in (INEXPRESSIBLE, OVERFITTED, SWAMPED) and not search.gaps:
             search.gaps = [GENERAL_GAP]
@@ -460,6 +473,8 @@ class Finder:
     def _prove(self, settings: Settings) -> Proof:
         """Proves the spec with the lemmas, up to the first failure."""
         attempt = _attempt(self._instance_with_lemmas(), settings, self.unbounded)
+        if isinstance(attempt, UnboundedAttempt):
+            attempt.refutes_early = False
         if not _ask_until_unproved(attempt):
             raise TimeLimitExceeded
         if attempt.proof.interrupted:
@@ -485,6 +500,8 @@ class Finder:
         except KeyboardInterrupt:
             self.result.failure = INTERRUPTED
             return None
+        if isinstance(attempt, UnboundedAttempt):
+            attempt.secure_counterexample(end)
         if attempt.proof.status("refuted"):
             attempt.proof.stopped = False  # the rest of the time is for the counterexample
         if self.result.failure == SWAMPED and isinstance(attempt, UnboundedAttempt):
@@ -507,11 +524,8 @@ class Finder:
             return
         found = self.search.find_obstacle(self.names.values(), end)
         if found and (self.unbounded or found[0] is self.instance):
-            shown = replace(
-                proof, small_instance=found[0] if self.unbounded else None, cti=found[1]
-            )
-            examine_counterexample(shown)
-            vars(proof).update(vars(shown))
+            describe_counterexample(proof, *found)
+            examine_counterexample(proof)
 
     # lemmas
 

@@ -1,16 +1,11 @@
-"""What a failed search could not express, and which variables the missing lemma is about."""
+"""What a failed search could not express."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
-from itertools import combinations
-
-import numpy as np
 
 from spectrace.core.interface.spec import (
-    Instance,
     Model,
-    State,
     free_names,
     ir,
     reads,
@@ -19,38 +14,14 @@ from spectrace.core.interface.spec import (
     walk_with_definitions,
 )
 from spectrace.proofs.lemmas.elements import is_wide
-from spectrace.proofs.lemmas.instances import SmallInstance
 from spectrace.proofs.lemmas.quantities import list_increments
-from spectrace.proofs.lemmas.queries import InstanceQueries
-from spectrace.proofs.lemmas.search import LANGUAGES, MAX_STATES
+from spectrace.proofs.lemmas.search import LANGUAGES
 from spectrace.proofs.lemmas.vocabulary import Vocabulary
-from spectrace.proofs.smt.induction import Induction
 
-MAX_SUSPECTS = 3
 GENERAL_GAP = (
     f"a lemma with more than {LANGUAGES[-1].literals} conditions, with nested quantifiers, "
     "or about earlier states"
 )
-
-
-def find_suspects(instance: Instance, state: State, end: float) -> list[str]:
-    """The fewest variables or messages whose values in a state no sampled state has together."""
-    small = SmallInstance(Induction(instance, deadlock=False), {}, end)
-    initial = InstanceQueries(small).sample_initial_states()
-    if not len(initial):
-        return []
-    samples = small.walker.sample(initial, MAX_STATES).states
-    is_same = samples == small.to_bits(state)
-    agrees = {name: is_same[:, span].all(axis=1) for name, span in small.template.pre.spans.items()}
-
-    names = {name: [name] for name in instance.model.vars if name in agrees}
-    for message, declaration in instance.messages.items():
-        names.setdefault(declaration.var, []).append(message)
-    for count in range(1, MAX_SUSPECTS + 1):
-        for chosen in combinations(names, count):
-            if not np.all([agrees[name] for name in chosen], axis=0).any():
-                return [name for var in chosen for name in names[var]]
-    return []
 
 
 def describe_gaps(model: Model, suspects: Collection[str], unbounded: bool) -> list[str]:

@@ -40,11 +40,6 @@ def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
     if len(search.open) > MAX_OPEN:
         lines.append(Text(f"  open: {len(search.open) - MAX_OPEN} more, marked in the table above"))
     lines += [Text(f"  cannot express: {gap}") for gap in search.gaps[:MAX_GAPS]]
-    if search.suspects:
-        names = ", ".join(f"`{name}`" for name in search.suspects)
-        lines.append(
-            Text(f"  look at {names}: there the first state above differs from every sampled one")
-        )
     if search.is_out_of_time:
         lines.append(Text(f"  {MORE_TIME}"))
     elif search.open:

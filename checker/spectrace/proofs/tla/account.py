@@ -104,8 +104,21 @@ def list_audit_gaps(
         yield NotChecked(Unchecked.AUDIT, "audit", reason, remedy)
     if not audit.states:
         return
-    fired = {name: 1 for name in audit.actions if encoded is None or name in encoded}
-    result = Result(Verdict.UNKNOWN, fired=fired)
+    reached = {name for name in audit.actions if encoded is None or name in encoded}
+    yield from _list_other_actions(opened, reached, shared.NOT_AUDITED, shared.RAISE_AUDIT)
+
+
+def list_unexercised(opened: OpenModel, enabled: set[str]) -> Iterator[NotChecked]:
+    """The actions that TLC may never take from the starting states that were written for it."""
+    reason = "not known to be enabled in a starting state of the configurations for TLC"
+    remedy = "configure constants with which it is enabled sooner"
+    return _list_other_actions(opened, enabled, reason, remedy)
+
+
+def _list_other_actions(
+    opened: OpenModel, taken: set[str], reason: str, remedy: str
+) -> Iterator[NotChecked]:
+    """An entry for each action that is not taken. One that a constant switches off says so."""
+    result = Result(Verdict.UNKNOWN, fired=dict.fromkeys(taken, 1))
     for entry in list_untaken(opened.model, opened.evaluator, result, walked=True):
-        unreached = replace(entry, reason=shared.NOT_AUDITED, remedy=shared.RAISE_AUDIT)
-        yield entry if entry.intended else unreached
+        yield entry if entry.intended else replace(entry, reason=reason, remedy=remedy)

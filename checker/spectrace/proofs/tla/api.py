@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import partial
 
 from spectrace.core.interface.errors import (
     BindError,
@@ -16,19 +17,32 @@ from spectrace.core.interface.errors import (
 )
 from spectrace.core.interface.loading import OpenModel, TlaOptions
 from spectrace.core.interface.reports import NotChecked
-from spectrace.core.interface.runtime import Meter, Progress, WorkLimitExceeded
-from spectrace.core.interface.search import Budget, Result, Verdict
-from spectrace.core.interface.spec import bind
-from spectrace.core.interface.tla import EvaluationError, Inspector, LoadedSpec, TlaReport, silence
+from spectrace.core.interface.runtime import Meter, Progress, WorkLimitExceeded, perf_counter
+from spectrace.core.interface.search import Budget, Result, Trace, Verdict
+from spectrace.core.interface.spec import Instance, bind
+from spectrace.core.interface.tla import (
+    EvaluationError,
+    Inspector,
+    LoadedSpec,
+    Model,
+    Term,
+    TlaReport,
+    silence,
+)
 from spectrace.proofs.account import describe_ignored, list_audit_gaps
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.export import Wording, build_proof_files, confirm_proof
-from spectrace.proofs.induction import FIRST_TIMEOUT, encoding_in_time
+from spectrace.proofs.induction import FIRST_TIMEOUT, encoding_in_time, run_stage
+from spectrace.proofs.lemmas.find import SECONDS as SEARCH_SECONDS
 from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.options import ProveArguments
 from spectrace.proofs.proof import Proof, Settings
+from spectrace.proofs.reachability import examine_counterexample
+from spectrace.proofs.refutation import CtiSearch
 from spectrace.proofs.result import Bounded, Inductive
+from spectrace.proofs.smt.cti import Cti
 from spectrace.proofs.smt.plan import FAULT, START
+from spectrace.proofs.suspects import add_suspects
 from spectrace.proofs.tla import account, lemma_module
 from spectrace.proofs.tla.assumptions import (
     Guess,
@@ -38,7 +52,16 @@ from spectrace.proofs.tla.assumptions import (
 )
 from spectrace.proofs.tla.audit import RealFailure, TranslationAudit, audit_translation
 from spectrace.proofs.tla.constants import Constants, list_atoms, list_claims, list_left_out
-from spectrace.proofs.tla.instances import SEARCH_UNITS, Bridge, TlaInstance, confirm, search_sizes
+from spectrace.proofs.tla.instances import (
+    DEPENDS_ON_TOP,
+    SEARCH_UNITS,
+    Bridge,
+    Counterexample,
+    TlaInstance,
+    Unconfirmed,
+    confirm,
+    search_sizes,
+)
 from spectrace.proofs.tla.printing import Unprintable, print_lemma
 from spectrace.proofs.tla.result import TlaProof, make_report
 from spectrace.proofs.tla.theorem import quote, state_theorem
@@ -48,9 +71,10 @@ from spectrace.proofs.tla.translation.forms import Untranslatable
 from spectrace.proofs.tla.translation.spec import Translation
 from spectrace.proofs.tla.witnesses import Witnesses
 
-Prover = Callable[[ProveArguments, Callable[[Progress], None] | None], object]
+Prover = Callable[..., object]  # `prove_and_audit`, with a default for its budget
 PROVER_SHARE = 0.85  # of a time limit; the rest is for the audit, or for a search at other sizes
 NOT_CONFIRMED = "the TLA+ evaluator does not confirm the prover's counterexample"
+OVER_INFINITE_SET = re.compile(r"\\[AE] \w+ \\in \(?(SUBSET )?(Int\b|Seq\()")
 
 
 @dataclass
@@ -164,6 +188,7 @@ class Attempt:
             request.opened.model, request.opened.evaluator, Result(Verdict.UNKNOWN)
         )
         result = TlaProof(configured, self.theorem, translated, restore)
+        result.limits_numbers = TOP in self.translation.sizes
         result.warnings = [*options.warnings, *request.opened.model.warnings]
         result.lemma_file = str(lemma_module.find_path(request.module)) if request.lemmas else None
         result.omissions = account.list_omissions(request.opened, self.bridge, self.theorem)
@@ -172,6 +197,7 @@ class Attempt:
             entry = account.describe_named_set(name)
             result.omissions.append(entry)
             result.warnings.append(entry.warning)
+        self._print_lemmas(result)
         self._replay(result)
         return result
 
@@ -190,15 +216,63 @@ class Attempt:
         if report.result.trace is None:
             return
         is_from_start = translated.verdict is not Verdict.NOT_INDUCTIVE
-        confirmed = confirm(self.bridge, report.instance, report.result.trace.states, is_from_start)
-        if confirmed and is_from_start:
-            result.counterexample = make_report(confirmed)
-        elif confirmed:
-            result.cti = make_report(confirmed)
-        else:
-            result.doubt = self._explain_doubt(report.result, is_from_start)
+        result.cti = None
+        try:
+            if is_from_start:
+                confirmed = confirm(self.bridge, report.instance, report.result.trace.states, True)
+                result.counterexample = make_report(confirmed)
+            else:
+                confirmed = self._confirm_step(result, report.instance, report.result.trace)
+                result.cti = make_report(confirmed)
+            result.doubt = ""
+        except Unconfirmed as reason:
+            result.doubt = self._explain_doubt(report.result, is_from_start, str(reason))
 
-    def _explain_doubt(self, failure: Result, is_from_start: bool) -> str:
+    def _confirm_step(self, result: TlaProof, instance: Instance, trace: Trace) -> Counterexample:
+        """Replays a counterexample to induction. Raises Unconfirmed.
+
+        Found lemmas are among its hypotheses, and one of them may be what the step breaks."""
+
+        def load_with_lemmas(terms: Mapping[str, Term]) -> Model:
+            found = result.found_lemmas
+            module = self.constants.load(terms)
+            module = module.extend(lemma_module.list_imports(module, found.values()))
+            model = self.constants.select_claims(module, self.constants.invariants)
+            lemmas = [replace(module.predicate(text), name=name) for name, text in found.items()]
+            return replace(model, invariants=(*model.invariants, *lemmas))
+
+        if result.lemma_search and result.found_lemmas:
+            with suppress(Unconfirmed):
+                return confirm(self.bridge, instance, trace.states, False, load_with_lemmas)
+            result.lemma_search.are_assumed = False
+        return confirm(self.bridge, instance, trace.states, False)
+
+    def retry_as_configured(self, result: TlaProof, proof: Proof) -> None:
+        """Replaces a counterexample that the evaluator rejects by one at the configured size.
+
+        Unlike small constants, the configured ones satisfy even an ASSUME without a translation."""
+
+        def accepts(instance: Instance, cti: Cti) -> bool:
+            with suppress(Unconfirmed):
+                return bool(self._confirm_step(result, instance, cti.trace))
+            return False
+
+        rejected = proof.cti
+        proof.settings = replace(proof.settings, end=self.request.options.end)
+        run_stage(proof, "explain", partial(CtiSearch(proof, [], accepts).ask_configured, 1 / 2))
+        if proof.cti is not rejected:
+            proof.counterexample = None
+            proof.settle()
+            self._replay(result)
+            add_suspects(proof)
+            run_stage(proof, "explain", partial(examine_counterexample, proof))
+            if proof.counterexample:
+                self._replay(result)
+
+    def _explain_doubt(self, failure: Result, is_from_start: bool, reason: str) -> str:
+        text = NOT_CONFIRMED if is_from_start else f"{NOT_CONFIRMED} to induction"
+        if reason:
+            return f"{text}, {reason}"
         translation = self.translation
         if failure.verdict is Verdict.SPEC_FAULT:
             line = (failure.place or "").rpartition(":")[2]
@@ -209,7 +283,8 @@ class Attempt:
                 "the prover evaluates quantifiers completely, "
                 "and a CHOOSE in a property must be unique"
             )
-        text = NOT_CONFIRMED if is_from_start else f"{NOT_CONFIRMED} to induction"
+        if re.fullmatch(r"Found\d+", failure.property or ""):
+            return "the lemmas that were found so far are not inductive"
         if translation.bags:
             return f"{text}, in which an element of {translation.bags[0]} may have further copies"
         for choose in (*translation.loosened, *translation.frozen):
@@ -217,12 +292,7 @@ class Attempt:
                 return (
                     f"{text}, in which the CHOOSE at {choose.location.place} may take any candidate"
                 )
-        if TOP in translation.sizes:
-            return (
-                f"{text}, which may violate an ASSUME, or depend on where the numbers end; "
-                "give an `\\E` over `Nat` in a property a range, such as `0..x`"
-            )
-        return f"{text}, which may violate an ASSUME"
+        return f"{text}, {DEPENDS_ON_TOP}" if TOP in translation.sizes else text
 
     def complete(self, result: TlaProof, budget: Budget | None) -> None:
         """Checks what a verdict `holds` of the prover leaves open. Raises AuditError."""
@@ -302,13 +372,11 @@ class Attempt:
                 self.weakest = attempt.proof
         return needed
 
-    def print_lemmas(self, result: TlaProof) -> None:
-        search = (
-            result.translated.lemma_search if isinstance(result.translated, Inductive) else None
-        )
+    def _print_lemmas(self, result: TlaProof) -> None:
+        search = result.lemma_search
         module = self.request.module
         formulas = []
-        for lemma in search.lemmas if search and not result.counterexample else ():
+        for lemma in search.lemmas if search else ():
             try:
                 formula = print_lemma(self.bridge, lemma)
                 imports = lemma_module.list_imports(module, [formula])
@@ -326,13 +394,46 @@ class Attempt:
                 f"a lemma is left out, as the configuration refutes it: {refuted}"
             )
         result.found_lemmas = lemma_module.name_lemmas(module, formulas)
+
+    def keep_lemmas(self, result: TlaProof, prover: Prover) -> None:
+        """With --write, stores the found lemmas. Those of a proof must prove it from their text."""
+        search = result.lemma_search
+        if result.counterexample or not (search and search.lemmas):
+            result.found_lemmas = {}
+            return
+        usable = {}
         for name, formula in result.found_lemmas.items():
-            if re.search(r"\\[AE] \w+ \\in (Int\b|Seq\()", formula):
-                result.warnings.append(
-                    f"to check or reuse {name}, give its quantifiers finite sets"
-                )
-        if formulas and search and search.are_proved and self.request.options.write:
-            result.written_to = str(lemma_module.write_lemmas(module, result.found_lemmas))
+            if OVER_INFINITE_SET.search(formula):
+                warning = f"to check or store {name}, give its quantifiers finite sets"
+                result.warnings.append(warning)
+            else:
+                usable[name] = formula
+        if not (self.request.options.write and search.are_proved):
+            return
+        if search.proof:
+            result.not_written = self._repeat_proof(result, list(usable.values()), prover)
+        if usable and not result.not_written:
+            result.found_lemmas = usable
+            result.written_to = str(lemma_module.write_lemmas(self.request.module, usable))
+
+    def _repeat_proof(self, result: TlaProof, lemmas: list[str], prover: Prover) -> str:
+        """Proves the module as a later `prove` will with these lemmas. Returns why that fails."""
+        request = self.request
+        now = perf_counter()
+        seconds = request.options.end - now if request.options.end else SEARCH_SECONDS
+        options = replace(request.options, find_lemmas=False, started=now, time_limit=seconds)
+        module = request.module.extend(lemma_module.list_imports(request.module, lemmas))
+        repeated = replace(request, module=module, lemmas=request.lemmas + lemmas, options=options)
+        try:
+            _, again = _prove(repeated, partial(prover, budget=None))
+            if again.exit == Exit.INTERRUPTED:
+                raise KeyboardInterrupt
+        except (Untranslatable, UnsupportedError) as error:
+            return str(error)
+        except KeyboardInterrupt:
+            result.translated.mark_interrupted()
+            return "interrupted"
+        return "" if again.verdict is Verdict.HOLDS else again.lines()[1]
 
     def word_queries(self, missing: Sequence[str] = ()) -> Wording:
         """missing: what the queries assume although the module does not."""
@@ -344,7 +445,7 @@ class Attempt:
     def write_tlc_check(self, result: TlaProof) -> None:
         has_lemmas = bool(result.lemma_file or result.written_to)
         try:
-            paths = write_check(
+            paths, enabled = write_check(
                 self.bridge, self.model, self.theorem, result.found_lemmas, has_lemmas
             )
         except Unprintable:
@@ -356,6 +457,8 @@ class Attempt:
             result.warnings.append(f"the files for TLC are not written: {error.text}")
         else:
             result.tlc_files = list(map(str, paths))
+            entries = account.list_unexercised(self.request.opened, enabled)
+            result.omissions += [entry for entry in entries if entry not in result.omissions]
 
     def _find_refuted(self, formulas: Sequence[str]) -> str | None:
         """Tests the text of lemmas in the model of `check`, which has all overrides."""
@@ -435,10 +538,12 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
         attempt, result = _prove(request, prover)
     except Untranslatable as error:
         raise _refuse(request, error) from None
+    translated = result.translated
+    if result.doubt and request.options.unbounded and isinstance(translated, Inductive):
+        attempt.retry_as_configured(result, translated.proof)
     attempt.complete(result, budget)
     result.omissions += attempt.list_audit_gaps(result, budget)
-    attempt.print_lemmas(result)
-    translated = result.translated
+    attempt.keep_lemmas(result, prover)
     if isinstance(translated, Inductive) and result.verdict_exit == Exit.OK:
         if request.options.write:
             attempt.write_tlc_check(result)

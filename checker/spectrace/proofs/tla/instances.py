@@ -57,7 +57,11 @@ SEARCH_UNITS = 200_000  # of work, for a search that confirms what cannot be rep
 SIZES_SECONDS = 15.0  # at most, for the searches at other sizes
 SIZES_STATES = 100_000  # in each of them
 FEW_SIZES = 4
-WITHOUT_ARITHMETIC = ("", "..", "Nat", "Int", *forms.COMPARISONS)
+WITHOUT_ARITHMETIC = ("", "..", "Nat", "Int", "Len", "Head", "Tail", *forms.COMPARISONS)
+DEPENDS_ON_TOP = (
+    "which may depend on where the numbers end; "
+    "give a quantifier over `Nat` or `Int` a finite set, such as `0..x`"
+)
 
 
 @dataclass
@@ -127,6 +131,7 @@ class TlaInstance:
     ) -> None:
         constants = bridge.constants
         self.symbols = symbols
+        self.load = load
         self.forget_counts = bridge.translation.forget_counts
         quoting = Evaluator(constants.module.model)
         self._terms = {forms.symbol(x): quote_value(v, quoting, None) for x, v in symbols.items()}
@@ -175,11 +180,14 @@ class TlaInstance:
         return False
 
     def replay(self, states: Sequence[State], is_from_start: bool = True) -> Failure | None:
-        """The first failure along some states, as far as they are a behaviour."""
+        """The first failure along some states, as far as they are a behaviour.
+
+        The first state must be initial, or for a step of the induction satisfy all invariants."""
         assert self.model.init
         behaviour = Behaviour(states[0])
+        hypotheses = [self.model.init] if is_from_start else [x.term for x in self.model.invariants]
         with suppress(EvaluationError):
-            if is_from_start and not self.evaluator.holds(self.model.init, states[0]):
+            if not all(self.evaluator.holds(term, states[0]) for term in hypotheses):
                 return None
             for state in states[1:]:
                 if failure := self._check(behaviour):
@@ -228,26 +236,36 @@ class Counterexample:
     failure: Failure
 
 
+class Unconfirmed(Exception):
+    """The TLA+ evaluator rejects a trace. Its text, if any, continues "the counterexample, …"."""
+
+
 def confirm(
-    bridge: Bridge, instance: Instance, trace: Sequence[TypedState], is_from_start: bool
-) -> Counterexample | None:
+    bridge: Bridge,
+    instance: Instance,
+    trace: Sequence[TypedState],
+    is_from_start: bool,
+    load: Loader | None = None,
+) -> Counterexample:
     """Replays a trace of the prover, with constants that must satisfy every ASSUME.
 
     A trace from the start may depend on a CHOOSE that TLC makes otherwise, or end in an error that
-    TLA+ does not have. Then another one is searched for."""
+    TLA+ does not have. Then another one is searched for. Raises Unconfirmed."""
     decoder = Decoder(bridge, instance)
     symbols = decoder.read_symbols(trace[0] if trace else None)
     if TOP in symbols and is_from_start:  # it must not depend on where the numbers end
         symbols[TOP] = 2 * symbols[TOP] + 2
-    tla = TlaInstance(bridge, symbols)
+    tla = TlaInstance(bridge, symbols, load)
     if not tla.satisfies_assumptions():
-        return None
+        raise Unconfirmed("whose constants are not known to satisfy every ASSUME")
     failure = tla.replay(list(map(decoder.state, trace)), is_from_start) if trace else None
     if failure is None and is_from_start:
         failure = tla.search()
-    if failure and is_from_start and TOP in symbols and _may_depend_on_top(bridge, tla, failure):
-        return None
-    return Counterexample(tla, failure) if failure else None
+    if failure is None:
+        raise Unconfirmed
+    if TOP in symbols and _may_depend_on_top(bridge, tla, failure, is_from_start):
+        raise Unconfirmed(DEPENDS_ON_TOP)
+    return Counterexample(tla, failure)
 
 
 def search_sizes(
@@ -268,42 +286,54 @@ def search_sizes(
             vary_sizes(given), None if is_thorough else len(given.sizes) + FEW_SIZES
         ):
             starts = islice(initial_states(instance), bool(bridge.translation.problem.frozen))
-            if found := confirm(bridge, instance, list(starts), True):
-                return found
+            with suppress(Unconfirmed):
+                return confirm(bridge, instance, list(starts), True)
         for instance in vary_sizes(given) if is_thorough else ():
             report = search_counterexample(instance, settings)
             trace = report.result.trace if report else None
-            if trace is not None and (found := confirm(bridge, instance, trace.states, True)):
-                return found
+            if trace is not None:
+                with suppress(Unconfirmed):
+                    return confirm(bridge, instance, trace.states, True)
     return None
 
 
-def _may_depend_on_top(bridge: Bridge, tla: TlaInstance, failure: Failure) -> bool:
+def _may_depend_on_top(
+    bridge: Bridge, tla: TlaInstance, failure: Failure, is_from_start: bool
+) -> bool:
     """`\\E n \\in Nat : x = 2 * n` is false of a large x only because the numbers end.
 
-    But a formula that only compares numbers cannot tell those apart that are far above all its
-    values. So it is replayed with some of them."""
+    But a formula that only compares numbers, also with fixed offsets, cannot tell those apart that
+    are far above all its values. So it is replayed with some of them."""
     model = tla.unlimited
     assert model.init
     assert failure.behaviour
     name = failure.formula and failure.formula.name
     claims = [x for x in (*model.invariants, *model.action_properties) if x.name == name]
-    facts = [model.init, *(x.term for x in model.actions), *(x.term for x in model.assumptions)]
+    hypotheses = [model.init] if is_from_start else [x.term for x in model.invariants]
+    taken = {step.action for step in failure.behaviour.steps}
+    actions = [x.term for x in model.actions if x.name in taken or not claims]
+    facts = [clause for term in hypotheses for clause in forms.split_clauses(term)]
+    facts += [*actions, *(x.term for x in model.assumptions)]
     states = failure.behaviour.states
     top = 0
     with suppress(WorkLimitExceeded), Meter(SEARCH_UNITS).running():
         for term, truth in [*((x, True) for x in facts), *((x.term, False) for x in claims)]:
-            for quantifier in (x for x in list_quantifiers(term, truth) if x.is_universal):
+            for quantifier in list_quantifiers(term, truth):
+                if quantifier.alternates:
+                    return True
+                if not quantifier.is_universal:
+                    continue
                 constants = _list_constants(tla.evaluator, term)
-                if quantifier.alternates or None in constants:
+                if None in constants:
                     return True
                 names = sum(part.kind is Kind.BOUND for part in walk([quantifier.term]))
                 greatest = max(map(_find_magnitude, chain(constants, *states)))
-                top = max(top, 2 * greatest + names)
+                offsets = sum(map(_read_offset, walk([term])))
+                top = max(top, 2 * (greatest + offsets) + names)
         if top <= tla.symbols[TOP]:
             return False
-        wider = TlaInstance(bridge, {**tla.symbols, TOP: top})
-        again = wider.replay(states) if wider.satisfies_assumptions() else None
+        wider = TlaInstance(bridge, {**tla.symbols, TOP: top}, tla.load)
+        again = wider.replay(states, is_from_start) if wider.satisfies_assumptions() else None
         return again is None or (again.formula and again.formula.name) != name
     return True
 
@@ -313,9 +343,16 @@ def _list_constants(evaluator: Evaluator, term: Term) -> list[Value]:
     if not term.free and term.kind is not Kind.LAMBDA and not list_quantifiers(term, True):
         with suppress(EvaluationError):
             return [expand(evaluator.evaluate(term))]
-    if term.kind is Kind.CALL or forms.operator(term) not in WITHOUT_ARITHMETIC:
+    is_simple = forms.operator(term) in WITHOUT_ARITHMETIC or _read_offset(term)
+    if term.kind is Kind.CALL or not is_simple:
         return [None]
     return [value for part in term.operands for value in _list_constants(evaluator, part)]
+
+
+def _read_offset(term: Term) -> int:
+    """The 2 of `x + 2` or `x - 2`, and 0 for any other term."""
+    has_offset = forms.operator(term) in ("+", "-") and term.operands[1].kind is Kind.NUMBER
+    return abs(term.operands[1].data) if has_offset else 0
 
 
 def _find_magnitude(value: Value) -> int:

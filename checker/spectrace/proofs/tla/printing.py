@@ -6,13 +6,20 @@ The proof does not depend on this: a lemma that is used again is translated and 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, fields, replace
+from copy import copy
+from dataclasses import dataclass, replace
 from itertools import chain, count
 
 from spectrace.core.interface.files import Source
 from spectrace.core.interface.spec import parse_expression
 from spectrace.core.interface.spec import syntax as s
 from spectrace.core.interface.tla import ModelValue, Term, Value, show
+from spectrace.proofs.tla.equations import (
+    list_conditions,
+    list_names,
+    range_over_items,
+    remove_determined,
+)
 from spectrace.proofs.tla.instances import Bridge
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.bounds import GREATEST, TOP
@@ -351,6 +358,8 @@ class _Printer:
         pairs = [(name.name, binder) for binder in e.binders for name in binder.names]
         types = {name: self._print_domain(x.type) for name, x in pairs if not x.domain}
         infinite = [name for name, domain in types.items() if not t.is_finite(domain.type)]
+        if infinite and (simpler := self._simplify(e, infinite, types)):
+            return self.print(simpler)
         text = ""
         for name, binder in sorted(pairs, key=lambda x: (x[0] not in types, x[0] in infinite)):
             domain = self._print_elements(binder.domain) if binder.domain else types[name]
@@ -368,6 +377,22 @@ class _Printer:
         body = self.print(e.body)
         self.bound = outer
         return Printed(f"{text} : {body.text}", BOOL, sign)
+
+    def _simplify(
+        self, e: s.Quantified, infinite: list[str], types: dict[str, Printed]
+    ) -> s.Expr | None:
+        """The quantifier without one of its infinite variables, if something determines one."""
+        inner = copy(self)  # it only finds types, and must not use up names
+        inner.taken, inner.bound = set(self.taken), dict(self.bound)
+        for x in e.binders:
+            for name in (ident.name for ident in x.names):
+                inner._bind(name, inner._print_elements(x.domain) if x.domain else types[name])
+
+        def type_of(part: s.Expr) -> Type:
+            return inner.print(part).type
+
+        simpler = remove_determined(e, infinite, type_of)
+        return simpler or range_over_items(e, infinite, type_of, self.meanings)
 
     def _print_domain(self, type: s.TypeExpr | None) -> Printed:
         def read(part: s.TypeExpr) -> Type:
@@ -388,15 +413,11 @@ class _Printer:
 
     def _find_sources(self, name: str, e: s.Expr, truth: bool) -> Iterator[Printed]:
         """Finite sets that have each value for which a formula has this truth. TLC needs one."""
-        if not isinstance(e, s.Binary):
-            return
-        if e.op in (("and",) if truth else ("or", "implies")):
-            yield from self._find_sources(name, e.left, truth or e.op == "implies")
-            yield from self._find_sources(name, e.right, truth)
-        elif e.op == ("in" if truth else "not in") and all(
-            x in self.bound or x in self.meanings for x in _list_names(e.right)
-        ):
-            yield from self._project(name, e.left, self._print_elements(e.right))
+        for test in list_conditions(e, truth):
+            if not (isinstance(test, s.Binary) and test.op == "in"):
+                continue
+            if all(x in self.bound or x in self.meanings for x in list_names(test.right)):
+                yield from self._project(name, test.left, self._print_elements(test.right))
 
     def _project(self, name: str, pattern: s.Expr, items: Printed) -> Iterator[Printed]:
         """The parts of some items that are where a pattern such as `Vote(a, (b, n))` has a name."""
@@ -415,7 +436,7 @@ class _Printer:
                 if len(cases) > 1:
                     items = _infix("\\cap", items, self._print_type(kind.type))
         for part, selector, type in parts:
-            if name in _list_names(part):
+            if name in list_names(part):
                 item = self._new_name("m")
                 text = f"{{{item}{selector} : {item} \\in {items.text}}}"
                 yield from self._project(name, part, Printed(text, t.set_of(type)))
@@ -487,13 +508,3 @@ def _compare_partial(left: Printed, right: Printed) -> Printed:
         return _negate(tests[0])
     same = _infix("/\\", *tests, _infix("=", left, right))
     return _infix("=>", _infix("\\/", *tests), same) if tests[1:] else same
-
-
-def _list_names(node: object) -> Iterator[str]:
-    if isinstance(node, s.Name):
-        yield node.name
-    elif isinstance(node, list):
-        yield from chain.from_iterable(map(_list_names, node))
-    elif isinstance(node, s.Expr):
-        for field in fields(node):
-            yield from _list_names(getattr(node, field.name))

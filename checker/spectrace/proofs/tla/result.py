@@ -26,6 +26,7 @@ from spectrace.core.interface.reports import (
 from spectrace.core.interface.search import Result, Trace, Verdict
 from spectrace.core.interface.tla import ShownBehaviour, TlaReport
 from spectrace.proofs import report as typed_report
+from spectrace.proofs.lemmas.find import FoundLemmas
 from spectrace.proofs.lemmas.report import NOT_PROVED
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.tla.audit import TranslationAudit
@@ -37,7 +38,7 @@ CTI_HEADING = "a state in which all lemmas and invariants hold"
 SHARED_KEYS = (
     *("method", "k", "jobs", "timeout", "interrupted", "seconds", "depth", "exhaustive"),
     *("stopped_by", "queries", "open", "suspects", "cannot_express", "not_found", "tried", "audit"),
-    "cvc5",
+    *("cvc5", "relevant", "inductive_as_configured"),
 )
 
 
@@ -89,6 +90,15 @@ class TlaProof(CommandResult):
     """What the user should know about the files and the options."""
     omissions: list[NotChecked] = field(default_factory=list)
     """`not_checked`, before the declarations of the configuration are applied."""
+    not_written: str = ""
+    """With `write`, how the proof failed when it was repeated from the text of the found lemmas."""
+    limits_numbers: bool = False
+    """Whether a range stands for `Nat` in the finite instances of the translation."""
+
+    @property
+    def lemma_search(self) -> FoundLemmas | None:
+        """The search for the lemmas of the translation, if there was one."""
+        return self.translated.lemma_search if isinstance(self.translated, Inductive) else None
 
     @property
     def not_checked(self) -> list[NotChecked]:
@@ -104,6 +114,8 @@ class TlaProof(CommandResult):
     def verdict_exit(self) -> int:
         if self.translated.exit in (Exit.BUG, Exit.INTERRUPTED):
             return self.translated.exit
+        if self.not_written:
+            return Exit.UNKNOWN
         return self.counterexample.exit if self.counterexample else VERDICTS[self.verdict]
 
     @property
@@ -180,6 +192,10 @@ class TlaProof(CommandResult):
             yield f"with the lemmas in {self.lemma_file}, which have to be proved too"
         if self.exit == Exit.INTERRUPTED:
             yield "stopped by Ctrl-C"
+        if self.verdict is Verdict.UNKNOWN and isinstance(self.translated, Inductive):
+            yield from typed_report.list_undecided_facts(self.translated.proof, self.limits_numbers)
+        if self.not_written:
+            yield f"nothing is written, as the lemmas' text gives no proof: {self.not_written}"
 
     def _list_cost(self, verbose: bool) -> Iterator[str]:
         parts = [format_seconds(self.total)]
@@ -238,9 +254,12 @@ class TlaProof(CommandResult):
             return []
         sizes = self.cti.format_sizes()
         lines = [Text(f"at {sizes}")] if sizes else []
-        lines = paragraph(lines + self.cti.shown.lines(CTI_HEADING)) + self.cti.why()
+        trace = self.cti.shown.lines(CTI_HEADING)
+        lines += typed_report.mark_variables(trace, self._shared["relevant"])
+        lines = paragraph(lines) + self.cti.why()
         if reachability := self.translated.proof.reachability:
             lines += paragraph([Text(typed_report.format_reachability(reachability), text.BOLD)])
+        lines += typed_report.format_suspects(self.translated.proof, self.restore_names)
         hint = "hint: define an invariant that excludes it, and name that with --invariant"
         return [
             *lines,
@@ -251,16 +270,16 @@ class TlaProof(CommandResult):
         lines = []
         if failure := self._shared.get("not_found"):
             lines += paragraph([Text.assemble(("no proof found", text.BOLD), f": {failure}")])
-            if suspects := self._shared["suspects"]:
-                lines.append(Text(f"  a missing lemma is probably about {', '.join(suspects)}"))
         if self.found_lemmas:
             found = f"{format_count(len(self.found_lemmas), 'lemma')} found"
             advice = f"added to {self.written_to}" if self.written_to else "--write keeps them"
-            search = (
-                self.translated.lemma_search if isinstance(self.translated, Inductive) else None
-            )
+            search = self.lemma_search
             if search and not search.are_proved:
                 advice = NOT_PROVED
+            if self.not_written:
+                advice = "they are not stored"
+            if search and self.cti and not search.are_assumed:
+                advice += "; the state above need not satisfy them"
             lines += paragraph([Text(f"{found}{' so far' * bool(failure)}; {advice}:", text.BOLD)])
             lines += paragraph(list(map(Text, self._list_definitions())))
         return lines
@@ -307,6 +326,7 @@ class TlaProof(CommandResult):
             "partial_lemmas": self._list_definitions() if is_partial else [],
             "lemma_file": self.lemma_file,
             "written_to": self.written_to,
+            "not_written": self.not_written,
             "tlc_files": self.tlc_files,
             "translation_audit": self.translation_audit and asdict(self.translation_audit),
             "warnings": self.warnings,

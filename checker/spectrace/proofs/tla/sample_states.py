@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from itertools import islice
 from math import prod
@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
 from spectrace.core.interface.tla import EvaluationError, Kind, State, Term, show, walk
-from spectrace.proofs.tla.instances import SEARCH_UNITS, Bridge, TlaInstance
+from spectrace.proofs.tla.instances import SEARCH_UNITS, UNITS_PER_STEP, Bridge, TlaInstance
 from spectrace.proofs.tla.printing import print_type
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.bags import find_count_fact
@@ -79,21 +79,36 @@ def _has_partial_function(type: Type) -> bool:
     return ABSENT in type or any(map(_has_partial_function, parts))
 
 
-def visit_states(tla: TlaInstance) -> list[State]:
-    """Some reachable states, from a walk that prefers the actions that it has taken least."""
+def visit_states(tla: TlaInstance, known: Collection[str]) -> tuple[list[State], set[str]]:
+    """Some reachable states, and the actions that they enable.
+
+    They come from a walk that prefers the actions that it has taken least. After its first states,
+    it keeps only those that enable a new action, such as one that flushes a full buffer.
+    known: the actions that need no such state."""
     states: list[State] = []
-    steps: list[tuple[str, State]] = []
+    enabled: set[str] = set()
+    wanted = {action.name for action in tla.model.actions}.difference(known)
     taken: Counter[str] = Counter()
-    with suppress(EvaluationError, WorkLimitExceeded), Meter(SEARCH_UNITS).running():
-        states += islice(tla.evaluator.initial_states(), 1)
-        for state in islice(states, MAX_VISITED):
-            if tla.inspector.allows_state(state, 1):
-                steps[:0] = [(str(x.action), x.state) for x in tla.inspector.list_steps(state, 1)]
-            if steps := [step for step in steps if step[1] not in states]:
-                action, successor = min(steps, key=lambda step: taken[step[0]])
-                taken[action] += 1
-                states.append(successor)
-    return states
+    meter = Meter(SEARCH_UNITS)
+    with suppress(EvaluationError, WorkLimitExceeded), meter.running():
+        seen = dict.fromkeys(islice(tla.evaluator.initial_states(), MAX_VISITED))
+        pending = {"": list(seen)}  # the states to visit, by the action that has led to them
+        while any(pending.values()) and (len(states) < MAX_VISITED or wanted - enabled):
+            action = min(filter(pending.get, pending), key=taken.__getitem__)
+            taken[action] += 1
+            state = pending[action].pop()
+            is_allowed = tla.inspector.allows_state(state, 1)
+            steps = tla.inspector.list_steps(state, 1) if is_allowed else []
+            actions = {str(step.action) for step in steps}
+            if len(states) < MAX_VISITED or actions - enabled:
+                states.append(state)
+                enabled |= actions
+            for step in steps:
+                if step.state not in seen:
+                    seen[step.state] = None
+                    pending.setdefault(str(step.action), []).append(step.state)
+            meter.spend(UNITS_PER_STEP + len(steps))
+    return states, enabled
 
 
 class Sampler:

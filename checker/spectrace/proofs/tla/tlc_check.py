@@ -20,6 +20,7 @@ from spectrace.core.interface.tla import (
     Kind,
     Location,
     ModelValue,
+    State,
     Term,
     conjuncts,
     expand,
@@ -45,9 +46,12 @@ SOME_INTEGERS = "(-2)..12"
 
 def write_check(
     bridge: Bridge, model: Model, theorem: Theorem, found: Mapping[str, str], has_lemmas: bool
-) -> list[Path]:
-    """found: the lemmas that were just written. Raises Unprintable and UsageError."""
-    files = _CheckWriter(bridge, theorem).build(model, found, has_lemmas)
+) -> tuple[list[Path], set[str]]:
+    """Returns the files, and the actions that some starting state in them is known to enable.
+
+    found: the lemmas that were just written. Raises Unprintable and UsageError."""
+    writer = _CheckWriter(bridge, theorem)
+    files = writer.build(model, found, has_lemmas)
     first = next(iter(files))
     stale = [first.with_name(f"{first.stem}_{n}.cfg") for n in range(1, OTHER_SIZES + 1)]
     for path in (*files, *stale):
@@ -57,7 +61,7 @@ def write_check(
         path.unlink(missing_ok=True)
     for path, text in files.items():
         spec_files.write(path, text, verbatim=True)
-    return list(files)
+    return list(files), writer.enabled
 
 
 class _CheckWriter:
@@ -70,6 +74,7 @@ class _CheckWriter:
         self.taken = {*self.module.names, *self.module.model.model_values}
         self.atoms = set(self.module.model.model_values)
         self.definitions: list[str] = []
+        self.enabled: set[str] = set()
 
     def _new_name(self, stem: str) -> str:
         names = chain([stem], (f"{stem}{n}" for n in count(2)))
@@ -104,7 +109,10 @@ class _CheckWriter:
         for index, (sizes, values, tla) in enumerate(self._list_sizes(model)):
             sampler = Sampler(self.bridge, sizes, self._new_name, f"{random}!RandomSubset")
             arbitrary = self._define("Arbitrary", *_order(sampler.sample_variables(), parts))
-            near = [] if sampler.is_complete else self._define_near(sampler, tla, parts)
+            visited, enabled = visit_states(tla, self.enabled)
+            near = [] if sampler.is_complete else self._define_near(sampler, visited, parts)
+            if near or sampler.is_complete:
+                self.enabled |= enabled
             start = self._define("Start", " \\/ ".join([f"({init})", arbitrary, *near]))
             scope = "every state" if sampler.is_complete else "a sample of the states"
             lines = [MARK, f"\\* TLC takes one step from {scope} in which {invariant} holds."]
@@ -133,10 +141,10 @@ class _CheckWriter:
         return sorted(self.atoms.difference(self.module.names) & words)
 
     def _define_near(
-        self, sampler: Sampler, tla: TlaInstance, parts: Mapping[str, frozenset[Term]]
+        self, sampler: Sampler, reached: list[State], parts: Mapping[str, frozenset[Term]]
     ) -> list[str]:
         """Reachable states with one variable changed. Random ones hardly ever satisfy all parts."""
-        states = [f"<<{', '.join(map(show, state))}>>" for state in visit_states(tla)]
+        states = [f"<<{', '.join(map(show, state))}>>" for state in reached]
         can_show = ":>" in self.module.names or lemma_module.list_imports(self.module, [" :> "])
         if not (states and can_show):
             return []
@@ -169,7 +177,6 @@ class _CheckWriter:
                 claims[self._name(formula.term, formula.name)] = formula.term
         extended = self.module.extend(lemma_module.list_imports(self.module, found.values()))
         for name, text in found.items():
-            name = self._limit_integers(text) if OVER_INTEGERS.search(text) else name
             claims[name] = extended.expression(text)
         # `n <= Len(log)` must exclude a state before TLC evaluates `log[n]` in it.
         ordered = sorted(claims, key=lambda name: _count_nested_accesses(claims[name]))

@@ -6,6 +6,9 @@ formula that it makes true stays true then, and a proof for every `top` is a pro
 `\\A` may need ever larger witnesses, as in `\\A n \\in Nat : \\E m \\in Nat : m > n`.
 That is refused. In the same way, `top` limits the length of the sequences in `Seq(S)`.
 
+As a hypothesis of the induction, `\\A n \\in 0..top : n \\in used => P` would say nothing of the
+larger numbers in `used`. So these are added to the range, which makes the formula exact.
+
 Tests such as `x \\in Nat` keep their meaning. Any other use of an infinite set is refused later.
 """
 
@@ -14,7 +17,7 @@ from __future__ import annotations
 from functools import cache
 from typing import NamedTuple
 
-from spectrace.core.interface.tla import Kind, Term, number, with_operands
+from spectrace.core.interface.tla import Kind, Term, conjuncts, make, number, with_operands
 from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.forms import QUANTIFIERS, Untranslatable, operator
 
@@ -35,7 +38,12 @@ def limit_numbers(formula: Term, top: Term, target: Kind | None = None) -> Term:
     def limit_quantifier(term: Term) -> Term:
         if term.kind not in QUANTIFIERS:
             return term
-        return with_operands(term, [_limit_set(term.operands[0], top), term.operands[1]])
+        whole, body = term.operands
+        limited = _limit_set(whole, top)
+        if operator(whole) in ("Nat", "Int") and (stored := _find_guarding_set(term)):
+            members = forms.binder(Kind.FILTER, stored, lambda x: forms.is_in(x, whole))
+            limited = make(Kind.CUP, limited, members)
+        return with_operands(term, [limited, body])
 
     def limit_assignments(term: Term) -> Term:
         operands = list(term.operands)
@@ -46,6 +54,22 @@ def limit_numbers(formula: Term, top: Term, target: Kind | None = None) -> Term:
         return with_operands(term, operands)
 
     return limit_assignments(forms.rewrite(formula, limit_quantifier))
+
+
+def _find_guarding_set(quantifier: Term) -> Term | None:
+    """The variable, or part of one, that is S in `\\A n \\in Nat : n \\in S => …`."""
+    body = quantifier
+    while body.kind is Kind.FORALL:
+        body = body.operands[1]
+    premises = conjuncts(body.operands[0]) if body.kind is Kind.IMPLIES else ()
+    for position, premise in enumerate(premises):
+        if premise.kind is Kind.IN and premise.operands[0] is quantifier.data:
+            stored = premise.operands[1]
+            # `f[k]` may be defined only because of an earlier premise.
+            is_part = position == 0 and stored.kind in (Kind.APPLY, Kind.DOMAIN)
+            if (is_part or stored.kind is Kind.VARIABLE) and stored.free <= quantifier.free:
+                return stored
+    return None
 
 
 def _limit_set(collection: Term, top: Term) -> Term:

@@ -1,0 +1,154 @@
+"""Finds a counterexample to induction (CTI) for a proof for any size, in finite instances.
+
+A solver rarely finds a model of a query with quantifiers, so a missing lemma tends to leave queries
+undecided. In one instance, the same queries are propositional. The smallest instances have the CTIs
+that are easiest to read. But with six parameters there are thousands of them, and an action may
+be disabled in most. So the configured size, at which the user has seen the spec work, is asked too.
+
+Invariant: nothing here proves a query, and a CTI is stored in the proof as soon as it is found, so
+that no later time limit can lose it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from spectrace.core.interface.errors import BindError
+from spectrace.core.interface.runtime import (
+    TimeLimitExceeded,
+    enforce_deadline,
+    perf_counter,
+    seconds_left,
+)
+from spectrace.core.interface.search import capacities_of
+from spectrace.core.interface.spec import Instance, TypeMismatch, bind, types
+from spectrace.proofs.lemmas.sizes import SizeChooser
+from spectrace.proofs.proof import Proof
+from spectrace.proofs.reachability import describe_counterexample, precompile
+from spectrace.proofs.smt.cti import Cti, find_cti
+from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
+from spectrace.proofs.smt.plan import START, Query
+from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.smt.unbounded.paths import SymbolicStep
+from spectrace.proofs.smt.unbounded.small import translate_query
+from spectrace.proofs.trial_sizes import with_trial_capacities
+
+SECONDS = 30.0  # for the search at the configured size, and for that at small sizes
+QUERY_SECONDS = 5.0  # for one query, and for the rest of a search after its first CTI
+MAX_SORT_SIZE = 4  # in a small instance
+
+
+@dataclass
+class CtiSearch:
+    """Asks the unproved queries of one proof about finite instances."""
+
+    proof: Proof
+    steps: list[SymbolicStep]
+    """Those of the encoding for any size. A spec without faults needs none."""
+    accepts: Callable[[Instance, Cti], bool] = lambda *_: True
+    """Whether a CTI may be shown."""
+
+    def list_open(self) -> list[Query]:
+        """The unproved queries, the refuted ones first. START has a search of its own."""
+        answers = (*self.proof.status("refuted"), *self.proof.status("unknown"))
+        return [answer.query for answer in answers if answer.query.kind != START]
+
+    @contextmanager
+    def within(self, seconds: float, share: float) -> Iterator[None]:
+        """Ends a block quietly after some seconds, or after a share of the remaining time."""
+        self.end = perf_counter() + min(seconds, share * seconds_left(self.proof.settings.end))
+        with suppress(TimeLimitExceeded, TooLarge, BindError), enforce_deadline(self.end):
+            yield
+
+    @cached_property
+    def configured(self) -> Induction:
+        """The configured size, with few values for unbounded numbers and collections."""
+        given = self.proof.instance
+        return _encode(SizeChooser(given, True).narrow(given) if capacities_of(given) else given)
+
+    def ask_configured(self, share: float) -> None:
+        """Finds a CTI at the configured size, or notes in the proof that there is none."""
+        proof = self.proof
+        with self.within(SECONDS, share):
+            proof.is_inductive_as_configured = self.ask(self.configured, self.list_open())
+            if proof.is_inductive_as_configured and capacities_of(proof.instance):
+                # A step may need larger values, such as a full buffer.
+                precompile(proof.instance, replace(proof.settings, end=self.end))
+                measured, is_finite = with_trial_capacities(proof.instance)
+                self.ask(_encode(measured if is_finite else proof.instance), self.list_open())
+
+    def ask_small(self, seconds: float, share: float) -> bool:
+        """Finds a CTI in the smallest instance that has one, and refutes further queries.
+
+        Returns whether more time would not help."""
+        proof = self.proof
+        queries = self.list_open()
+        earlier = proof.cti
+        is_proved = True
+        with self.within(seconds, share):
+            for small in _list_small_instances(proof.instance):
+                try:
+                    is_proved &= self.ask(_encode(small), queries, proof.cti is earlier)
+                except TooLarge:
+                    is_proved = False
+                if is_proved:
+                    proof.largest_proved = small
+                if proof.cti is not earlier:
+                    queries = [query for query in queries if query not in proof.confirmed]
+                if not queries:
+                    break
+            return True
+        return False
+
+    def ask(self, induction: Induction, queries: list[Query], needs_cti: bool = True) -> bool:
+        """Whether an instance proves all these queries. Call it inside `within`.
+
+        needs_cti: store the first CTI in the proof, in place of an earlier one."""
+        proof = self.proof
+        instance = induction.instance
+        is_proved = True
+        for query in queries:
+            finite = translate_query(query, self.steps, instance) if self.steps else query
+            if finite is None:
+                continue
+            status = induction.ask(finite, min(QUERY_SECONDS, seconds_left(self.end))).status
+            is_proved &= status == "proved"
+            if status != "refuted":
+                continue
+            if needs_cti:
+                # Minimising uses all of its time, and the replay needs some too.
+                cti = find_cti(induction, finite, min(QUERY_SECONDS, seconds_left(self.end) / 2))
+                if cti is None or not self.accepts(instance, cti):
+                    continue
+                describe_counterexample(proof, instance, cti)
+                needs_cti = False
+                self.end = min(self.end, perf_counter() + QUERY_SECONDS)
+            proof.confirmed.add(query)
+        return is_proved
+
+
+def _encode(instance: Instance) -> Induction:
+    return Induction(instance, deadlock=False, ignored=CAPACITY_ERRORS)
+
+
+def _list_small_instances(instance: Instance) -> Iterator[Instance]:
+    """The same model with the same switches at small sizes, by the sum of the sizes."""
+    model = instance.model
+    numbers = [n for n, d in model.params.items() if isinstance(d.type, types.Int)]
+    names = [*model.sorts, *numbers]
+    least = (1,) * len(model.sorts) + (0,) * len(numbers)
+    rows = {least}
+    while rows:
+        for row in sorted(rows, key=lambda row: (max(row, default=0), row)):
+            sizes = instance.sizes | dict(zip(names, row, strict=True))
+            with suppress(BindError, TypeMismatch, types.Infinite):
+                yield bind(model, instance.name, sizes)
+        rows = {
+            (*row[:i], size + 1, *row[i + 1 :])
+            for row in rows
+            for i, size in enumerate(row)
+            if size + 1 < least[i] + MAX_SORT_SIZE
+        }

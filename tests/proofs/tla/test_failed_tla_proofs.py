@@ -1,0 +1,134 @@
+"""A failed proof shows a state, and that state is what the report says it is."""
+
+from __future__ import annotations
+
+from itertools import product
+from random import Random
+
+import pytest
+from tiers import chunks
+
+from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.proofs import any_size, refutation
+from spectrace.proofs.lemmas.find import OUT_OF_TIME, Finder
+from spectrace.proofs.smt.plan import PRESERVED, Answered
+from spectrace.proofs.smt.unbounded.induction import Unbounded
+
+pytestmark = pytest.mark.slow(drafts=True)
+# No small instance enables Ring.
+ALARM = r"""CONSTANT Delay VARIABLES armed, primed, rung, lamp
+    Init == armed = FALSE /\ primed = FALSE /\ rung = FALSE /\ lamp = FALSE
+    Arm == armed' = TRUE /\ primed' = TRUE /\ UNCHANGED <<rung, lamp>>
+    Ring == Delay > 5 /\ primed /\ rung' = TRUE /\ lamp' = ~lamp /\ UNCHANGED <<armed, primed>>
+    Next == Arm \/ Ring Safe == rung => armed"""
+LATE = "CONSTANT Delay = 6"
+SEATS = r"""VARIABLES free, sold, twice Init == free = 1 /\ sold = {} /\ twice = FALSE
+    Next == twice' = (free \in sold) /\ sold' = sold \cup {free} /\ free' = free + 1
+    Safe == ~twice /\ free > 0 /\ """
+
+
+def run_out_of_time(*_):
+    raise TimeLimitExceeded
+
+
+def test_the_configured_size_gives_a_state_with_marked_variables(prove):
+    result = prove(ALARM, LATE)
+    data = result.data()
+    assert (result.exit, data["cti"]["sizes"]) == (15, {"Delay": 6})
+    assert data["relevant"] == ["armed", "primed", "rung"]
+    assert {"  * armed: FALSE", "  * primed: TRUE", "    lamp: FALSE"} <= set(result.lines())
+    assert "no sampled reachable state has this combination of armed, primed" in result.lines()
+
+
+def test_an_invariant_that_is_inductive_as_configured_says_so(prove, monkeypatch):
+    monkeypatch.setattr("spectrace.proofs.tla.api.search_sizes", lambda *_: None)
+    result = prove(ALARM, "CONSTANT Delay = 5")
+    assert (result.verdict, result.data()["inductive_as_configured"]) == ("unknown", True)
+    assert "  the invariants are inductive at the configured size" in result.lines()
+
+
+def test_a_false_query_gets_no_second_round(prove, monkeypatch):
+    timeouts = set()
+    ask = Unbounded.ask
+
+    def leave_steps_undecided(self, query, timeout):
+        if query.kind != PRESERVED:
+            return ask(self, query, timeout)
+        timeouts.add(timeout)
+        return Answered(query, "unknown", 0.0)
+
+    monkeypatch.setattr(Unbounded, "ask", leave_steps_undecided)
+    monkeypatch.setattr(any_size, "QUICK_SECONDS", 600)
+    assert (prove(ALARM, LATE).verdict, len(timeouts)) == ("not_inductive", 1)
+
+
+@pytest.mark.parametrize("find_lemmas", [False, True])
+def test_a_state_is_shown_though_all_else_runs_out_of_time(prove, monkeypatch, find_lemmas):
+    monkeypatch.setattr(Unbounded, "ask", run_out_of_time)
+    monkeypatch.setattr(Finder, "_search", run_out_of_time)
+    monkeypatch.setattr(refutation.CtiSearch, "ask_small", run_out_of_time)
+    result = prove(ALARM, LATE, time_limit=600, find_lemmas=find_lemmas)
+    assert (result.verdict, [step.action for step in result.trace]) == ("not_inductive", ["Ring"])
+
+
+def test_a_paused_proof_is_resumed(prove, monkeypatch):
+    monkeypatch.setattr(any_size, "SOLVER_SHARE", 0.0)
+    assert prove(ALARM, LATE, invariants="primed => armed", time_limit=600).verdict == "holds"
+
+
+def test_small_constants_that_violate_an_assume_give_way_to_the_configured_ones(prove):
+    result = prove(ALARM.replace("> 5", "> 0") + " ASSUME 2^Delay > 50", LATE)
+    assert (result.exit, result.data()["cti"]["sizes"]) == (15, {"Delay": 6})
+
+
+def test_a_step_that_breaks_a_found_lemma_is_not_blamed_on_an_assume(prove, monkeypatch):
+    def find_half_of_the_lemmas(finder):
+        _, middle, _ = finder.model.vars
+        finder.names = {"Found1": None}
+        finder.result.lemmas = [f"lemma Found1: not {middle}"]
+        finder.result.failure = OUT_OF_TIME
+        return finder.result
+
+    monkeypatch.setattr(Finder, "run", find_half_of_the_lemmas)
+    module = r"""VARIABLES a, b, c Init == a = FALSE /\ b = FALSE /\ c = FALSE
+        Next == a' = c /\ b' = a /\ c' = b Safe == ~c"""
+    result = prove(module, find_lemmas=True, time_limit=600)
+    assert (result.exit, result.data()["cti"]["property"]) == (15, "Lemma1")
+    assert "time limit reached" in str(result) and "ASSUME" not in str(result)
+
+
+@pytest.mark.parametrize(
+    ("hypothesis", "verdict"),
+    [
+        (r"\A n \in Int : n \in sold => n < free", "holds"),
+        (r"\A n \in Nat : n >= free => n \notin sold", "unknown"),
+        (r"\A n \in Nat : free + n \notin sold", "unknown"),
+        (r"\A n \in Nat : n \in sold => n < free + 1", "not_inductive"),
+    ],
+)
+def test_a_hypothesis_is_about_all_numbers(prove, monkeypatch, hypothesis, verdict):
+    """All but the last are inductive."""
+    monkeypatch.setattr("spectrace.proofs.tla.api.search_sizes", lambda *_: None)
+    result = prove(SEATS + hypothesis, max_states=10)
+    assert result.verdict == verdict
+    assert ("where the numbers end" in result.doubt) == (verdict == "unknown")
+    assert "ASSUME" not in str(result)
+
+
+@pytest.mark.parametrize("seed", chunks(40, always=5))
+def test_a_state_is_shown_exactly_if_brute_force_finds_one(prove, seed):
+    """The steps are random edges on a grid. None leaves the initial state, so the claim is true."""
+    random = Random(seed)
+    points = list(product(range(3), repeat=2))[1:]
+    edges = [tuple(random.sample(points, 2)) for _ in range(3)]
+    bad = random.sample(points, 2)
+    steps = [rf"(x = {x} /\ y = {y} /\ x' = {u} /\ y' = {v})" for (x, y), (u, v) in edges]
+    claims = [rf"~(x = {x} /\ y = {y})" for x, y in bad]
+    action, claim = r" \/ ".join(steps), r" /\ ".join(claims)
+    module = rf"""CONSTANT Delay VARIABLES x, y Init == x = 0 /\ y = 0
+        Next == Delay > 5 /\ ({action}) Safe == {claim}"""
+    result = prove(module, LATE, **random.choice([{}, {"time_limit": 600}, {"jobs": 2}]))
+    sources = [source for source, target in edges if source not in bad and target in bad]
+    assert result.verdict == ("not_inductive" if sources else "holds")
+    if sources:
+        assert (result.trace.initial["x"], result.trace.initial["y"]) in sources
