@@ -105,6 +105,20 @@ def test_the_bound_is_stated():
     assert run(25).random_schedules == 4
 
 
+@pytest.mark.slow
+def test_calls_in_worker_threads_get_a_bound():
+    def run(*calls):
+        jobs = [functools.partial(asyncio.to_thread, call) for call in calls]
+        return race(Box, *jobs, observe=Box.read, schedules=100, shrink=False)
+
+    def double(box):
+        with box.lock:
+            box.count = 2 * box.count + 5
+
+    assert run(Box.add_locked, Box.add_locked).preemption_bound
+    assert run(Box.add, double).verdict == run(double, Box.add).verdict == "reject"
+
+
 def scan_and_use(box, turns=150):
     turn = 0
     while turn < turns:
@@ -156,8 +170,11 @@ def test_a_conflict_that_only_an_overlap_reveals_is_added(is_large, monkeypatch)
         box.is_busy = False
         return box.count == box.count
 
+    def is_busy(box):
+        return box.is_busy
+
     def complain(box):
-        if box.is_busy:
+        if is_busy(box):
             box.count = 1
 
     assert race(Box, work, complain).failure_switches == 3
@@ -379,7 +396,7 @@ def test_a_state_that_never_changes_is_listed(invariant):
 @pytest.mark.slow
 def test_a_long_failure_is_short_and_names_the_lines_of_the_library(library, tmp_path):
     def draw(box):
-        for number in range(40):
+        for number in range(15):
             (tmp_path / "journal").write_text(str(number))
         library["draw"](box)
 

@@ -9,6 +9,7 @@ from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
 
+from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import DriverError
@@ -90,7 +91,7 @@ class ConcurrentRunner:
             result.transitions_taken = self.graph.taken
             if failure:
                 self._report(self._shrink(failure, store))
-            elif result.stopped_by != "interrupt":
+            elif result.stopped_by != StopCause.INTERRUPT:
                 self._judge_extent()
         if store:
             result.saved_in = store.file
@@ -117,7 +118,7 @@ class ConcurrentRunner:
                 if self.searcher.is_blocked:
                     return None
                 if phase != "saved" and self._stopwatch.has_run_out():
-                    result.stopped_by = "time"
+                    result.stopped_by = StopCause.TIME
                     return None
         return None
 

@@ -349,10 +349,17 @@ class Scheduler:
         point = (last.number, last.call, visit or last.points)
         if sleeping:  # to let time pass here is not the same as at a neighbouring point
             need = Need.ALWAYS
-        choose = self.schedule.choose
-        return self.tasks[
-            choose(point, current, ready, sleeping, is_inside, need, last.is_spinning)
-        ]
+        is_handover = current not in ready and self._is_handing_over(last, ready)
+        chosen = self.schedule.choose(
+            point, current, ready, sleeping, is_inside, need, last.is_spinning, is_handover
+        )
+        return self.tasks[chosen]
+
+    def _is_handing_over(self, last: Task, ready: list[int]) -> bool:
+        """Is a call on its way between an event loop and a worker, as with `to_thread`?"""
+        has_workers = any(FIRST_BACKGROUND <= number < FIRST_EVENT for number in self.tasks)
+        has_relay = last.is_relaying or any(self.tasks[number].is_relaying for number in ready)
+        return self.has_calls and has_workers and has_relay
 
     def _list_ready(self) -> tuple[list[int], list[Task]]:
         """The numbers of the tasks that can go on, and the tasks whose waits can time out."""

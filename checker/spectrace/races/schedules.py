@@ -185,9 +185,12 @@ class Schedule:
         is_inside: bool,
         need: Need = Need.ALWAYS,
         is_spinning: bool = False,
+        is_handover: bool = False,
     ) -> int:
         """current: the thread of `point`, or the one to which a framework has passed its work.
         is_inside: is that work unfinished?
+        is_handover: is a framework passing calls between its threads? A call can then go on,
+            although its thread cannot, so an unusual choice counts as a preemption.
         """
         can_go_on = current in ready
         self._deferred.discard(point[0])
@@ -230,7 +233,9 @@ class Schedule:
             possible.remove(current)
         number, preempts = len(self.options), can_go_on and is_inside
         self.options.append(
-            Choice(point, possible, preempts, len(self.events), number, sleeping, need)
+            Choice(
+                point, possible, preempts or is_handover, len(self.events), number, sleeping, need
+            )
         )
         self.first_chosen.setdefault(chosen, number)
         if self.defers_preempted and preempts and chosen != current:

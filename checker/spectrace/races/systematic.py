@@ -29,6 +29,7 @@ from spectrace.races.playing import Run
 from spectrace.races.scenarios import Scenario
 from spectrace.races.schedules import Choice, Event, Need, Point, find_site_number
 from spectrace.races.searching import Searcher
+from spectrace.races.tasks import FIRST_BACKGROUND
 
 RANKS = {"project": 0, "installed": 1, "framework": 3}  # a lower one is tried earlier
 MAX_RESTARTS = 10  # including the looks at the root that may lead to one
@@ -148,10 +149,15 @@ class SystematicSearch:
         is_last_level = node.preemptions and ahead > self._budget
         twins = self._searcher.find_twins(run)
         for choice, rank in zip(choices, _rank_choices(choices, run.schedule.events)):
+            # If calls go on to workers, the ways in which they can reach the loop would multiply
+            # each level. So only the choice of the first call is free.
+            thread = choice.point[0]
+            is_arrival = thread < FIRST_BACKGROUND and bool(thread or choice.events_before)
+            is_delay = is_arrival and self._searcher.is_async and run.has_threads
             for other in choice.others:
                 if twins.get(other, -1) >= choice.number:
                     continue
-                preempts = choice.is_preemption or other in choice.sleeping
+                preempts = choice.is_preemption or is_delay or other in choice.sleeping
                 if preempts and is_last_level:  # it would only fill the memory
                     self._dropped.add(node.preemptions + 1)
                     continue

@@ -16,7 +16,6 @@ from types import CodeType, FrameType
 from typing import Any
 
 from spectrace.drivers.errors import DriverError
-from spectrace.races.memory.conflicts import Recording
 from spectrace.races.tasks import Task
 
 MONITORING: Any = getattr(sys, "monitoring", None)
@@ -28,8 +27,8 @@ class Tracer(ABC):
     """modules: the names of the modules or packages in `switch_in`."""
 
     needs_lines = False
-    recording: Recording | None = None
-    """That of the latest schedule, if its accesses are recorded."""
+    recording: Any = None
+    """The `Recording` of the latest schedule, if its accesses are recorded."""
 
     def __init__(self, modules: Sequence[str]) -> None:
         self._modules = modules

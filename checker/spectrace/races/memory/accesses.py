@@ -17,7 +17,7 @@ Nothing here may run code of the objects, so it goes by `type` and never by `isi
 
 from __future__ import annotations
 
-import _abc
+import abc
 import asyncio
 import contextvars
 import datetime
@@ -62,7 +62,13 @@ CONSTANTS = (
     *(types.FunctionType, types.MethodType, types.BuiltinFunctionType, types.ModuleType),
     *(types.CodeType, property, threading.local, contextvars.ContextVar),
 )
-VIEWS = (type({}.keys()), type({}.values()), type({}.items()), types.MappingProxyType)
+VIEWS: tuple[type, ...] = (
+    type({}.keys()),
+    type({}.values()),
+    type({}.items()),
+    types.MappingProxyType,
+)
+DESCRIPTORS = (types.GetSetDescriptorType, types.MemberDescriptorType)
 UNBOUND = (types.MethodDescriptorType, types.WrapperDescriptorType)
 BOUND = (types.BuiltinFunctionType, types.MethodWrapperType)
 READING_METHODS = {
@@ -76,8 +82,8 @@ ATTRIBUTE_WRITERS = {"setattr", "delattr", "__setattr__", "__delattr__"}
 # They look into no argument, and depend on nothing that another thread can change.
 INERT_FUNCTIONS = {
     *(isinstance, issubclass, id, type, callable, super, vars, threading.get_ident),
-    *(os.fspath, os.getpid, sys.exc_info, sys.intern, sys._getframe),
-    *(_abc._abc_instancecheck, contextvars.copy_context),
+    *(os.fspath, os.getpid, sys.exc_info, sys.exception, sys.intern, sys._getframe),
+    *(vars(abc)["_abc_instancecheck"], contextvars.copy_context),
 }
 # They look at their arguments, but not into the elements of those.
 SHALLOW_FUNCTIONS = {len, iter, next, hash}
@@ -125,7 +131,7 @@ def _find_nature(value: object) -> Nature:
 
 
 def _classify(kind: type) -> Nature:
-    known = ((CONSTANTS, CONSTANT), (tuple, TUPLE), (CONTAINERS, CONTAINER), (VIEWS, VIEW))
+    known: Any = ((CONSTANTS, CONSTANT), (tuple, TUPLE), (CONTAINERS, CONTAINER), (VIEWS, VIEW))
     for bases, nature in known:
         if issubclass(kind, bases):
             return nature
@@ -143,16 +149,28 @@ def _find_library(module: str) -> object:
     return sys.modules.get(name) if name and name not in PURE_EXTENSIONS else None
 
 
-def _find_attributes(owner: object) -> object:
+def _find_attributes(owner: Any) -> object:
     """The `__dict__` of an object, or the object itself if it has none."""
-    return object.__getattribute__(owner, "__dict__") if _has_dict(type(owner)) else owner
+    kind: type = type(owner)
+    return object.__getattribute__(owner, "__dict__") if _has_dict(kind) else owner
 
 
 @cache
 def _has_dict(kind: type) -> bool:
     """A lazy proxy makes a property of `__dict__`, which would create its target."""
     member = next((vars(x)["__dict__"] for x in kind.__mro__ if "__dict__" in vars(x)), None)
-    return type(member) in (types.GetSetDescriptorType, types.MemberDescriptorType)
+    return type(member) in DESCRIPTORS
+
+
+def sketch_value(access: Access) -> object:
+    """What a branch is likely to ask of the accessed value: its presence, class and truth."""
+    value, key, _ = access
+    if type(value) is types.CellType:
+        value = next(iter(gc.get_referents(value)), WHOLE)
+    elif issubclass(type(value), dict) and key is not WHOLE:
+        value = dict.get(value, key, WHOLE)
+    kind = type(value)
+    return kind.__name__, kind in (*SCALARS, *CONTAINERS) and bool(value)
 
 
 def touch_attribute(owner: Any, name: str, writes: bool) -> list[Access]:
@@ -269,6 +287,8 @@ def _touch_by_method(owner: Any, name: str, arguments: Sequence[Any]) -> list[Ac
         if not issubclass(type(arguments[0]), str):
             return []
         return touch_attribute(owner, str.__str__(arguments[0]), name in ATTRIBUTE_WRITERS)
+    if arguments and name in ("__get__", "__set__") and type(owner) in DESCRIPTORS:
+        return touch_attribute(arguments[0], owner.__name__, name == "__set__")
     nature = _find_nature(owner)
     if nature is CONTAINER:
         writes = name not in READING_METHODS

@@ -47,7 +47,7 @@ def find_cause(touches: Sequence[Touch]) -> Cause | None:
     return Cause(_name_subject(named), [_describe(first), _describe(second)])
 
 
-def _list_pairs(touches: Sequence[Touch]) -> Iterator[tuple[object, Touch, Touch]]:
+def _list_pairs(touches: Sequence[Touch]) -> Iterator[tuple[tuple[bool, ...], Touch, Touch]]:
     """The conflicts around each interruption. The one with the lowest rank explains the most."""
     written = {touch.owner for touch in touches if touch.writes}
     stretches = [list(group) for _, group in groupby(touches, key=lambda touch: touch.lane)]

@@ -4,7 +4,8 @@ The set of those sites only grows. It starts with what the calls show when they 
 other, and each schedule may add to it: a branch that only an overlap reaches has new accesses.
 
 To record every access is slow. So once a test has used up `RECORDED_ACCESSES`, only the functions
-with a switch are traced, and a schedule is repeated with a recording if it takes a new path.
+with a switch are traced, and a schedule is repeated with a recording if it takes a new path. The
+*path* of a thread is the set of the switches that it has passed, each with a sketch of its value.
 """
 
 from __future__ import annotations
@@ -18,7 +19,13 @@ from typing import Any
 from spectrace.races.events import OWN_PACKAGE, is_standard
 from spectrace.races.lines import find_exits
 from spectrace.races.memory import sites
-from spectrace.races.memory.accesses import MACHINERY, SCALARS, UNKNOWN, forget_classes
+from spectrace.races.memory.accesses import (
+    MACHINERY,
+    SCALARS,
+    UNKNOWN,
+    forget_classes,
+    sketch_value,
+)
 from spectrace.races.memory.conflicts import Recording
 from spectrace.races.memory.operands import measure_header, read_slots
 from spectrace.races.memory.sites import Site, find_sites
@@ -51,18 +58,18 @@ class AccessTracer(Tracer):
         self.switching: set[int] = set()
         """The numbers of the sites before which threads switch."""
         self.executed: dict[Site, None] = {}
-        """The sites that were recorded, in the order of their first use."""
+        """The sites that were traced, in the order of their first use."""
         self.must_record = False
         self.is_needed = True
         """False while all calls are tasks of one event loop, which switch only where they wait."""
         self.has_new_path = False
-        """Has the last schedule, which was not recorded, done what no recorded one has?"""
+        """Has the last schedule, which was not recorded, done what no earlier one has?"""
         self._sites: dict[int, dict[int, Site]] = {}  # by the id of the code
         self._has_switch: dict[int, bool] = {}  # the same
         self._writers: set[Site] = set()
         self._unattributed: set[int] = set()
         self._paths: set[object] = set()
-        self._path: dict[int, set[Site]] = {}  # for each thread, the sites at which it has switched
+        self._path: dict[int, set[object]] = {}  # of each thread in this schedule
         self._recorded = self._accesses = self._streak = 0
         self._last: Task | None = None
         self._states: set[object] = set()  # of that thread, since it has last written anything
@@ -86,12 +93,12 @@ class AccessTracer(Tracer):
             if recording:
                 recording.release_all()
                 self._recorded += self._accesses if self._accesses > FEW_ACCESSES else 0
-                self._paths |= paths
                 self._writers |= recording.writers
                 self.switching.update(self._unattributed, (x.number for x in recording.conflicting))
                 self._has_switch.clear()
             else:
                 self.has_new_path |= not paths <= self._paths
+            self._paths |= paths
 
     @contextmanager
     def monitoring(self) -> Iterator[None]:
@@ -192,10 +199,10 @@ class AccessTracer(Tracer):
             writes |= access[2]
             is_unknown |= access is UNKNOWN
         if recording:
-            self.executed[site] = None
             recording.release_garbage_if_due()
         elif site not in self.executed:
             self.has_new_path = True
+        self.executed[site] = None
         if site.rule is sites.leave:
             is_unknown = self._returns_to_writer(frame)
         elif not self.sees_all:
@@ -209,9 +216,9 @@ class AccessTracer(Tracer):
         if self._accesses % LONG_STRETCH >= LONG_STRETCH - STRETCH_WINDOW and not is_switch:
             self._look_for_spin(site, frame)
         if is_switch:
-            self._path.setdefault(task.number, set()).add(site)
             task.switch_at_site(site.number, "store" if site.writes else "", site.place)
             accesses = site.list_accesses(frame, operands)  # a key may have come or gone meanwhile
+            self._path.setdefault(task.number, set()).add((site, *map(sketch_value, accesses[:1])))
         if writes or site.is_loop:
             self._states.clear()
         if recording:
