@@ -131,7 +131,12 @@ def _find_nature(value: object) -> Nature:
 
 
 def _classify(kind: type) -> Nature:
-    known: Any = ((CONSTANTS, CONSTANT), (tuple, TUPLE), (CONTAINERS, CONTAINER), (VIEWS, VIEW))
+    known: Sequence[tuple[Any, Nature]] = (
+        (CONSTANTS, CONSTANT),
+        (tuple, TUPLE),
+        (CONTAINERS, CONTAINER),
+        (VIEWS, VIEW),
+    )
     for bases, nature in known:
         if issubclass(kind, bases):
             return nature
