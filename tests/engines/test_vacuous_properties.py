@@ -35,6 +35,7 @@ step Late: x == 6 and x' == 0 implies broken
 liveness Untriggered: forall n in 5..6. x == n leads_to broken
 liveness Nested: always (x == 6 implies always broken)
 
+invariant Waived: x == 6 or spare == 0
 invariant Helper: small(1) and small(6)
 invariant Denial: x == 6 implies false
 step Wraps: x' < x implies x == 2

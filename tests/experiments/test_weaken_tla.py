@@ -96,6 +96,20 @@ def test_pluscal_is_changed_at_the_lines_of_the_algorithm(is_translated: bool) -
     ]
 
 
+def test_an_assertion_hides_no_property() -> None:
+    algorithm = ALGORITHM.replace("inside < 1;", "inside < 1; assert inside = 0;")
+    module = write(algorithm + "Alone == inside < 2\n", "INVARIANT Alone")
+    result = spectrace.weaken(module, kinds=["require"])
+    assert summarise(result) == {"without `inside < 1`": ["spec fault", "Alone"]}
+
+
+def test_two_conditions_in_one_line_of_pluscal_are_told_apart() -> None:
+    algorithm = ALGORITHM.replace("visits = 0", "visits = 0, f = <<0, 0>>")
+    module = write(algorithm.replace("inside < 1", r"f[self] < 1 /\ inside <= f[self]"))
+    changes = summarise(spectrace.weaken(module, kinds=["require"]))
+    assert {"without `f[self] < 1`", "without `inside <= f[self]`"} <= changes.keys()
+
+
 @pytest.mark.parametrize(
     ("config", "keywords", "message"),
     [

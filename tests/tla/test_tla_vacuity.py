@@ -74,6 +74,9 @@ BRANCHES = {
     r"IF Off THEN Jump(1) ELSE Turn": ["(Jump)"],
     r"Turn \/ \E n \in Nobody : Jump(n)": ["(Jump)"],
     r"Turn \/ \E n \in 0..2 : n \in Nobody /\ Jump(n)": ["(Jump)"],
+    r"Turn \/ \E n \in Nobody \ {x} : Jump(n)": ["(Jump)"],
+    r"Turn \/ (x \in Nobody /\ Jump(x))": ["(Jump)"],
+    r"Turn \/ (x \in {Many} /\ Jump(x))": ["Jump"],
     r"Turn \/ (x < Zero /\ Jump(1))": ["(Jump)"],
     r"Turn \/ (y + 1 <= Zero /\ Jump(1))": ["(Jump)"],
     r"Turn \/ (y > 0 /\ Jump(1))": ["(Jump)"],
@@ -146,6 +149,9 @@ CLAIMS = {
     r"[](x = 7 => Assert(FALSE, x))": None,
     r"[](IF x < 7 THEN TRUE ELSE Print(x, FALSE))": None,
     r"[](x = 7 => FALSE)": None,
+    r"x = 7 ~> FALSE": None,
+    r"<>[](x = 1) => <>(y = 1)": "no fair behaviour triggers it",
+    r"\A n \in 2..3 : []<>(x = n) => <>(x = 1)": None,
     r"[]((x = 7 => y = 1) => y = 0)": None,
     r"[](y = 0 \/ (1 \div y = 1 => x = 1))": None,
 }
@@ -167,6 +173,7 @@ def test_premises(check, claim, engine):
         (r"WF_vars(Turn) /\ SF_vars(Jump(1))", "<>(y = 1)", "no behaviour is fair"),
         (r"WF_vars(Turn) /\ \A n \in 1..2 : SF_vars(Jump(n))", "<>(y = 1)", "no behaviour is fair"),
         (r"<>[](x = 0) /\ [](x = 1 => <>(y = 1))", "x = 2 ~> y = 2", "no fair behaviour triggers"),
+        ("WF_vars(Turn)", "[](x = 0) => <>(y = 1)", "no fair behaviour triggers"),
         (r"WF_vars(Turn) /\ WF_vars(Jump(1))", "<>(x = 2)", None),
     ],
 )
@@ -230,6 +237,14 @@ def test_pluscal_gives_labels_and_lines_of_the_algorithm(check, is_in_file):
     entries = check(body, "SPECIFICATION Spec").not_checked
     lines = {entry.subject: entry.place.rpartition(":")[2] for entry in entries}
     assert lines == {"count at line 7": "7", "look at line 9": "9", "never": "10"}
+
+
+def test_an_elsif_that_is_never_reached_names_the_condition_before_it(check):
+    body = """(* --algorithm Test { variable n = 0; { look:
+    if (n = 0) { n := 1 }
+    else if (n = 7) { n := 2 } } } *)"""
+    (entry,) = check(body, "SPECIFICATION Spec").not_checked
+    assert entry.reason == "the case that `n = 0` is false never happens"
 
 
 @pytest.mark.parametrize(

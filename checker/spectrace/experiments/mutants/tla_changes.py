@@ -52,13 +52,13 @@ class TlaMutant:
     """One of the terms that change. The others have the same kind and location."""
     rewrite: Rewrite
 
-    def apply(self, model: Model) -> Model:
-        """Returns the changed model."""
+    def apply(self, model: Model, asserts: bool = True) -> Model:
+        """Returns the changed model. asserts: does the protocol keep its assertions?"""
 
         @cache
         def change(term: Term, in_protocol: bool = True) -> Term:
             if _is_assertion(term):
-                return term
+                return TRUE if in_protocol and not asserts else term
             in_protocol = in_protocol or term.kind in ABOUT_PROTOCOL
             new = with_operands(term, [change(operand, in_protocol) for operand in term.operands])
             is_target = term.location is self.target.location and term.kind is self.target.kind
@@ -122,7 +122,8 @@ class _Mutator:
 
     def _change(self, term: Term, location: Location, is_required: bool) -> None:
         def add(kind: str, text: str, rewrite: Rewrite, at: Location = location) -> None:
-            edit = Edit(kind, text.replace("{}", f"`{_quote(at)}`"), at.span)
+            is_statement = at is location and _assigns(term)
+            edit = Edit(kind, text.replace("{}", f"`{_quote(at, is_statement)}`"), at.span)
             mutant = TlaMutant(edit, at.definition, at.source.name, term, rewrite)
             self.mutants.setdefault((at, text), mutant)
 
@@ -182,9 +183,14 @@ class _Mutator:
         return make(Kind.EQUAL, new, old, location=assignment.location)
 
 
-def _quote(location: Location) -> str:
-    """The user's text, which for PlusCal is that of the algorithm and not of its translation."""
-    return location.source.snippet(location.span).rstrip(";")
+def _quote(location: Location, is_statement: bool) -> str:
+    """The user's text, which for PlusCal is that of the algorithm.
+
+    If only the line of an expression is known there, its translation tells which one is meant.
+    """
+    text = location.source.snippet(location.span)
+    is_line = text == location.source.line(location.span.line).strip()
+    return location.text if is_line and not is_statement else text.rstrip(";")
 
 
 def _is_assertion(term: Term) -> bool:

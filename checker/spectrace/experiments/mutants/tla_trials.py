@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Generator
 from copy import copy
 from dataclasses import replace
-from functools import cache, lru_cache
+from functools import cache, lru_cache, reduce
 from itertools import pairwise
 
 from spectrace.core.base.deadline import cap_timeout, raise_if_stopped
@@ -27,6 +27,7 @@ from spectrace.core.report.tla.check import TlaReport
 from spectrace.core.report.tla.display import TlaDisplay
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.tla.replay import Failure, Inspector, silence
+from spectrace.core.tla.semantics.errors import AssertionFailed
 from spectrace.core.tla.semantics.symmetry import Canonicalizer
 from spectrace.core.tla.semantics.values import State
 from spectrace.experiments.mutants.tla_changes import TlaMutant
@@ -97,11 +98,11 @@ class TlaMutantRunner:
         hint = "`spectrace check` shows why"
         raise UsageError(f"{name} {problem}, so no change can be noticed", hint)
 
-    def _prepare(self, mutant: TlaMutant | None) -> TlaModel:
+    def _prepare(self, mutant: TlaMutant | None, asserts: bool = True) -> TlaModel:
         """The changed model, with the registers that the assumptions have left."""
         opened = copy(self.opened)
         template = copy(opened.evaluator)
-        opened.model = template.model = mutant.apply(self.model) if mutant else self.model
+        opened.model = template.model = mutant.apply(self.model, asserts) if mutant else self.model
         opened.evaluator = template.copy()
         return TlaModel(opened, {})
 
@@ -124,7 +125,8 @@ class TlaMutantRunner:
         if conclusion.failure:
             most = FURTHER_FACTOR * len(original.states) + FURTHER_STATES
             limits = replace(limits, max_states=min(most, limits.max_states or most))
-            return MutantOutcome(mutant, "noticed", self._list_failures(model, conclusion, limits))
+            names = self._list_failures(mutant, model, conclusion, limits)
+            return MutantOutcome(mutant, "noticed", names)
         if not conclusion.holds:
             return MutantOutcome(mutant, "undecided")
         if graph.states == original.states and graph.edges == original.edges:
@@ -134,18 +136,27 @@ class TlaMutantRunner:
         steps = _label_steps(model.opened, graph.path_to_new)
         return MutantOutcome(mutant, "unnoticed", more=more, less=less, steps=steps)
 
-    def _list_failures(self, model: TlaModel, found: TlaConclusion, limits: Limits) -> list[str]:
+    def _list_failures(
+        self, mutant: TlaMutant, model: TlaModel, found: TlaConclusion, limits: Limits
+    ) -> list[str]:
         """The names of this failure, and of those that it has hidden."""
         names = []
+        asserts = True
+        dropped: list[TlaConclusion] = []
         while failure := found.failure:
             names.append(_name_failure(failure))
-            if failure.kind != "deadlock" and failure.formula not in model.opened.model.properties:
-                break  # no search gets past an error in an action
-            model = model.drop_failure(found)
+            if failure.kind == "deadlock" or failure.formula in model.opened.model.properties:
+                dropped.append(found)
+                model = model.drop_failure(found)
+            elif asserts and isinstance(failure.error, AssertionFailed):
+                asserts = False
+                model = reduce(TlaModel.drop_failure, dropped, self._prepare(mutant, asserts))
+            else:
+                break  # no search gets past another error in an action
             if not (model.opened.model.properties or model.opened.model.check_deadlock):
                 break
             found = self._search(model, limits, None)
-        return names
+        return list(dict.fromkeys(names))
 
 
 def _open_model(loading: TlaOptions, deadlock: bool) -> OpenModel:

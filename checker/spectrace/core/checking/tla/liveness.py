@@ -97,10 +97,10 @@ def check_and_audit_liveness(
     model = evaluator.model
     if not model.temporal_properties:
         return
-    from spectrace.core.tla.vacuity.fairness import is_machine_closed
+    from spectrace.core.tla.vacuity.fairness import list_doubtful_properties
 
     is_audited = False
-    if options.tries_interpreter and not model.symmetry and is_machine_closed(model):
+    if options.tries_interpreter and not (model.symmetry or list_doubtful_properties(model)):
         with suppress(AuditError):  # it is violated, and machine code finds a short lasso
             audit(is_alone=True)
             is_audited = True

@@ -53,7 +53,7 @@ from spectrace.core.tla.semantics.evaluator import Evaluator, Step
 from spectrace.core.tla.semantics.model import Formula as Property
 from spectrace.core.tla.semantics.symmetry import Canonicalizer
 from spectrace.core.tla.semantics.values import State
-from spectrace.core.tla.vacuity.fairness import drop_goal, is_machine_closed
+from spectrace.core.tla.vacuity.fairness import drop_goal, list_doubtful_properties
 
 if TYPE_CHECKING:  # `confirm_temporal` needs neither NumPy nor LLVM
     from spectrace.core.checking.tla.graphs import ModelGraph, PartialGraph
@@ -282,7 +282,9 @@ class TemporalCheck:
         from spectrace.core.checking.tla.graphs import UndefinedAtom
 
         is_exact = not (self.accepted_stops or self.rule.obstacles or self.model.view)
-        if not is_exact or is_machine_closed(self.model):
+        doubtful = list_doubtful_properties(self.model) if is_exact else []
+        properties = [(each, formula) for each, formula in properties if each in doubtful]
+        if not properties:
             return
         is_violated = cache(lambda formula: finder.find_counterexample(formula) is not None)
         names = [each.name for each in self._all_properties]

@@ -27,6 +27,7 @@ from spectrace.core.tla.vacuity.parts import (
     cut_body,
     is_unchanged,
     list_actions,
+    locate_operands,
 )
 from spectrace.core.tla.vacuity.switches import Switches
 
@@ -141,8 +142,10 @@ class VacuityReport:
             return entry, name
         branch = f"the branch `{_quote(location)}`"
         if label:
+            branch = "this branch"
             is_else = part.parent.kind is Kind.IF and part.parent.operands[2] in part.uses
-            branch = "the case that its condition is false" if is_else else "this branch"
+            if is_else and (condition := locate_operands(part.parent)[0]):
+                branch = f"the case that `{_quote(condition)}` is false"
         verb = " " if self._result.exhaustive else " is "
         return replace(entry, reason=branch + verb + entry.reason), name
 
@@ -193,6 +196,8 @@ def describe_unfair(formula: Formula, is_whole: bool, has_fair: bool, model: Mod
     reason = f"holds vacuously{'' if is_whole else ' in part'}: {cause}"
     places = ", ".join(dict.fromkeys(x.location.place for x in list_doubtful_fairness(model)))
     remedy = f"see that the next-state action has the steps that the fairness at {places} demands"
+    if not places:
+        remedy = "correct its premise, or the fairness that rules it out"
     return NotChecked(Unchecked.PROPERTY, formula.name, reason, remedy, formula.location.place)
 
 

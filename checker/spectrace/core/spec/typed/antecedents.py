@@ -81,7 +81,7 @@ def _extract(e: TemporalExpr) -> Iterator[Antecedent]:
                     yield each._replace(condition=TRUE)
                 else:
                     yield each._replace(condition=Let(BOOL, e.name, e.value, each.condition))
-        case If() if e.orelse == TRUE:
+        case If() if e.orelse == TRUE and e.then != TRUE:  # not `A or flag`, with a true flag
             for each in _enter("implies", e.span, e.then):
                 yield each._replace(condition=_require(e.cond, each.condition))
         case If() if e.orelse == FALSE:

@@ -131,7 +131,9 @@ class _Splice:
     def _find_in_line(self, number: int, generated: str) -> Span:
         """Where a line of the algorithm has the text, as it was before translation; else all."""
         line = self.source.line(number)
-        written = re.sub(r"'|\[self\]", "", generated)
+        written = generated.replace("'", "")
+        if written not in line:  # the translator adds `[self]` only to local variables
+            written = written.replace("[self]", "")
         column = line.find(written)
         while column > 0 and written[:1].isalnum() and line[column - 1].isalnum():
             column = line.find(written, column + 1)

@@ -14,11 +14,25 @@ from collections.abc import Hashable, Iterator
 
 from spectrace.core.base.temporal import formulas
 from spectrace.core.tla.semantics.model import Formula, Model
-from spectrace.core.tla.semantics.terms import Kind, Term, location_stripper, walk
+from spectrace.core.tla.semantics.terms import Kind, Level, Term, location_stripper, walk
+from spectrace.core.tla.vacuity.parts import is_denial
 
 
-def is_machine_closed(model: Model) -> bool:
-    return not list_doubtful_fairness(model)
+def list_doubtful_properties(model: Model) -> list[Formula]:
+    """The temporal properties of which only a search for cycles can tell if they are vacuous."""
+    if list_doubtful_fairness(model):
+        return list(model.temporal_properties)
+    return [each for each in model.temporal_properties if _has_temporal_premise(each.term)]
+
+
+def _has_temporal_premise(term: Term) -> bool:
+    """Is it like `<>[]P => Q`? A state with P does not show that a fair behaviour stays there."""
+    if term.kind is Kind.IMPLIES:
+        premise, claim = term.operands
+        is_temporal = any(x.kind in (Kind.ALWAYS, Kind.EVENTUALLY) for x in walk([premise]))
+        return is_temporal and not is_denial(claim)
+    is_outer = term.kind in (Kind.AND, Kind.FORALL, Kind.ALWAYS) and term.level is Level.TEMPORAL
+    return is_outer and any(map(_has_temporal_premise, term.operands))
 
 
 def list_doubtful_fairness(model: Model) -> list[Formula]:

@@ -193,8 +193,8 @@ class Premises(Parts):
         claim = term.operands[position]
         if not (term.kind is Kind.FORALL or _is_implication(term)) or claim is TRUE:
             return None
-        if any(each is FALSE or _is_failure(each) for each in conjuncts(claim)):
-            return None  # `P => FALSE` says that P is never true
+        if is_denial(claim):
+            return None
         if term.level is Level.CONSTANT:
             return None  # it claims nothing about states
         has_more_names = claim.kind is Kind.FORALL and claim.location is term.location
@@ -241,6 +241,13 @@ def is_unchanged(term: Term) -> bool:
     kinds = [term.kind, *(operand.kind for operand in term.operands)]
     is_equation = kinds == [Kind.EQUAL, Kind.NEXT, Kind.VARIABLE]
     return is_equation and term.operands[0].data is term.operands[1].data
+
+
+def is_denial(claim: Term) -> bool:
+    """Does it only say that its premise is never true, as in `P => FALSE` and `P ~> FALSE`?"""
+    if claim.kind is Kind.EVENTUALLY:
+        return is_denial(claim.operands[0])
+    return any(each is FALSE or _is_failure(each) for each in conjuncts(claim))
 
 
 def cut_body(quantifier: str) -> str:

@@ -105,9 +105,16 @@ class Switches:
             return _refute_all(self._refute(body, wanted, None, case) for case in cases)
         if domain.kind is Kind.FILTER:  # its condition must be a switch, whatever the set is called
             return self._refute_quantifier(domain, True, values)
-        if value is None:
-            return None
-        return self._explain(domain, cut_body(term.location.text) if term.location else "")
+        text = cut_body(term.location.text) if term.location else ""
+        return self._explain_empty(domain, text, values)
+
+    def _explain_empty(self, domain: Term, text: str, values: Values) -> str | None:
+        r"""The switch that leaves a set empty, such as `Faulty` or `Faulty \ crashed`."""
+        is_rest = domain.kind is Kind.DIFFERENCE and domain.operands[0].kind is not Kind.FILTER
+        if is_rest and (switch := self._explain_empty(domain.operands[0], text, values)):
+            return switch
+        is_empty = self._evaluate(make(Kind.EQUAL, domain, make(Kind.SET)), values)
+        return self._explain(domain, text) if is_empty is boolean(True) else None
 
     def _refute_atom(self, term: Term, wanted: bool, text: str, values: Values) -> str | None:
         if _may_be_mistake(term):
@@ -125,6 +132,9 @@ class Switches:
             is_countdown = limit.free & self._budgets and not self._names_constant(text)
             if is_countdown and is_refuted and is_zero:
                 return text
+        is_member = wanted and term.kind is Kind.IN and term.operands[1].kind is not Kind.FILTER
+        if is_member and (switch := self._explain_empty(term.operands[1], text, values)):
+            return switch
         if is_refuted:
             return self._explain(term, text)
         if wanted and term.kind in (Kind.EQUAL, Kind.IN) and term.level < Level.ACTION:
