@@ -191,9 +191,57 @@ def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path):
 
 
 @ENGINES
+@pytest.mark.parametrize(
+    ("place", "formula"),
+    [
+        ("invariant", r"(Late => ENABLED \E d \in Dock : bell' = 2 \div load[d])"),
+        ("invariant", r"(Late => ENABLED (raised' \in Dock /\ 2 \div load[raised'] > 0))"),
+        ("step", r"(Late => \E d \in Dock : bell' = 0 \div load[d]) /\ TRUE"),
+        ("allowed", r"(Late => \E d \in Dock : bell' = 0 \div load[d]) /\ TRUE"),
+        ("ring", r"~Late /\ (\A d \in Dock : bell' = 2 \div load[d] /\ bell = 1)"),
+        ("ring", r"~(Late /\ Busy # Dock) /\ (\A d \in Dock : load[d] = 0 \/ 2 \div load[d] = 0)"),
+        (
+            "ring",
+            r"~Late /\ UNCHANGED <<load, raised, bell>> /\ (\E d \in Dock : bell' = 0 \div load[d])",
+        ),
+    ],
+)
+def test_an_action_that_fails_in_only_one_order(place, formula, engine, tmp_path):
+    assert compare(write_model(tmp_path, **{place: formula}), engine).verdict == "spec_fault"
+
+
+@ENGINES
+def test_actions_without_errors_keep_the_sets(engine, tmp_path):
+    ring = r"FALSE /\ Late /\ (\A d \in Dock : load[d] = 3 \/ bell' = 2)"
+    step = r"(ENABLED Next /\ (Next \/ Next \cdot Next)) /\ TRUE"
+    result = compare(write_model(tmp_path, ring=ring, step=step), engine)
+    assert result.verdict == "holds" and list_sets(result) == ["Dock", "Flag"]
+
+
+@ENGINES
 def test_the_audit_finds_an_error_that_no_guard_covers(engine, tmp_path):
-    test = r"ENABLED \E d \in Dock : bell' = 2 \div load[d]"
+    test = r'[d \in Dock |-> IF d \in Busy THEN 1 ELSE "none"] # [d \in Dock |-> 0]'
     assert compare(write_model(tmp_path, test), engine, audit=True).verdict == "spec_fault"
+
+
+@ENGINES
+@pytest.mark.parametrize("test", [r"1 \div (5 - SumFunction(load)) = 7", f"~{UNATTRIBUTED[0]}"])
+def test_a_witness_hides_no_error_in_a_possibility(test, engine, tmp_path):
+    file = write_model(tmp_path, test, "_POSSIBLE Fails", late=1)
+    assert compare(file, engine).verdict == "spec_fault"
+
+
+def test_levels_differ_after_asymmetric_initial_states(tmp_path):
+    (tmp_path / "Ball.cfg").write_text("CONSTANT Kid = {a, b} INIT Init NEXT Next INVARIANT Soon")
+    (tmp_path / "Ball.tla").write_text(r"""---- MODULE Ball ----
+        EXTENDS TLC
+        CONSTANT Kid
+        VARIABLES team, holder
+        Init == team = Kid /\ holder = CHOOSE k \in team : TRUE
+        Next == holder' \in team /\ UNCHANGED team
+        Soon == TLCGet("level") # 2
+        ====""")
+    assert compare(tmp_path / "Ball.tla").verdict == "violated"
 
 
 @pytest.mark.parametrize(

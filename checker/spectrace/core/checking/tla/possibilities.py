@@ -2,7 +2,8 @@
 
 A model counts how often each predicate is true, by a constraint `P => _Track("P")`: its *tracker*.
 Counting needs Python, one thread, and all states in memory. So unless the spec reads the counts,
-machine code searches without the trackers, and then looks for a witness among the stored states.
+machine code searches with `P => TRUE`, which finds the errors in P, and then looks for a witness
+among the stored states.
 The reference evaluator runs the trackers there, so no predicate passes on the word of machine code.
 """
 
@@ -16,7 +17,7 @@ from spectrace.core.tla.effects import EffectRule, list_effects, list_terms, use
 from spectrace.core.tla.replay import Inspector
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula, Model
-from spectrace.core.tla.semantics.terms import Kind, Level, Term, make, substitute, walk
+from spectrace.core.tla.semantics.terms import TRUE, Kind, Level, Term, make, substitute, walk
 
 HARMLESS_EFFECTS = ("TLC!Print", "TLC!PrintT")
 
@@ -28,8 +29,8 @@ def drop_trackers(model: Model) -> Model:
         return model
     plain = replace(
         model,
-        constraints=tuple(x for x in model.constraints if x not in trackers),
-        action_constraints=tuple(x for x in model.action_constraints if x not in trackers),
+        constraints=tuple(map(_drop_count, model.constraints)),
+        action_constraints=tuple(map(_drop_count, model.action_constraints)),
     )
     readers = [x for x in model.postconditions if not x.is_possibility]
     readers += [*model.temporal_properties, *filter(None, [model.periodic, model.alias])]
@@ -80,6 +81,12 @@ def _list_trackers(model: Model) -> list[Formula]:
 
 def _get_predicate(tracker: Formula) -> Term:
     return tracker.term.operands[0]
+
+
+def _drop_count(constraint: Formula) -> Formula:
+    if not constraint.is_possibility:
+        return constraint
+    return replace(constraint, term=make(Kind.IMPLIES, _get_predicate(constraint), TRUE))
 
 
 def _needs_steps(model: Model) -> bool:

@@ -11,7 +11,8 @@ from typing import NamedTuple
 
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.tla.effects import list_effects, list_terms
-from spectrace.core.tla.reduction.operators import is_known
+from spectrace.core.tla.reduction.operators import SPELLING, find_ordered_set, get_operator, is_known
+from spectrace.core.tla.replay import is_level
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.terms import Kind, Location, Term
@@ -44,6 +45,9 @@ class Constants:
         self.unknown = [effect for effect in effects if not is_known(effect)]
         for root in model.list_searched_terms():
             self._visit(root, None, is_within_constant=False)
+            if root is model.init and any(map(_needs_guard, self._seen - self.by_term.keys())):
+                # The initial states may be asymmetric, and then an orbit spans several levels.
+                self.unknown += filter(is_level, list_effects(model.list_searched_terms()))
 
     def name_sets(self) -> dict[str, ModelValues]:
         """The declared sets of model values, and the defined ones that have other elements."""
@@ -86,6 +90,10 @@ class Constants:
             return Constant(value, collect_model_values(value), location)
         except (EvaluationError, WorkLimitExceeded):
             return None
+
+
+def _needs_guard(term: Term) -> bool:
+    return get_operator(term) in SPELLING or find_ordered_set(term) is not None
 
 
 def _is_set_of_model_values(constant: Constant) -> bool:

@@ -5,9 +5,12 @@ r"""Rewrites a model so that its search fails wherever the order of permuted val
     SetToSeq(S), folds        require the same of the elements of S
     ToString(v)               requires that v has no permuted value
     \E x \in S : P            evaluates P for all elements, and so does \A
+    ENABLED A                 evaluates all ways to satisfy A, and so does \cdot
 
-The last rule is about errors: a quantifier stops at its first witness, and in a permuted state an
-element for which P is undefined may come before that.
+The last two rules are about errors: evaluation stops at the first witness, and in a permuted state
+an element for which P is undefined may come before that. A formula is evaluated for all elements by
+counting its witnesses. That cannot replace an action, which assigns variables and evaluates the
+disjuncts after a true one. So there, `Q` becomes `(\E x \in S : P /\ FALSE) \/ Q`.
 
 Invariant: a guarded term has the value of the original, or it raises an EvaluationError.
 """
@@ -27,6 +30,7 @@ from spectrace.core.tla.reduction.operators import (
 from spectrace.core.tla.semantics.builtins import REQUIRE_UNMOVED
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.terms import (
+    FALSE,
     LITERALS,
     TRUE,
     Function,
@@ -39,7 +43,7 @@ from spectrace.core.tla.semantics.terms import (
     with_operands,
 )
 
-_ASSIGNMENTS = (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ)
+_STEP_SEARCHES = (Kind.ENABLED, Kind.COMPOSE)
 _MESSAGE_FORMS = (Kind.TUPLE, Kind.RECORD, r"Sequences!\o", *SPELLING)
 _UNREACHABLE = make(Kind.FAIL, data="a guard of --reduce is false")  # they raise their own errors
 
@@ -54,14 +58,18 @@ class Guards:
         names = sorted(value.name for value in moved)
         # It is a tuple, since a set cannot hold model values of two types.
         self._moved_term = make(Kind.TUPLE, *[make(Kind.MODEL_VALUE, data=name) for name in names])
-        self._in_actions = set(walk(action.term for action in model.actions))
+        searches = [x for x in walk(model.list_searched_terms()) if x.kind in _STEP_SEARCHES]
+        self._in_actions = set(walk([*searches, *(action.term for action in model.actions)]))
         self._functions: dict[Function, Function] = {}
         self._guard = cache(self._guard_anew)
         self._guard_claim = cache(self._guard_claim_anew)
+        self._guard_action = cache(self._guard_action_anew)
 
     def guard_model(self) -> Model:
         """The initial predicate needs no guards, since all its states are generated anyway."""
         model = self._model
+        primed = frozenset(make(Kind.NEXT, data=variable) for variable in model.variables)
+        actions = [replace(x, term=self._guard_action(x.term, primed)) for x in model.actions]
 
         def guard_claims(formulas: tuple[Formula, ...]) -> tuple[Formula, ...]:
             return tuple(replace(each, term=self._guard_claim(each.term)) for each in formulas)
@@ -71,8 +79,8 @@ class Guards:
 
         return replace(
             model,
-            next=model.next and self._guard(model.next),
-            actions=tuple(replace(each, term=self._guard(each.term)) for each in model.actions),
+            next=model.next and self._guard_action(model.next, primed),
+            actions=tuple(actions),
             invariants=guard_claims(model.invariants),
             initial_properties=guard_claims(model.initial_properties),
             action_properties=guard_claims(model.action_properties),
@@ -92,6 +100,28 @@ class Guards:
             return with_operands(term, [self._guard(scope), self._guard_claim(claim)])
         return self._guard(term)
 
+    def _guard_action_anew(self, term: Term, unassigned: frozenset[Term]) -> Term:
+        r"""While a variable has no next value, an action takes all elements of an `\E` anyway."""
+        if term in self._constants:
+            return term
+        if term.kind is Kind.AND:
+            parts = []
+            for part in term.operands:
+                guarded = self._guard_action(part, unassigned) if unassigned else self._guard(part)
+                parts.append(guarded)
+                unassigned -= part.free
+        elif term.kind is Kind.OR:
+            parts = [self._guard_action(part, unassigned) for part in term.operands]
+        elif term.kind in (Kind.EXISTS, Kind.IF, Kind.IMPLIES):
+            scope, *actions = term.operands
+            parts = [self._guard(scope), *(self._guard_action(x, unassigned) for x in actions)]
+        elif term.kind is Kind.ACTION:
+            action, *arguments = term.operands
+            parts = [self._guard_action(action, unassigned), *map(self._guard, arguments)]
+        else:
+            return self._guard(term)
+        return with_operands(term, parts)
+
     def _guard_anew(self, term: Term) -> Term:
         if term in self._constants:
             return term
@@ -100,6 +130,11 @@ class Guards:
             return with_operands(term, [self._guard_order(choice, field), field])
         if term.kind in (Kind.EXISTS, Kind.FORALL):
             return self._guard_quantifier(term)
+        if term.kind is Kind.ENABLED:
+            action = self._guard_action(term.operands[0], frozenset(term.data))
+            return _exhaust_before(with_operands(term, [action]), term)
+        if term.kind is Kind.COMPOSE:
+            return _exhaust_before(self._guard_operands(term), term)
         if get_operator(term) in SPELLING:
             term = self._guard_operands(term)
             return _precede(self._require_unmoved(make(Kind.SET, *term.operands)), term)
@@ -142,18 +177,17 @@ class Guards:
     def _guard_quantifier(self, original: Term) -> Term:
         term = self._guard_operands(original)
         domain, body = term.operands
-        parts = list(walk([original]))
-        if self._is_unmoved(domain) or _may_assign(original, parts):
+        if self._is_unmoved(domain):
             return term
+        kinds = (part.kind for part in walk([original]))
+        if original in self._in_actions and not {Kind.OR, Kind.NEXT}.isdisjoint(kinds):
+            search = make(Kind.EXISTS, domain, body, data=term.data, location=term.location)
+            return _exhaust_before(search, original)
         is_universal = term.kind is Kind.FORALL
         test = make(Kind.LAMBDA, make(Kind.NOT, body) if is_universal else body, data=(term.data,))
         count = _call("FiniteSetsExt!Quantify", domain, test)
         has_none = make(Kind.EQUAL, count, number(0), location=term.location)
-        strict = has_none if is_universal else make(Kind.NOT, has_none)
-        if original in self._in_actions and any(part.kind is Kind.OR for part in parts):
-            # An action also evaluates the disjuncts after a true one, and they may fail.
-            return make(Kind.AND, strict, original)
-        return strict
+        return has_none if is_universal else make(Kind.NOT, has_none)
 
     def _is_unmoved(self, collection: Term) -> bool:
         """Does the form of a set show that no permuted value occurs in it?"""
@@ -189,9 +223,11 @@ def _is_field_of_choice(term: Term) -> bool:
     return function.kind is Kind.CHOOSE and key.kind in LITERALS
 
 
-def _may_assign(quantifier: Term, parts: list[Term]) -> bool:
-    """May a quantifier with these subterms give a variable its next value, or name a step?"""
-    if any(part.kind in (Kind.ACTION, Kind.COMPOSE) for part in parts):
-        return True
-    targets = {part.operands[0] for part in parts if part.kind in _ASSIGNMENTS}
-    return any(name.kind is Kind.NEXT for name in targets & quantifier.free)
+def _exhaust_before(search: Term, original: Term) -> Term:
+    r"""Lets a guarded `\E`, ENABLED or `\cdot` reject every witness, so that it visits them all.
+
+    That covers whatever the original evaluates, which therefore needs no guards.
+    """
+    *others, formula = search.operands
+    exhausted = with_operands(search, [*others, make(Kind.AND, formula, FALSE)])
+    return make(Kind.OR, exhausted, original)
