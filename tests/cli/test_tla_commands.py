@@ -219,6 +219,12 @@ def test_output_is_printed_once(cli: Command, engine: str, monkeypatch: pytest.M
     assert outcome.json["printed"] == outcome.err.split() == list(map(str, range(20)))
 
 
+def test_a_flood_of_output_is_complete_and_precedes_the_report(cli: Command) -> None:
+    module = write_counter('ASSUME \\A n \\in 1..500 : PrintT(<<n, "\x1b">>)', "")
+    lines = cli("check", module).out.splitlines()
+    assert lines[:500] == [f'<<{n}, "\\x1b">>' for n in range(1, 501)]
+
+
 def test_a_filtered_set_is_printed_with_its_elements() -> None:
     module = write_counter("ASSUME PrintT({s \\in SUBSET (1..8) : s \\subseteq {3}})", "")
     assert spectrace.check(module).printed == ["{{}, {3}}"]

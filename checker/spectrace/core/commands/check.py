@@ -5,11 +5,13 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
+from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.errors import UsageError
 from spectrace.core.checking.api import check
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import REPORT_FLAGS, SHARED, Flag, reword
 from spectrace.core.commands.printing import Printer
+from spectrace.core.report.text import ProgressLine
 
 FLAGS = [
     Flag("--follow -f", "Check again whenever a file of the spec is saved."),
@@ -57,10 +59,15 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
     """
     keeps_files = any(map(keywords.get, ("save", "resume", "disk", "ray")))
     # Unlike the library, the command uses all cores and the disk unless it is told otherwise.
-    keywords = {"threads": None, "disk": True, "on_print": printer.relay_prints()} | keywords
+    keywords = {"threads": None, "disk": True} | keywords
     describes_engine = printer.json or printer.verbose or printer.html
     keywords.setdefault("engine", "native" if describes_engine else "auto")
-    run = partial(printer.run, lambda progress: check(**keywords, progress=progress))
+
+    def search(progress: ProgressLine) -> CommandResult:
+        with printer.relay_prints() as on_print:
+            return check(**keywords, progress=progress, on_print=on_print)
+
+    run = partial(printer.run, search)
     if not follow:
         return run()
     if keeps_files:

@@ -2,20 +2,59 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from contextlib import AbstractContextManager, nullcontext
+import time
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
 from typing import NamedTuple
 
 from spectrace.core.base.command_result import CommandResult, StyledLine
+from spectrace.core.base.escaping import write_stderr
 from spectrace.core.report.output import (
+    StdoutError,
     is_stdout,
     print_json,
     print_lines,
     process_seconds,
     write_output,
+    write_stdout,
 )
 from spectrace.core.report.text import ProgressLine
+
+PROMPT_LINES = 100  # of a spec's output in each second, which are printed at once
+BATCH_LINES = 1_000
+
+
+class _Relay:
+    """Prints a spec's output. A flood of lines is written in batches, and is not wrapped."""
+
+    def __init__(self, aside: bool) -> None:
+        self._aside = aside
+        self._second_ends = 0.0
+        self._prompt_lines = 0  # that are left in this second
+        self._batch: list[str] = []
+
+    def print_line(self, line: str) -> None:
+        if time.monotonic() >= self._second_ends:
+            self.flush()
+            self._second_ends = time.monotonic() + 1
+            self._prompt_lines = PROMPT_LINES
+        if self._prompt_lines:
+            self._prompt_lines -= 1
+            print_lines([line], self._aside)
+            return
+        self._batch.append(line.replace("\n", "\\n"))
+        if len(self._batch) >= BATCH_LINES:
+            self.flush()
+
+    def flush(self) -> None:
+        lines, self._batch = self._batch, []
+        write = write_stderr if self._aside else write_stdout
+        try:
+            if lines:
+                write("\n".join(lines) + "\n")
+        except OSError as error:
+            raise StdoutError(error) from None
 
 
 class Printer(NamedTuple):
@@ -30,10 +69,14 @@ class Printer(NamedTuple):
         """Raises UsageError for `--html -` with --json, which should not wait for the result."""
         is_stdout(self.html, self.json)
 
-    def relay_prints(self, aside: bool = False) -> Callable[[str], None]:
-        """A function that prints a spec's own output; on stderr, if stdout must stay clean."""
-        aside = aside or self.json or self.brief or is_stdout(self.html)
-        return lambda line: print_lines([line], aside)
+    @contextmanager
+    def relay_prints(self, aside: bool = False) -> Iterator[Callable[[str], None]]:
+        """Gives a function that prints a spec's output; on stderr, if stdout must stay clean."""
+        relay = _Relay(aside or self.json or self.brief or is_stdout(self.html))
+        try:
+            yield relay.print_line
+        finally:
+            relay.flush()
 
     def run(
         self,

@@ -46,7 +46,8 @@ def command(printer: Printer, output: Path | None = None, **keywords: Any) -> in
     --swarm ends after 30 s, or when it finds no new states.
     """
     aside = is_stdout(output, printer.json)
-    result = simulate(**keywords, on_print=printer.relay_prints(aside))
+    with printer.relay_prints(aside) as on_print:
+        result = simulate(**keywords, on_print=on_print)
     if output:
         files = result.save(output)
         result.files = [] if aside else files
