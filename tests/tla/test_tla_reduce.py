@@ -202,7 +202,8 @@ def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path):
         ("ring", r"~(Late /\ Busy # Dock) /\ (\A d \in Dock : load[d] = 0 \/ 2 \div load[d] = 0)"),
         (
             "ring",
-            r"~Late /\ UNCHANGED <<load, raised, bell>> /\ (\E d \in Dock : bell' = 0 \div load[d])",
+            r"~Late /\ UNCHANGED <<load, raised, bell>> "
+            r"/\ (\E d \in Dock : bell' = 0 \div load[d])",
         ),
     ],
 )
