@@ -130,6 +130,22 @@ def test_path_find_and_sweep(tmp_path: Path, threads: int) -> None:
     disk.close()
 
 
+def test_a_narrow_range_of_a_run_keeps_no_whole_block(tmp_path: Path) -> None:
+    rows = np.arange(2000, dtype=np.uint64).reshape(-1, 2)
+    file = blockfile.BlockFile(tmp_path / "runs", 2)
+    middle = external.FileRun(file, file.put(rows)).split(rows[[5, 9]])[1]()
+    file.close()
+    assert np.array_equal(middle, rows[5:9]) and middle.flags.owndata
+
+
+def test_indices_that_outgrow_the_memory_end_the_search(tmp_path, threads, monkeypatch):
+    monkeypatch.setattr(external, "SMALL_INDEX_BYTES", 0)
+    monkeypatch.setattr(external, "available_memory", lambda: 0)
+    disk, outcome = from_disk(two_phase_kernel(6, ""), tmp_path, threads)
+    disk.close()
+    assert outcome.stopped_by == "memory"
+
+
 def test_more_states_than_allowed(tmp_path: Path, threads: int) -> None:
     search, outcome = from_disk(two_phase_kernel(5), tmp_path, threads, max_states=5000)
     assert (outcome.distinct, outcome.stopped_by, outcome.exhausted) == (5000, "states", False)

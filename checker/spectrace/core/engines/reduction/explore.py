@@ -27,6 +27,7 @@ from spectrace.core.system.clocks import perf_counter
 ADVICE_SECONDS = 3.0
 ADVICE_SHARE = 0.1  # of the duration of the search, at most: the analysis has only one thread
 SAMPLE = 100_000  # states merged to estimate the gain
+SAMPLE_BYTES = 8 << 20  # at most: it is copied several times, while the search fills the memory
 
 
 def estimate_gain(exploration: Exploration) -> str:
@@ -40,10 +41,11 @@ def estimate_gain(exploration: Exploration) -> str:
         with enforce_limits(perf_counter() + seconds, None):
             reduction, _ = build_reduction(instance)
             reduced = Exploration(instance, exploration.symmetry, False, forgetting=reduction)
+            size = max(1, min(SAMPLE, SAMPLE_BYTES // (8 * search.kernel.words)))
             blocks = search.states()
-            sample = next(blocks)[:SAMPLE]
-            while len(sample) < SAMPLE and (block := next(blocks, None)) is not None:
-                sample = np.concatenate([sample, block[: SAMPLE - len(sample)]])
+            sample = next(blocks)[:size]
+            while len(sample) < size and (block := next(blocks, None)) is not None:
+                sample = np.concatenate([sample, block[: size - len(sample)]])
             remaining = reduced.count_canonical(sample)
     except (TimeLimitExceeded, MemoryLimitExceeded):
         return ""

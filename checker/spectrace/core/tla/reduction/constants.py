@@ -11,7 +11,12 @@ from typing import NamedTuple
 
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.tla.effects import list_effects, list_terms
-from spectrace.core.tla.reduction.operators import SPELLING, find_ordered_set, get_operator, is_known
+from spectrace.core.tla.reduction.operators import (
+    SPELLING,
+    find_ordered_set,
+    get_operator,
+    is_known,
+)
 from spectrace.core.tla.replay import is_level
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator

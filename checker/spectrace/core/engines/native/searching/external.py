@@ -56,6 +56,7 @@ from spectrace.core.engines.native.searching.running import (
 )
 from spectrace.core.engines.native.searching.search import MemorySearch, path_backwards
 from spectrace.core.engines.native.searching.worker import Kernel, Rows
+from spectrace.core.system.memory import available_memory
 
 CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
 MERGE_STATES = 1 << 21  # states that a thread merges at once; fewer with little memory
@@ -64,6 +65,7 @@ SUCCESSOR_SHARE = 0.75  # fraction of the memory for successors; the rest is for
 BUFFER_FACTOR = 4
 # and room for this many chunks of one-word states, or its runs are too short to merge fast
 THREAD_CHUNKS = 16
+SMALL_INDEX_BYTES = 8 << 20  # these fit into the reserve beside the memory limit
 SLICE_TRANSITIONS = 1 << 20  # transitions between checks of the limits
 PARALLEL_LEVEL = 1 << 16  # level size from which several threads are faster
 
@@ -132,7 +134,8 @@ class FileRun:
         rows = self.file.rows(self.index[first:last])
         start = 0 if low is None else count_less(rows, low)
         end = len(rows) if high is None else count_less(rows, high)
-        return rows[start:end]
+        # A view keeps whole blocks alive, and a merge may take a few rows from hundreds of runs.
+        return rows[start:end].copy() if 2 * (end - start) < len(rows) else rows[start:end]
 
 
 class Levels(Protocol):
@@ -365,11 +368,16 @@ class DiskSearch(SpilledSearch):
         """Writes the successors in a partition to the file, and empties the partition."""
         self._take_events(part)
         rows = part.rows()[self._chunk :]
-        if not len(rows):
+        if not len(rows) or not self._has_room_for_indices():
             raise LimitReached(StopCause.MEMORY)
         sort(rows)
         self._run_indices.append(self._put(self._runs, rows))
         part.clear(self._chunk, part.bits)
+
+    def _has_room_for_indices(self) -> bool:
+        """They stay in memory, with two states for each block, and are copied after the level."""
+        size = sum(index.nbytes for index in (self.levels.index, *self._run_indices))
+        return size < SMALL_INDEX_BYTES or 2 * size < available_memory()
 
     def _put(self, file: BlockFile, rows: Rows) -> Index:
         step = self._merge_rows
