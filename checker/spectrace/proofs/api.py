@@ -172,7 +172,7 @@ def prove_and_audit(
         requested = instance_of(options)
         result = _run_method(options, requested, progress)
         if isinstance(result, Inductive) and result.proof.cti and not result.lemma_search:
-            from spectrace.proofs.suspects import add_suspects
+            from spectrace.proofs.lemmas.suspects import add_suspects
 
             add_suspects(result.proof)
     if budget and isinstance(result, Inductive | Bounded):
@@ -208,7 +208,15 @@ def settings_of(options: ProveArguments) -> Settings:
         end=options.end,
         memory=options.max_memory,
         finds_dead_actions=options.finds_dead_actions,
+        narrow=_narrow_capacities,
     )
+
+
+def _narrow_capacities(instance: Instance) -> Instance:
+    """The instance with the capacities that the search for lemmas would give it."""
+    from spectrace.proofs.lemmas.sizes import SizeChooser
+
+    return SizeChooser(instance, True).narrow(instance)
 
 
 # The instance

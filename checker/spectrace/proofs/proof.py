@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from operator import attrgetter
 from typing import Any
@@ -33,6 +34,8 @@ class Settings:
     """How many additional bytes may be used."""
     finds_dead_actions: bool = True
     """Whether to ask if each action can be enabled."""
+    narrow: Callable[[Instance], Instance] | None = None
+    """Gives an instance small capacities, with which a counterexample is found sooner."""
 
 
 @dataclass(frozen=True)

@@ -25,7 +25,6 @@ from spectrace.core.interface.runtime import (
 )
 from spectrace.core.interface.search import capacities_of
 from spectrace.core.interface.spec import Instance, TypeMismatch, bind, types
-from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.proof import Proof
 from spectrace.proofs.reachability import describe_counterexample, precompile
 from spectrace.proofs.smt.cti import Cti, find_cti
@@ -67,7 +66,8 @@ class CtiSearch:
     def configured(self) -> Induction:
         """The configured size, with few values for unbounded numbers and collections."""
         given = self.proof.instance
-        return _encode(SizeChooser(given, True).narrow(given) if capacities_of(given) else given)
+        narrow = self.proof.settings.narrow
+        return _encode(narrow(given) if narrow and capacities_of(given) else given)
 
     def ask_configured(self, share: float) -> None:
         """Finds a CTI at the configured size, or notes in the proof that there is none."""

@@ -43,6 +43,7 @@ from spectrace.proofs.lemmas.polarity import keep_encodable
 from spectrace.proofs.lemmas.scaling import list_copies, replace_numbers
 from spectrace.proofs.lemmas.search import ClauseSearch, Violated
 from spectrace.proofs.lemmas.sizes import SizeChooser
+from spectrace.proofs.lemmas.suspects import add_suspects
 from spectrace.proofs.lemmas.vocabulary import Vocabulary
 from spectrace.proofs.lemmas.writing import write_clause
 from spectrace.proofs.proof import Proof, Settings
@@ -55,7 +56,6 @@ from spectrace.proofs.sizes import format_sizes, open_sizes
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.proofs.smt.plan import Answered, Query
-from spectrace.proofs.suspects import add_suspects
 
 SECONDS = 120.0  # for everything, by default
 FIRST_PROOF_SHARE = 0.4  # of the time, at most, for a proof without new lemmas

@@ -35,6 +35,7 @@ from spectrace.proofs.export import Wording, build_proof_files, confirm_proof
 from spectrace.proofs.induction import FIRST_TIMEOUT, encoding_in_time, run_stage
 from spectrace.proofs.lemmas.find import SECONDS as SEARCH_SECONDS
 from spectrace.proofs.lemmas.sizes import SizeChooser
+from spectrace.proofs.lemmas.suspects import add_suspects
 from spectrace.proofs.options import ProveArguments
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.reachability import examine_counterexample
@@ -42,7 +43,6 @@ from spectrace.proofs.refutation import CtiSearch
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.smt.cti import Cti
 from spectrace.proofs.smt.plan import FAULT, START
-from spectrace.proofs.suspects import add_suspects
 from spectrace.proofs.tla import account, lemma_module
 from spectrace.proofs.tla.assumptions import (
     Guess,
