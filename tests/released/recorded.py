@@ -71,7 +71,8 @@ def run_line(line: str, folder: str | Path) -> list[dict[str, Any]]:
         shutil.copy(spec, folder)
     # The clock chooses the engine for TLA+, and on a busy machine this search would be compiled.
     trial = mock.patch("spectrace.checking.tla.search.TRIAL_SECONDS", 100)
-    with contextlib.chdir(folder), trial if "--depth-first" in line else contextlib.nullcontext():
+    is_near_limit = "--depth-first" in line or "Mail.tla --strict" in line
+    with contextlib.chdir(folder), trial if is_near_limit else contextlib.nullcontext():
         return [run_command(command) for command in line.split(" && ")]
 
 
