@@ -1,6 +1,8 @@
 """A history passes `--strict` only if what was dropped or guessed cannot hide a wrong result."""
 
 import json
+import re
+import shlex
 from pathlib import Path
 
 import pytest
@@ -42,15 +44,16 @@ def list_open(result):
     ("reply", "listed"),
     [
         ({"status": 410}, "410"),
-        ({"err": "NoSuchKey"}, "NoSuchKey"),
+        ({"err": "ErrNoKey"}, "ErrNoKey"),
         ({"status": "fail", "error": "absent"}, "absent"),
         ({"status": "error"}, "error"),
         ({"ok": False}, "not ok"),
         ({"result": {"error": "gone"}}, "gone"),
         ({"status": "info", "result": 9}, "9"),
-        ({"error": "max_connections not found"}, "max_connections not found"),
-        ({"status": "fail", "code": 404}, "404"),
         ({"status": "fail", "reason": "timeout"}, None),
+        ({"status": "timeout", "result": 9}, "9"),
+        ({"status": "timeout", "result": 0}, None),
+        ({"status": 502, "result": "Bad Gateway"}, None),
         ({"status": "info"}, None),
         ({"status": 503}, None),
         ({"ok": False, "error": "read timed out"}, None),
@@ -60,6 +63,70 @@ def test_a_dropped_read_is_listed_if_it_had_a_reply(reply, listed, isolation):
     result = check(WRITE, READ, READ | {"result": None} | reply, isolation=isolation)
     assert list_open(result) == ([f"result read {listed}"] if listed else [])
     assert "1 of 3 operations dropped" in str(result)
+
+
+@pytest.mark.parametrize("isolation", [None, "serializable"])
+@pytest.mark.parametrize(
+    "reply", [{"status": 404}, {"status": "fail", "error": "NoSuchKey"}, {"err": "a not found"}]
+)
+def test_a_missing_key_is_no_doubt_if_both_readings_pass(reply, isolation):
+    result = check({"op": "read", "key": "a"} | reply, WRITE, READ, isolation=isolation)
+    assert result.exit == 0 and "read as no value" in result.data()["guesses"][-1]
+
+
+@pytest.mark.parametrize(
+    "reply",
+    [{"status": 404}, {"status": "fail", "code": 404}, {"error": "max_connections not found"}],
+)
+def test_the_user_decides_if_a_missing_key_changes_the_verdict(cli, reply):
+    result = check(WRITE, READ, {"op": "read", "key": "a"} | reply)
+    assert result.verdict == "inconclusive"
+    flags = map(shlex.split, re.findall(r"\((--.*?)\)", result.reason))
+    assert [cli("linearizable", "history", "--strict", *x).code for x in flags] == [14, 0]
+    assert spectrace.linearizable("history", null_reply=[404, "not found"]).verdict == "reject"
+
+
+def test_a_failed_read_with_a_value_and_a_failed_comparison_are_listed():
+    read = {"op": "read", "key": "a", "value": 7, "status": "fail"}
+    cas = {"op": "cas", "key": "a", "value": [4, 5], "status": "failed"}
+    assert list_open(check(WRITE, READ, read, cas)) == ["result cas failed", "result read 7"]
+
+
+SLOT_MODULE = r"""---- MODULE Slot ----
+VARIABLE full
+Init == full = FALSE
+Add(result) == full' = TRUE
+Next == Add(IF full THEN {1} ELSE {0})
+====
+"""
+SLOT_SPEC = """protocol slot
+enum Word = fine | fail
+record Reply(error: Word)
+var full: bool = false
+action Add(result: {2})
+    require result == ({1} if full else {0})
+    full := true
+"""
+
+
+@pytest.mark.parametrize(
+    ("file", "text", "is_record"),
+    [
+        ("Slot.tla", SLOT_MODULE.format('"fine"', '"fail"'), False),
+        ("Slot.tla", SLOT_MODULE.format('[error |-> "fine"]', '[error |-> "fail"]'), True),
+        ("slot.spec", SLOT_SPEC.format("fine", "fail", "Word"), False),
+        ("slot.spec", SLOT_SPEC.format("Reply(fine)", "Reply(fail)", "Reply"), True),
+    ],
+    ids=["string", "tla record", "enum", "spec record"],
+)
+def test_a_result_of_the_users_object_is_no_outcome(file, text, is_record):
+    Path(file).write_text(text)
+    Path("Slot.cfg").write_text("INIT Init NEXT Next")
+    fine, fail = (
+        {"op": "add", "result": {"error": x} if is_record else x} for x in ("fine", "fail")
+    )
+    assert check(fine, fail, object=file).exit == 0
+    assert check(fail, fine, object=file).verdict == "reject"
 
 
 def test_a_declared_reply_covers_no_other():

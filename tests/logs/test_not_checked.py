@@ -113,7 +113,8 @@ def test_only_a_value_that_matters_is_read(comparison, value, unread):
 
 def test_an_argument_of_a_step_that_is_never_taken_is_not_read():
     binding = 'event = [{ do = "On(r = room) | Off(r = other)" }]'
-    assert listed(validate([{"room": "den", "other": "attic"}], binding)) == ["field:other"]
+    result = validate([{"room": "den", "other": "attic"}], binding)
+    assert listed(result) == ["field:other", "rule:Off of On/Off"]
 
 
 def test_the_values_of_a_large_map_are_judged_alike():

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
+from spectrace.core.base.errors import UsageError
 from spectrace.logs.api.validation_results import Unfinished
 
 MODULE = r"""---- MODULE Desk ----
@@ -178,6 +179,44 @@ def test_an_optional_step_has_to_be_taken_once(spec, step):
     assert validate([*lines, {"who": "stranger"}], binding, spec).exit in (14, 20)
 
 
+@both_languages
+@pytest.mark.parametrize(
+    ("steps", "listed"),
+    [
+        ("Pay(sum = 0) | Bank", ["rule Bank of r"]),
+        ("Pay(sum = 0) | Pay(sum = 1)", ["rule Pay of r"]),
+        ("Pay(sum = 0) | Pay(sum = till)", []),
+        (["Bank", "Pay(sum = 0)"], ["rule Bank of r"]),
+        (["Bank", ""], ["action r"]),
+    ],
+)
+def test_an_alternative_that_explains_no_line_is_listed(spec, steps, listed):
+    binding = f'after.cash = "till"\nnames.c = "Clerk = who"\n[[event]]\nname = "r"\ndo = {steps!r}'
+    assert list_open(validate([{"who": "x", "till": 0}], binding, spec)) == listed
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "listed"),
+    [
+        ("has(n)", "has(n) and n > 5", ["event Bank"]),
+        ("ev in ['in', 'out']", "ev == 'out'", ["event Bank"]),
+        ("ev == 'out' and n > 5", "ev == 'out'", []),
+    ],
+)
+def test_a_rule_that_an_earlier_one_shadows_needs_its_name(first, second, listed):
+    binding = f"""not_checked = ["rule", "ev"]
+event = [{{ when = "{first}", do = "Pay(c = 'x', sum = n)" }}, {{ when = "{second}", do = "Bank" }}]
+"""
+    assert list_open(validate([{"ev": "out", "n": 9}], binding)) == listed
+
+
+@pytest.mark.parametrize(("last", "code"), [("WARN y rests", 20), ("WARN the till is open", 0)])
+def test_an_event_at_another_level_is_listed(cli, last, code):
+    Path("r.toml").write_text("[[event]]\nmatch.line = 'INFO (?P<who>.) rests'\ngive.node = 'who'")
+    Path("text").write_text(f"INFO x rests\n{last}\n")
+    assert cli("extract", "r.toml", "text", "--strict").code == code
+
+
 def test_a_step_that_contradicts_its_line_was_not_taken():
     binding = 'after.cash = "till"\nevent = [{ do = "Rest(c = who); Pay(c = who, sum = 1)?" }]'
     assert list_open(validate([{"who": "x", "till": 0}], binding)) == ["rule Pay of Rest/Pay"]
@@ -227,7 +266,8 @@ def test_a_field_is_the_whole_variable_or_an_entry_in_all_lines(member):
     assert result.exit == 0 and "`met` is read as the entry" in str(result)
     assert validate([entry, empty_whole]).place == "log:2"
     assert validate([whole, full_entry]).place == "log:2"
-    assert list_open(validate([empty_whole])) == ["comparison met"]
+    with pytest.raises(UsageError, match="log:1: `met` may be the whole variable or the entry"):
+        validate([empty_whole])
     assert validate([empty_whole], 'after.met = "met"').exit == 0
     assert validate([empty_whole], 'names.me = "node"\nafter."met[me]" = "met"').exit == 14
 

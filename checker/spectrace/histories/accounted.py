@@ -15,7 +15,8 @@ from spectrace.core.interface.reports import (
     mark_intended,
 )
 from spectrace.histories.objects.account import list_assumed, list_unused
-from spectrace.histories.objects.caveats import list_doubtful_keys, list_dropped_replies
+from spectrace.histories.objects.caveats import list_doubtful_keys
+from spectrace.histories.objects.dropped_replies import list_dropped_replies
 from spectrace.histories.objects.fields import is_read
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.operations import History

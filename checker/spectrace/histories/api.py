@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+import shlex
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Unpack
 
@@ -14,11 +16,18 @@ from spectrace.core.interface.spec import Model
 from spectrace.histories.choice import choose_objects, make_subhistories
 from spectrace.histories.isolation_result import IsolationResult, check_isolation, parse_level
 from spectrace.histories.objects.clock import length_of
+from spectrace.histories.objects.dropped_replies import (
+    ReplyMeanings,
+    find_absent_replies,
+    list_dropped,
+    name_result,
+)
 from spectrace.histories.objects.histories import read_history
 from spectrace.histories.objects.initial_values import InitialValues, Json
 from spectrace.histories.objects.linearize import LinearizationResult, Subhistory
 from spectrace.histories.objects.operations import History
 from spectrace.histories.objects.plain_register import AcceptedKey
+from spectrace.histories.objects.spec_object import SpecObject
 from spectrace.histories.result import MAX_STATES, HistoryResult
 from spectrace.logs.files.lines import Log
 
@@ -41,6 +50,7 @@ def linearizable(
     uncertainty: float | str = 0.0,
     time_limit: float | None = None,
     isolation: str | None = None,
+    null_reply: Sequence[str | int] = (),
     not_checked: Sequence[str] = (),
     strict: bool = False,
     **tla: Unpack[TlaKeywords],
@@ -60,6 +70,7 @@ def linearizable(
         uncertainty: the maximum clock skew, in seconds or as "5ms".
         isolation: check transactions for "serializable", "snapshot-isolation" or "read-committed"
             instead of strict serializability.
+        null_reply: statuses or error texts, such as 404, that mean that a read has returned null.
         not_checked: the entries of the result's `not_checked` that are intended.
 
     The other keywords are like the flags of `spectrace linearizable --help`, with times in seconds.
@@ -81,11 +92,10 @@ def linearizable(
     deadline = None if seconds is None else started + seconds
     with _before_search(deadline):
         logs = [Log(name) for name in names]
-        recorded = read_history(logs, whole, skew, first_values.values)
-    if level:
-        isolated = check_isolation(recorded, level, whole, first_values, started, deadline)
-        isolated.intended = not_checked
-        return isolated
+
+    def read(meanings: ReplyMeanings) -> History:
+        with _before_search(deadline):
+            return read_history(logs, whole, skew, first_values.values, meanings)
 
     def check(reading: History) -> HistoryResult:
         parts: dict[str, Subhistory] = {}
@@ -122,16 +132,61 @@ def linearizable(
         result.intended = not_checked
         return result
 
-    result = check(recorded)
-    if not recorded.questions or result.verdict == "inconclusive":
+    def judge(meanings: ReplyMeanings) -> HistoryResult | IsolationResult:
+        recorded = read(meanings)
+        if level:
+            isolated = check_isolation(recorded, level, whole, first_values, started, deadline)
+            isolated.intended = not_checked
+            return isolated
+        result = check(recorded)
+        if result.reason != "interrupted" and (own_results := _find_own_results(result)):
+            return check(read(replace(meanings, own_results=own_results)))
+        if not recorded.questions or result.verdict == "inconclusive":
+            return result
+        second = None
+        with suppress(UsageError, NoReplyError):  # without a second verdict, nothing is accepted
+            again = read(meanings)
+            again.is_second_reading = True
+            second = check(again)
+        return _reconcile(result, second)
+
+    return _judge_absent_replies(judge, set(map(str, null_reply)))
+
+
+def _find_own_results(result: HistoryResult) -> set[tuple[str, str]]:
+    """The results that were taken for outcomes, although the user's object has them."""
+    if not (result.history.has_custom_object and isinstance(result.object, SpecObject)):
+        return set()
+    dropped = {name_result(operation): operation for operation in list_dropped(result.history)}
+    return {name for name in dropped if name and result.object.may_return(dropped[name])}
+
+
+def _judge_absent_replies(
+    judge: Callable[[ReplyMeanings], HistoryResult | IsolationResult], null_reply: set[str]
+) -> HistoryResult | IsolationResult:
+    """Reads an undeclared "not found" as an unknown outcome, and then as a read of null.
+
+    The second reading only adds constraints. So if it is accepted, the choice does not matter.
+    """
+    result = judge(ReplyMeanings(null_reply))
+    subjects = find_absent_replies(result.history) if result.verdict == "accept" else {}
+    undeclared = {entry.subject for entry in result.not_checked if not entry.intended}
+    replies = [reply for reply, subject in subjects.items() if subject in undeclared]
+    if not replies:
         return result
-    second = None
-    with suppress(UsageError, NoReplyError):  # without a second verdict, nothing is accepted
-        with _before_search(deadline):
-            again = read_history(logs, whole, skew, first_values.values)
-        again.is_second_reading = True
-        second = check(again)
-    return _reconcile(result, second)
+    with suppress(UsageError, NoReplyError):  # without a second verdict, the replies stay listed
+        second = judge(ReplyMeanings(null_reply.union(replies)))
+        if second.verdict == "accept" or second.reason == "interrupted":
+            return second
+        if second.verdict == "reject":
+            reply = shlex.quote(replies[0])
+            result.verdict = "inconclusive"
+            result.reason = (
+                f"the history is ambiguous: it is rejected if a reply such as {reply} means null "
+                f"(--null-reply {reply}), and accepted if it means an unknown outcome "
+                f"(--not-checked {shlex.quote(subjects[replies[0]])})"
+            )
+    return result
 
 
 def _reconcile(first: HistoryResult, second: HistoryResult | None) -> HistoryResult:

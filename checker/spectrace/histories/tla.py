@@ -37,7 +37,13 @@ from spectrace.core.interface.tla import (
     walk,
 )
 from spectrace.histories.objects import results
-from spectrace.histories.objects.fields import action_key, possible_actions
+from spectrace.histories.objects.fields import (
+    ERRORS,
+    action_key,
+    first,
+    normalize_fields,
+    possible_actions,
+)
 from spectrace.histories.objects.operations import ClientOperation
 from spectrace.histories.objects.spec_calls import Call
 from spectrace.histories.objects.spec_object import SpecObject
@@ -156,6 +162,10 @@ class TlaObject(SpecObject):
         if value.plain is operation.given and type(value.plain) is dict:
             hint = f"call the field `{name}`; if the whole object is the argument, {hint}"
         raise UsageError(f"{operation.at.place}: `{operation.f}`: {what}", hint)
+
+    def _has_result(self, action: Action, x: Any) -> bool:
+        word = first(normalize_fields(x), ERRORS) if isinstance(x, dict) else x
+        return isinstance(word, str) and bool(self._machine.reader.find_named([word.lower()]))
 
     def _may_stand_in(self, t: Type, x: Any) -> bool:
         """An object with several fields is a record."""

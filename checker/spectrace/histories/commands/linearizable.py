@@ -61,6 +61,11 @@ FLAGS = [
         parse=parse_initial_values,
     ),
     Flag("--any-initial", "Allow any initial value."),
+    Flag(
+        "--null-reply REPLY",
+        "A read with this status or error text, such as 404, has returned null.",
+        kind=list[str],
+    ),
     Flag("--uncertainty TIME", "Maximum clock skew between clients, such as 5ms.", default="0"),
     Flag(
         "--isolation LEVEL",

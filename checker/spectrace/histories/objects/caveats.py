@@ -1,17 +1,16 @@
 """Finds the reasons why a verdict on a history proves less than it seems to.
 
-Any history is linearizable once enough of it is dropped, overlaps or is never read. For example,
-a `get` that answers 404 has an unknown outcome, and yet may be the only sign of a lost write.
+Any history is linearizable once enough of it is dropped, overlaps or is never read.
 """
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
 from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
-from spectrace.histories.objects import fields, results
+from spectrace.histories.objects import results
+from spectrace.histories.objects.dropped_replies import is_query
 from spectrace.histories.objects.fields import is_read, possible_actions
 from spectrace.histories.objects.json_values import objects_in, value_text
 from spectrace.histories.objects.operations import (
@@ -26,12 +25,6 @@ from spectrace.logs.look_alikes import find_look_alikes
 
 KEY_TYPES = {str, int, float}
 UPDATES = {"write", "append", "enqueue", "add", "increment", "decrement", "remove"}
-QUERIES = {"read", "contains", "peek", "dequeue"}  # their replies say what the object held
-EXPLANATIONS = ("code", "status_code", "error_code", "reason", "message", "msg")  # of a failure
-ABSENT = re.compile(r"not.?found|not.exist|no.?such.?key", re.IGNORECASE)
-ERROR_WORDS = ("error", "failed", "failure", "exception")  # a client may say so for a missing key
-# Errors of the transport, which say nothing about the object.
-NO_REPLY = re.compile(r"^(5\d\d|408)$|time[d\W_]*out|deadline|connect|unavailable", re.IGNORECASE)
 
 
 def why_vacuous(history: History) -> str | None:
@@ -56,61 +49,6 @@ def list_doubtful_keys(keys: Iterable[Any]) -> Iterator[NotChecked]:
         yield doubt(Unchecked.ARGUMENT, "spelling", f"{pair} are different keys")
     for key in [key for key in keys if type(key) is not str and str(key) in keys][:1]:
         yield doubt(Unchecked.ARGUMENT, "spelling", f'{key} and "{key}" are taken for one key')
-
-
-def list_dropped_replies(history: History) -> Iterator[NotChecked]:
-    """The replies that were taken for outcomes, although they may say what the object held.
-
-    The subject has the reply, as in `get 404`, so that a declaration covers no other one.
-    """
-    first: dict[str, ClientOperation] = {}
-    for operation in [op for op in history.operations if not op.known] + history.aborted:
-        if reply := _find_dropped_reply(operation, history.has_custom_object):
-            first.setdefault(f"{operation.title} {reply:.60}", operation)
-    reason = "this reply was read as an unknown or failed outcome, and not as a result"
-    for subject, operation in first.items():
-        remedy = f'if it is one, such as "no value", log `status` ok and its `result`; or {DECLARE}'
-        if not (operation.failed or _is_query(operation)):
-            remedy = f"log `status` fail if it had no effect, or ok and its `result`; or {DECLARE}"
-        yield NotChecked(Unchecked.RESULT, subject, reason, remedy, results.place_of(operation))
-
-
-def _is_query(operation: ClientOperation) -> bool:
-    return not QUERIES.isdisjoint(possible_actions(operation.f))
-
-
-def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | None:
-    """What the reply says besides its outcome; None if that is nothing, or that it never came."""
-    if operation.done is None:
-        return None
-    data = operation.done.data
-    answer = operation.answer
-    is_word = type(answer) is str and fields.parse_outcome(answer) in ("fail", "info")
-    if is_word and is_custom:  # the user's object may return it
-        return str(answer)
-    if operation.explicit and isinstance(answer, dict):
-        data = data | fields.normalize_fields(answer)
-    is_query = _is_query(operation)
-    statuses = [data.get(name) for name in fields.OUTCOMES]
-    said: list[Any] = [x for x in statuses if type(x) is int and fields.parse_outcome(x) == "info"]
-    said += filter(fields.is_error, map(data.get, fields.ERRORS))
-    if is_query:
-        said += filter(fields.is_error, map(data.get, EXPLANATIONS))
-
-    # This comes first, as a text may quote a key: "connection_limit not found".
-    if any(x == 404 or ABSENT.search(str(x)) for x in said):
-        return str(said[0])
-    if any(NO_REPLY.search(str(x)) for x in (*statuses, *said)):
-        return None
-    if is_query:
-        said += [x for x in statuses if str(x).lower() in ERROR_WORDS]
-        if operation.explicit and not (is_word or fields.is_blank(answer) or data.get("unknown")):
-            said.append(value_text(answer))
-    elif operation.failed or data.get("unknown") or "info" in statuses or "unknown" in statuses:
-        return None  # the client has stated the outcome of this update
-    if any(fields.parse_bool(x) is False for x in (*statuses, data.get("ok"), operation.changed)):
-        said.append("not ok")
-    return str(said[0]) if said else None
 
 
 def list_unobserved(parts: list[list[ClientOperation]]) -> Iterator[NotChecked]:
@@ -148,8 +86,8 @@ def _observes(operation: ClientOperation) -> bool:
 def list_doubts(history: History) -> Iterator[NotChecked]:
     """What a linearization does not show."""
     operations = history.operations
-    is_empty = all(_is_query(op) and not op.answer for op in operations if op.known)
-    if is_empty and not all(map(_is_query, [*operations, *history.aborted])):
+    is_empty = all(is_query(op) and not op.answer for op in operations if op.known)
+    if is_empty and not all(map(is_query, [*operations, *history.aborted])):
         reason = "no update is known to have succeeded, and no read shows one"
         yield NotChecked(Unchecked.EVENT, "updates", reason, f"let some succeed, or {DECLARE}")
     if _all_overlap(operations):

@@ -33,6 +33,7 @@ from spectrace.histories.objects.clock import (
     is_time,
 )
 from spectrace.histories.objects.columns import Columns, have_types
+from spectrace.histories.objects.dropped_replies import ReplyMeanings
 from spectrace.histories.objects.fields import (
     BEGIN,
     CALL_IDS,
@@ -79,21 +80,29 @@ def read_history(
     whole: bool = False,
     uncertainty: float = 0.0,
     initial: Sequence[Any] = (),
+    meanings: ReplyMeanings | None = None,
 ) -> History:
     """Reads a history from one or more files.
 
     `whole`: do not split pairs into key and value.
     `uncertainty`: the maximum clock skew between clients, in seconds.
-    `initial`: the values that the object holds at first. Raises UsageError.
+    `initial`: the values that the object holds at first.
+    `meanings`: the replies that are results, although they look like failures. Raises UsageError.
     """
     logs = [logs] if isinstance(logs, Log) else logs
     try:
-        return _read(logs, whole, uncertainty, initial)
+        return _read(logs, whole, uncertainty, initial, meanings)
     except RecursionError:
         raise UsageError(f"{', '.join(log.name for log in logs)}: nested too deeply") from None
 
 
-def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequence[Any]) -> History:
+def _read(
+    logs: Sequence[Log],
+    whole: bool,
+    uncertainty: float,
+    initial: Sequence[Any],
+    meanings: ReplyMeanings | None,
+) -> History:
     name = ", ".join(log.name for log in logs)
     history = History(name, [], several=len(logs) > 1)
     units: dict[str, dict[str, int]] = defaultdict(dict)
@@ -134,6 +143,8 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
         spans = _read_events(history, columns, clock)
     history.guesses += settle_columns(spans, history.fields - {*history.time_fields})
     read_values(spans, initial)
+    if meanings:
+        meanings.apply(history, spans)
     _rank_times(history, spans, clock.margin)
     if not history.operations and not history.failed:
         fields = ", ".join(f"`{k}`" for k in lines[0].data)

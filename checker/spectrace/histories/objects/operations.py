@@ -125,9 +125,11 @@ class TimedOperation:
     begin: int
     end: int | None = None
     status: str = "info"  # "ok", "fail", or "info" for an unknown outcome
+    dropped_end: int | None = None  # the time of a reply that was not "ok"
 
     def set_status(self, status: str) -> None:
         self.status = status
         self.operation.failed = status == "fail"
-        if status != "ok":
+        if status != "ok" and self.end is not None:
+            self.dropped_end = self.end
             self.end = None

@@ -74,6 +74,17 @@ class CallReader(ABC):
     def _may_stand_in(self, t: Type, x: Any) -> bool:
         """Would null, or an object that does not name its parameter, pass as some other value?"""
 
+    @abstractmethod
+    def _has_result(self, action: Action, x: Any) -> bool:
+        """Does the spec itself have this word, or such a record, for the result of an action?"""
+
+    def may_return(self, operation: ClientOperation) -> bool:
+        """Is a reply such as "fail" or `{"error": "full"}` a result of the operation's action?"""
+        if self.actions.keys().isdisjoint(possible_actions(operation.f)):
+            return False
+        action = self._action(operation)
+        return "result" in action.types and self._has_result(action, operation.answer)
+
     def read_call(self, operation: ClientOperation) -> Call:
         """The action of an operation, with its arguments and result. Raises UsageError."""
         action = self._action(operation)

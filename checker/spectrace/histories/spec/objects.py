@@ -120,6 +120,13 @@ class TypedObject(SpecObject):
             return False
         return True
 
+    def _has_result(self, action: Action, x: Any) -> bool:
+        t = action.types["result"]
+        if isinstance(t.elem if isinstance(t, types.Option) else t, types.Enum):
+            with suppress(UnreadableValue):
+                return self.decoder.read(t, x) is not None
+        return self._is_structure(t, x)
+
     def _may_stand_in(self, t: types.Type, x: Any) -> bool:
         return isinstance(t.elem if isinstance(t, types.Option) and x else t, types.Sort)
 

@@ -181,6 +181,20 @@ def _list_computed_filters(loop: ast.comprehension) -> Iterator[str]:
             yield f"all(({text}) for {ast.unparse(loop.target)} in ({ast.unparse(loop.iter)}))"
 
 
+@lru_cache(maxsize=1024)
+def _list_branches(text: str) -> list[tuple[str, int]]:
+    """The conditions and filters of an expression, each with the number of loops that it needs."""
+    nodes: list[ast.AST] = [_parse_cached(text)]
+    branches = []
+    for node in nodes:
+        if isinstance(node, ast.ListComp | ast.SetComp | ast.DictComp | ast.GeneratorExp):
+            branches += [(x, 1) for x in _list_computed_filters(node.generators[0])]
+        else:
+            branches += [(x, 0) for x in _list_conditions(node)]
+            nodes += ast.iter_child_nodes(node)
+    return branches
+
+
 class FieldCompiler:
     """Compiles expressions.
 
@@ -204,14 +218,8 @@ class FieldCompiler:
         self.has_missed_part = False  # until then, no missing value needs an explanation
         self.file = file
         self.budget = ExpressionBudget()
-        trees = {
-            name: with_raw_field(self._parse(text, None), name)
-            for name, text in self.defined.items()
-        }
-        try:
-            self.names = FieldDefinitions(trees)
-        except UsageError as why:
-            raise self._locate_error(why, "[fields]") from None
+        shared = _find_compiled(repr(self.defined))
+        self.names = shared.names = shared.names or self._parse_definitions()
         self.namespace = {
             "__builtins__": {},
             GET: self._get_and_note,
@@ -221,15 +229,25 @@ class FieldCompiler:
             **self.budget.functions,
             **self.budget.operators,
         }
-        self.codes = _codes(repr(self.defined))
+        self.codes = shared.codes
         self.getters = {
             name: self._guard(self._code(tree, self.defined[name], None)[0], self.defined[name])
-            for name, tree in trees.items()
+            for name, tree in self.names.trees.items()
         }
         # names that depend on the round
         self.by_round = {name for name, uses in self.names.uses.items() if "i" in uses}
         self.line: Fields | None = None
         self.cached_values: dict[str, Any] = {}
+
+    def _parse_definitions(self) -> FieldDefinitions:
+        trees = {
+            name: with_raw_field(self._parse(text, None), name)
+            for name, text in self.defined.items()
+        }
+        try:
+            return FieldDefinitions(trees)
+        except UsageError as why:
+            raise self._locate_error(why, "[fields]") from None
 
     def evaluate_named(self, fields: Fields, name: str) -> Any:
         """The value of a defined name on a line, computed once."""
@@ -301,6 +319,11 @@ class FieldCompiler:
         explain = None if keys else self._explainer.read(text, near)
 
         def read_checked(fields: Fields) -> Any:
+            if explain and self.line is not fields and type(fields) is not Round:
+                # Only a miss in this line calls for the costly explanation.
+                self.line = fields
+                self.cached_values = {}
+                self.has_missed_part = False
             result = value(fields)
             if result is MISSING and explain and self.has_missed_part:
                 result = explain(fields)
@@ -352,17 +375,8 @@ class FieldCompiler:
 
         They are evaluated for every line, so those over the results of comprehensions are left out.
         """
-        nodes: list[ast.AST] = [_parse_cached(x) for x in self._add_definitions(texts)]
-        conditions: list[str] = []
-        filters: list[str] = []
-        for node in nodes:
-            if isinstance(node, ast.ListComp | ast.SetComp | ast.DictComp | ast.GeneratorExp):
-                filters += _list_computed_filters(node.generators[0])
-            else:
-                conditions += _list_conditions(node)
-                nodes += ast.iter_child_nodes(node)
-        cheap = [x for x in conditions if self._count_loops(x) == 0]
-        cheap += [x for x in filters if self._count_loops(x) == 1]
+        branches = [x for text in self._add_definitions(texts) for x in _list_branches(text)]
+        cheap = [text for text, loops in branches if self._count_loops(text) == loops]
         return [self._without_logs.read_leniently(x) for x in dict.fromkeys(cheap)]
 
     def _count_loops(self, text: str) -> int:
@@ -382,6 +396,10 @@ class FieldCompiler:
     def _get_and_note(self, base: Any, key: Any) -> Any:
         if type(base) is dict and type(key) is str:
             return base.get(key, MISSING)
+        if type(base) is list and type(key) is int and 0 <= key < len(base):
+            return base[key]
+        if base is MISSING:
+            return MISSING
         if type(part := _get_or_explain(base, key)) is not NoSuchPart:
             return part
         self.has_missed_part = True
@@ -490,10 +508,14 @@ def _list_names(text: str) -> set[str]:
     return set(+names)
 
 
-@lru_cache(maxsize=16)
-def _codes(defined: str) -> dict[str, Code]:
-    """The cache of compiled expressions, by text, for these definitions.
+class _Compiled:
+    """What the compilers with equal definitions share. Each pass of a validation needs it again."""
 
-    Every pass of a validation needs them again.
-    """
-    return {}
+    def __init__(self) -> None:
+        self.names: FieldDefinitions | None = None
+        self.codes: dict[str, Code] = {}  # by the text of the expression
+
+
+@lru_cache(maxsize=16)
+def _find_compiled(defined: str) -> _Compiled:
+    return _Compiled()

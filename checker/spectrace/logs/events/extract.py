@@ -42,6 +42,7 @@ from spectrace.logs.files.encodings import DAMAGED, open_text
 from spectrace.logs.files.lines import NOT_EXTRACTED, Log, json_text
 from spectrace.logs.files.times import tiebreak
 
+SEVERE_LEVEL = re.compile(r"\b(WARN(ING)?|ERROR|CRITICAL|FATAL|warn(ing)?|error)\b")
 ROTATED = re.compile(
     r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?"
 )
@@ -207,12 +208,20 @@ class _LogReader:
             self.report.matches[index] += 1
             if event := self._apply_rule(self.rules.events[index], fields, groups, place):
                 yield event
-        if is_used or (trimmed := record.text.strip()) == record.text:
+        if is_used:
             return
-        if any(self._find_rule(groups) for groups in self.groups.all(trimmed, context)):
-            self.report.note(
-                "spaces", "lines that match only without the spaces around them", place
-            )
+
+        def would_match(text: str) -> bool:
+            return text != record.text and any(map(self._find_rule, self.groups.all(text, context)))
+
+        if would_match(record.text.strip()):
+            problem = "lines that match only without the spaces around them"
+            self.report.note("spaces", problem, place)
+        # A program may raise the level of an event just when something is wrong with it.
+        if level := SEVERE_LEVEL.search(record.text):
+            usual = ("INFO", "DEBUG") if level[0].isupper() else ("info", "debug")
+            if any(would_match(SEVERE_LEVEL.sub(x, record.text, count=1)) for x in usual):
+                self.report.note("level", "lines that match only at a lower level", place)
 
     def _find_rule(
         self, groups: dict[str, Any], place: str = ""

@@ -158,7 +158,7 @@ class ExpressionBudget:
 
     def charge_iterable(self, xs: Any) -> Any:
         """The iterable of a comprehension."""
-        self.spend(len(present(xs)))
+        self.spend(len(xs if type(xs) is list else present(xs)))
         return xs
 
     def contains(self, x: Any, xs: Any) -> bool:

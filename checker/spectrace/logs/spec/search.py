@@ -233,7 +233,7 @@ class SpecSearch(LogSearch):
         taken = run.taken or step.received is not None
         covered = run.covered | step.covered
         return EventProgress(
-            after, sent, taken, discarded, received, covered, run.kept, run.late, run.items
+            after, sent, taken, discarded, received, covered, run.kept, run.late, run.calls
         )
 
     # ── steps that left no line ──

@@ -26,6 +26,7 @@ class VariableReading:
         self._entry = entry
         self.fixed = fixed  # WHOLE or ENTRY, if only that one is allowed
         self.used = {fixed} if fixed else set()
+        self.place = ""  # of the first value that fits both readings
         self._evident = set[str]()  # the readings of values that cannot be read in the other way
 
     @property
@@ -57,6 +58,8 @@ class VariableReading:
             self.used.add(reading)
             is_full_set = type(entry) is frozenset and len(parts) == len(function)
             fits_both = is_full_set and all(part in ({}, None) for part in parts.values())
-        if not fits_both:
+        if fits_both:
+            self.place = self.place or decoded.event.place
+        else:
             self._evident.add(reading)
         return True

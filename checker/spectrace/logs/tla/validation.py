@@ -120,6 +120,20 @@ class TlaValidation(Validation):
         return OpenModel(replace(options, constants=constants))
 
     def run(self, follow: bool = False) -> LogResult:
+        """Raises UsageError if a pass rests on one of two readings that both fit the log."""
+        result = self._run_with_one_reading(follow)
+        assert isinstance(result.search, TlaSearch)
+        for reading in result.search.readings if result.verdict == "accept" else ():
+            name = reading.variable
+            if reading.is_open and name not in self.binding.after.values():
+                raise UsageError(
+                    f"{reading.place}: `{name}` may be {WHOLE} or {ENTRY}, and no line shows which",
+                    f'write `after.{name} = "{name}"` in a binding for the first, '
+                    f'or `names.me = "node"` and `after."{name}[me]" = "{name}"` for the second',
+                )
+        return result
+
+    def _run_with_one_reading(self, follow: bool = False) -> LogResult:
         with self.machine.session():
             result = super().run(follow)
         assert isinstance(result.search, TlaSearch)
@@ -131,7 +145,7 @@ class TlaValidation(Validation):
         for reading in (ENTRY, WHOLE):
             again = copy(self)
             again._fixed_readings = self._fixed_readings | {mixed[0]: reading}
-            results.append(again.run())
+            results.append(again._run_with_one_reading())
         return max(results, key=lambda x: (x.verdict != "reject", x.explained))
 
     def _make_search(self, order: Ordering, thorough: bool) -> TlaSearch:
@@ -214,15 +228,6 @@ class TlaValidation(Validation):
             reason = f"a candidate was dropped, as {search.error}"
             remedy = "correct the module, or list it in `not_checked`"
             yield NotChecked(Unchecked.STATES, "errors", reason, remedy, warning=reason)
-        for reading in search.readings:
-            name = reading.variable
-            if reading.is_open and name not in self.binding.after.values():
-                reason = f"no line shows whether it is {WHOLE} or {ENTRY}"
-                remedy = (
-                    f'write `after.{name} = "{name}"` in a binding, '
-                    f'or `names.me = "node"` and `after."{name}[me]" = "{name}"`'
-                )
-                yield NotChecked(Unchecked.COMPARISON, name, reason, remedy)
 
     def list_omissions(self, search: TlaSearch) -> Iterator[NotChecked]:
         model = self.instance

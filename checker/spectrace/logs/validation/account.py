@@ -8,9 +8,11 @@ so that declaring `rule` cannot hide it.
 
 from __future__ import annotations
 
+import ast
 import re
 from collections.abc import Iterator
 from dataclasses import replace
+from itertools import takewhile
 from pathlib import Path
 
 from spectrace.core.interface.reports import (
@@ -22,11 +24,12 @@ from spectrace.core.interface.reports import (
     mark_intended,
     truncate,
 )
+from spectrace.logs.events.compiler import parse_expression
 from spectrace.logs.events.expression_errors import find_misspelt_fields
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.order_account import DECLARE
 from spectrace.logs.files.following import FollowedLog
-from spectrace.logs.validation.rules import EventRule, StateComparison, list_keys
+from spectrace.logs.validation.rules import BindingRules, EventRule, StateComparison, list_keys
 from spectrace.logs.validation.survey import JudgedValues
 from spectrace.logs.validation.validate import LogResult
 
@@ -208,25 +211,25 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
 
 
 def _list_steps(result: LogResult) -> Iterator[NotChecked]:
-    """The optional steps that no line took, and the lines that took none."""
+    """The optional steps and alternatives that no line took, and the lines that took none."""
     remedy = f"check its arguments and its guard, {DECLARE}"
     for rule in [kind for kind in result.rules.kinds if kind.seen]:
         place = f"{result.binding.file}:{rule.rule.at}" if rule.rule.at else result.binding.file
-        items = [item for plan in rule.plans for item in plan]
-        # `receive?` is no option: it demands the step if a handler accepts the message.
-        optional = [x for x in items if x.kind and not any(c.only_received for c in x.calls)]
-        may_be_idle = bool(items) and optional == items
-        if may_be_idle and not rule.taken_items:
+        # The shortcut of spec/direct.py reports its handlers only in `given`.
+        handlers = {call for call, *_ in result.rules.given if call.action.kind == "handler"}
+        calls = rule.optional_calls
+        taken = {call.text for call in calls if call in rule.taken_calls or call in handlers}
+        if rule.may_be_idle and not taken:
             reason = f"never taken, in {format_count(rule.seen, 'event')} of its rule"
             yield NotChecked(Unchecked.ACTION, rule.brief_title, reason, remedy, place)
             continue
-        taken = {item.title for item in rule.taken_items}
-        for title in dict.fromkeys(x.title for x in optional if x.title not in taken):
+        untaken = (call.text.partition("(")[0].strip() for call in calls if call.text not in taken)
+        for title in dict.fromkeys(untaken):
             subject = f"{title} of {rule.brief_title}"
             yield NotChecked(Unchecked.RULE, subject, "no line takes this step", remedy, place)
         # With `per`, equal events are explained only once, so they are not counted.
         idle = rule.seen - rule.with_optional_steps
-        if may_be_idle and idle and not result.binding.per:
+        if rule.may_be_idle and idle and not result.binding.per and handlers.isdisjoint(calls):
             reason = f"{idle:,} of {rule.seen:,} events took no step"
             yield NotChecked(
                 Unchecked.EVENT, rule.brief_title, reason, remedy, place, intended=True
@@ -256,7 +259,11 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
             at = kind.rule.at
             is_repeated = sum(other.title == kind.title for other in result.rules.kinds) > 1
             subject = kind.rule.when if is_repeated else kind.title
-            supply(subject, "no line matches it", at, kind=Unchecked.RULE)
+            if earlier := _find_shadowing_rule(result.rules, kind):
+                reason = f"all its lines go to the earlier rule for `{earlier.rule.when}`"
+                supply(subject, reason, at, kind=Unchecked.EVENT)
+            else:
+                supply(subject, "no line matches it", at, kind=Unchecked.RULE)
         for comparison in (*kind.before, *kind.after) if kind.seen else ():
             subject = " = ".join(filter(None, [comparison.text, comparison.field]))
             reason = "never compared: the field was never there"
@@ -274,6 +281,30 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
         if not (any(decoded.kind.plans) or compares or decoded.sets):
             account.supply(_describe_idle_event(result, decoded.kind.title, decoded.event.place))
     yield from account.list_unused()
+
+
+def _find_shadowing_rule(rules: BindingRules, rule: EventRule) -> EventRule | None:
+    """An earlier rule that has had lines, and whose condition plainly follows from this one's."""
+    conjuncts = _list_conjuncts(rule.rule.when)
+    fixed = {}  # the fields that have the same value in all lines of the rule
+    for conjunct in conjuncts.values():
+        match conjunct:
+            case ast.Compare(ast.Name(name), [ast.Eq()], [ast.Constant(value)]):
+                fixed[name] = value
+
+    def follows(text: str) -> bool:
+        is_decided = rules.reader.list_fields(text) <= fixed.keys()
+        return text in conjuncts or (is_decided and bool(rules.reader.read_leniently(text)(fixed)))
+
+    earlier = takewhile(lambda other: other is not rule, rules.kinds)
+    used = (other for other in earlier if other.seen and rule.rule in rules.binding.event)
+    return next((x for x in used if all(map(follows, _list_conjuncts(x.rule.when)))), None)
+
+
+def _list_conjuncts(condition: str) -> dict[str, ast.expr]:
+    tree = parse_expression(condition)
+    parts = tree.values if isinstance(tree, ast.BoolOp) and type(tree.op) is ast.And else [tree]
+    return {ast.unparse(part): part for part in parts}
 
 
 def _lacks(result: LogResult, kind: EventRule, comparison: StateComparison) -> bool:

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from spectrace.core.interface.machine import ModelError, State, Value, Violation
 from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.validation.footprints import Footprint
-from spectrace.logs.validation.plans import ActionCall, PlanItem
+from spectrace.logs.validation.plans import ActionCall
 from spectrace.logs.validation.rules import DecodedEvent, StateComparison
 
 
@@ -107,7 +107,7 @@ class EventProgress:
     covered: int = 0  # as in `Config`
     kept: tuple[Any, ...] = ()  # the message of the event, if it was refused: see spec/refused.py
     late: tuple[Any, ...] = ()  # such messages of earlier events that the steps have handled
-    items: tuple[PlanItem, ...] = ()  # the optional ones of the plan that have had a step
+    calls: frozenset[ActionCall] = frozenset()  # of `EventRule.watched_calls`, those with a step
 
 
 class Difference(NamedTuple):

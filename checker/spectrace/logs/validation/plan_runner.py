@@ -73,8 +73,8 @@ class PlanRunner:
                 if not self._agrees(config, decoded, progress.state, "after"):
                     continue
                 for in_flight in self._list_in_flight(config, decoded, progress):
-                    if progress.items:
-                        self.rules.note_optional_steps(decoded, progress.items)
+                    if progress.calls:
+                        self.rules.note_optional_steps(decoded, progress.calls)
                     yield Config(
                         progress.state,
                         in_flight,
@@ -179,7 +179,7 @@ class PlanRunner:
         for i in range(rounds):
             runs = [after for run in runs for after in self._run_round(attempt, run, item, i)]
             if len(runs) > 1:
-                runs = list({self._identify(attempt, run): run for run in runs}.values())
+                runs = list(self._merge_equal(attempt, runs).values())
                 # If all have sent too much, all will fail. A few go on to leave their notes.
                 runs = self._without_unreported(attempt, runs) or runs[:MAX_KEPT]
             if not runs:
@@ -200,7 +200,7 @@ class PlanRunner:
         limit = self.binding.repeat
         for i in range(limit + 1):
             longer = (after for run in runs for after in self._run_round(attempt, run, item, i))
-            by_key = {self._identify(attempt, run): run for run in longer}
+            by_key = self._merge_equal(attempt, longer)
             new = [run for key, run in by_key.items() if rounds_differ or key not in seen]
             seen.update(by_key)
             runs = self._without_unreported(attempt, new)
@@ -210,6 +210,17 @@ class PlanRunner:
             if i < limit:
                 yield from runs
         self.statistics.cut = f"more than {limit} rounds of `*` (`repeat` in the binding)"
+
+    def _merge_equal(
+        self, attempt: Attempt, runs: Iterable[EventProgress]
+    ) -> dict[Hashable, EventProgress]:
+        """One run for each key of `_identify`, with the calls of all runs that it stands for."""
+        merged: dict[Hashable, EventProgress] = {}
+        for run in runs:
+            key = self._identify(attempt, run)
+            equal = merged.get(key)
+            merged[key] = replace(run, calls=run.calls | equal.calls) if equal else run
+        return merged
 
     def _identify(self, attempt: Attempt, run: EventProgress) -> Hashable:
         """A key that is equal for partial runs of an event that continue alike.
@@ -239,8 +250,8 @@ class PlanRunner:
             for after in self._run_call(attempt, progress, call, args):
                 if not attempt.is_hidden:  # a step without a line is open by its nature
                     self.rules.note_taken(call, args, decoded.event)
-                if item.kind and item not in after.items:
-                    after = replace(after, items=(*after.items, item))
+                if call in decoded.kind.watched_calls:
+                    after = replace(after, calls=after.calls | {call})
                 yield after
 
     def _read_arguments(self, decoded: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
@@ -288,7 +299,7 @@ class PlanRunner:
             self._note("blocked", config, tried, run.state, call)
 
     def _extend(self, run: EventProgress, step: Step, after: State) -> EventProgress:
-        return EventProgress(after, covered=run.covered | step.covered, items=run.items)
+        return EventProgress(after, covered=run.covered | step.covered, calls=run.calls)
 
     def _violates(
         self, config: Config, before: State | None, after: State, call: ActionCall | None = None

@@ -41,6 +41,7 @@ class ActionCall:
     only_received: bool = False
     repeats: bool = False
     where: Expression | None = None
+    text: str = ""  # as the binding has it; one text may stand for several actions
 
 
 @dataclass(frozen=True, eq=False)
@@ -125,7 +126,7 @@ class PlanParser:
         if text.startswith("(") and text.endswith(")"):
             text = text[1:-1]
         calls = [
-            replace(c, repeats=kind in ("n", "*"))
+            replace(c, repeats=kind in ("n", "*"), text=part.strip())
             for part in _split(text, "|")
             for c in self._calls(part.strip(), args, used, near)
         ]

@@ -76,9 +76,33 @@ class EventRule:
     seen: int = 0  # how many events it has explained
     has_read_entry: bool = False  # a field has matched the `otherwise` of its comparison
     branches: list[Getter] = field(default_factory=list)  # they decide which fields it reads
-    # the optional items that have explained an event, and the number of such events
-    taken_items: set[PlanItem] = field(default_factory=set)
+    # the optional calls that have explained an event, and the number of such events
+    taken_calls: set[ActionCall] = field(default_factory=set)
     with_optional_steps: int = 0
+
+    @cached_property
+    def optional_calls(self) -> list[ActionCall]:
+        """Those that an event can do without: `A?`, `A | B`, and those of one plan among several.
+
+        `receive?` is no option: it demands the step if a handler accepts the message.
+        """
+        calls = []
+        for item in (item for plan in self.plans for item in plan):
+            if item.kind or len(self.plans) > 1 or len({call.text for call in item.calls}) > 1:
+                calls += [call for call in item.calls if not call.only_received]
+        return calls
+
+    @cached_property
+    def may_be_idle(self) -> bool:
+        """Has it steps, and can it yet explain an event without any?"""
+        has_empty_run = any(all(item.kind for item in plan) for plan in self.plans)
+        receives = any(call.only_received for call in calls_in(self.plans))
+        return has_empty_run and any(self.plans) and not receives
+
+    @cached_property
+    def watched_calls(self) -> set[ActionCall]:
+        """The optional calls whose steps the search still has to report."""
+        return set(self.optional_calls)
 
     @cached_property
     def last_calls(self) -> set[ActionCall]:
@@ -393,9 +417,11 @@ class BindingRules:
     def note_taken(self, call: ActionCall, arguments: Iterable[str], e: LogEvent) -> None:
         self.given.setdefault((call, *arguments), e)
 
-    def note_optional_steps(self, decoded: DecodedEvent, items: Iterable[PlanItem]) -> None:
-        """Records that steps of these items explain an event."""
-        decoded.kind.taken_items.update(items)
+    def note_optional_steps(self, decoded: DecodedEvent, calls: Iterable[ActionCall]) -> None:
+        """Records that steps of these calls explain an event."""
+        decoded.kind.taken_calls.update(calls)
+        if not decoded.kind.may_be_idle:  # otherwise, the events with a step are counted
+            decoded.kind.watched_calls.difference_update(calls)
         decoded.kind.with_optional_steps += not decoded.has_optional_step
         decoded.has_optional_step = True
 

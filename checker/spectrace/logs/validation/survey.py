@@ -18,7 +18,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterable, Iterator
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator
 from functools import cached_property, lru_cache, partial
 from typing import Any, NamedTuple
 
@@ -35,6 +35,8 @@ POSITIONS = 4  # of a list, that are told apart; a longer one is a sequence of l
 CONTAINERS = frozenset([dict, list])
 ITEM = "[]"  # in a path, for the items of a list
 OTHER = "\N{REPLACEMENT CHARACTER}"  # a value, and a key, that no binding expects
+# `len(xs) > 0`, `x[2] == 3`, `x.kind == 3`, or any other comparison with a number
+COMPARED_NUMBER = re.compile(r"(?:(len\(\w+\))|\[(\d)\]|\.(\w+))? ?[!=<>]=? *(\d{1,18})")
 
 
 class Anything(str):
@@ -58,7 +60,7 @@ class Shape:
     A part is known by its *label*: its key in an object, or its kind of item in a list.
     """
 
-    def __init__(self, words: frozenset[str | int]) -> None:
+    def __init__(self, words: frozenset[Hashable]) -> None:
         self.words = words  # those by which the binding may select items
         self.counts: dict[Hashable, int] = {}  # of the parts that have no parts themselves
         self.inner: dict[Hashable, Shape] = {}  # of the other parts
@@ -73,9 +75,10 @@ class Shape:
                     label = _limit_label(label, self.inner)
                     self.inner.setdefault(label, Shape(self.words))
                 is_new |= self.inner[label].count(part)
-            elif label in counts:
+                continue
+            try:
                 counts[label] += 1
-            else:
+            except KeyError:
                 label = _limit_label(label, counts)
                 is_new |= label not in counts
                 counts[label] = counts.get(label, 0) + 1
@@ -99,12 +102,16 @@ class Shape:
     def _list_tags(self, item: Any) -> tuple[Any, ...]:
         """The booleans in an item, and those of its values that occur in the binding."""
         tags: list[Any] = []
-        parts = item if type(item) is list else ()
-        for part in item.values() if type(item) is dict else parts:
-            if type(part) is dict:
+        words = self.words
+        parts = enumerate(item if type(item) is list else ())
+        for key, part in item.items() if type(item) is dict else parts:
+            kind = type(part)
+            if kind is dict:
                 tags += self._list_tags(part)
-            elif type(part) is bool or (type(part) in (str, int) and part in self.words):
+            elif kind is bool or (kind is str and part in words):
                 tags.append(part)
+            elif kind is int and (part in words or (key, part) in words):
+                tags.append((key, part))
         return tuple(tags)
 
     def take_all(self) -> int:
@@ -114,13 +121,17 @@ class Shape:
         return total
 
 
-def _list_selecting_words(binding: str) -> frozenset[str | int]:
+def _list_selecting_words(binding: str) -> frozenset[Hashable]:
     """The values by which the text of a binding may select items. Too many only cost time."""
     binding = re.sub(r"(^|\s)# .*", "", binding)
     comprehensions = " ".join(re.findall(r"\bfor [\w, ()]+ in\b.*", binding))
     if not comprehensions:
         return frozenset()
-    numbers = map(int, re.findall(r"[=<>] *(\d{1,18})", comprehensions))
+    numbers: list[Hashable] = []  # with their keys where that is plain, as small ones are common
+    for length, index, name, number in COMPARED_NUMBER.findall(comprehensions):
+        key = int(index) if index else name
+        if not length:
+            numbers.append(int(number) if key == "" else (key, int(number)))
     quoted = re.findall(r"""(?<=['"])[^'"\n]+(?=['"])""", binding)
     return frozenset([*re.findall(r"\w+", binding), *quoted, *numbers])
 
@@ -196,11 +207,11 @@ class FieldSurvey:
     def judged(self) -> list[JudgedValues]:
         """All values that were counted, each in exactly one item. No event may be added later."""
         progress: dict[Shape, Progress] = defaultdict(Progress)
-        readers: dict[Shape, dict[str, list[int]]] = defaultdict(dict)
+        readers: dict[Hashable, list[int]] = {}
         judged = []
         with self._rules.without_records():
             for decoded, n, shape in self.samples:
-                probe = LineProbe(decoded.event, n, self.list_uses(decoded), readers[shape])
+                probe = LineProbe(decoded.event, n, self.list_uses(decoded), readers)
                 data = decoded.event.lines[n].data
                 parts = _judge_parts(data, shape, progress[shape], probe.is_changed_by, "")
                 judged += [JudgedValues(*part, decoded) for part in parts]
@@ -211,28 +222,38 @@ class LineProbe:
     """Tells whether the uses of an event depend on a change of one of its lines."""
 
     def __init__(
-        self, event: LogEvent, n: int, uses: Iterable[Getter], readers: dict[str, list[int]]
+        self, event: LogEvent, n: int, uses: Iterable[Getter], readers: dict[Hashable, list[int]]
     ) -> None:
-        """`readers`: by path, the uses that have read it in other lines. They are tried first."""
+        """`readers`: for each place, the uses that have read it in other lines, to try first."""
         self._lines = [line.data for line in event.lines]
         self._is_group = event.data is not self._lines[0]
         self._n = n
-        self._uses = [(use, _try(use, event.data)) for use in uses]
+        self._uses = list(uses)[::-1]  # so those of the order and the messages have fixed indexes
+        self._data = event.data
+        self._originals: dict[int, list[Any]] = {}  # of the uses that were needed so far
         self._readers = readers
         self._latest = 0  # the use that has read the previous value, and may read the next too
 
-    def is_changed_by(self, path: str, line: Fields) -> bool:
+    def is_changed_by(self, place: Hashable, line: Fields) -> bool:
         if self._is_group:
             line = merge_lines([line if n == self._n else x for n, x in enumerate(self._lines)])
-        likely = self._readers.setdefault(path, [])
+        likely = self._readers.setdefault(place, [])
         known = [index for index in likely if index < len(self._uses)]
-        for index in dict.fromkeys([*known, self._latest, *range(len(self._uses))]):
-            use, original = self._uses[index]
-            if _try(use, line) != original:
-                self._latest = index
-                likely[:] = dict.fromkeys([index, *likely])
-                return True
-        return False
+        first = dict.fromkeys([*known, self._latest])
+        reader = self._find_changed(first, line)
+        if reader is None:
+            reader = self._find_changed([n for n in range(len(self._uses)) if n not in first], line)
+        if reader is not None:
+            self._latest = reader
+            likely[:] = dict.fromkeys([reader, *likely])
+        return reader is not None
+
+    def _find_changed(self, indexes: Collection[int], line: Fields) -> int | None:
+        # The two lines do not alternate, since [fields] are cached for only one.
+        for n in indexes:
+            if n not in self._originals:
+                self._originals[n] = _try(self._uses[n], self._data)
+        return next((n for n in indexes if _try(self._uses[n], line) != self._originals[n]), None)
 
 
 def _try(use: Getter, data: Fields) -> list[Any]:
@@ -244,7 +265,7 @@ def _try(use: Getter, data: Fields) -> list[Any]:
 
 
 def _judge_parts(
-    value: Any, shape: Shape, done: Progress, matters: Callable[[str, Any], bool], path: str
+    value: Any, shape: Shape, done: Progress, matters: Callable[[Hashable, Any], bool], path: str
 ) -> Iterator[tuple[str, bool, int]]:
     """The parts of a value that no earlier sample had: path, whether it is read, and how many.
 
@@ -272,8 +293,10 @@ def _judge_parts(
             continue
         label = _limit_label(label, shape.counts)
         if label not in done.judged:
+            # The first item of a tuple such as ["send", to, id] often says what the others are.
+            place = part_path if is_object else (part_path, n, type(value[0]) is str and value[0])
             is_read = bool(done.is_map and done.judged) or any(
-                part_matters(part_path, x) for x in PROBES
+                part_matters(place, x) for x in PROBES
             )
             done.is_map = done.is_map and is_read
             done.judged[label] = part_path, is_read
@@ -283,8 +306,8 @@ def _judge_parts(
 
 
 def _matters_within(
-    matters: Callable[[str, Any], bool], whole: Any, key: Any, path: str, part: Any
+    matters: Callable[[Hashable, Any], bool], whole: Any, key: Any, place: Hashable, part: Any
 ) -> bool:
     changed = whole.copy()
     changed[key] = part
-    return matters(path, changed)
+    return matters(place, changed)

@@ -1,0 +1,179 @@
+"""Replies that look like failures, and may be results.
+
+A `get` that answers 404 has an unknown outcome by convention, and yet may be the only sign of a
+lost write. So each such reply is listed, unless `ReplyMeanings` makes it a result in the whole
+history. The user decides that with `--null-reply 404`, or with an object that can return the reply.
+"""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
+from spectrace.histories.objects import fields, results
+from spectrace.histories.objects.fields import possible_actions
+from spectrace.histories.objects.json_values import value_text
+from spectrace.histories.objects.operations import DECLARE, ClientOperation, History, TimedOperation
+from spectrace.logs.events.expressions import MISSING
+
+QUERIES = {"read", "contains", "peek", "dequeue"}  # their replies say what the object held
+EXPLANATIONS = ("code", "status_code", "error_code", "reason", "message", "msg")  # of a failure
+ABSENT = re.compile(r"^404$|not.?found|not.exist|no.?such.?key", re.IGNORECASE)
+ERROR_WORDS = ("error", "failed", "failure", "exception")  # a client may say so for a missing key
+# Errors of the transport, which say nothing about the object.
+NO_REPLY = re.compile(r"^(5\d\d|408)$|time[d\W_]*out|deadline|connect|unavailable", re.IGNORECASE)
+
+
+@dataclass(frozen=True)
+class ReplyMeanings:
+    """The replies that are results in one history."""
+
+    null_reply: Collection[str] = ()  # a read with one of these in its reply has returned null
+    own_results: Collection[tuple[str, str]] = ()  # of the user's object: see `name_result`
+
+    def apply(self, history: History, spans: list[TimedOperation]) -> None:
+        """Completes the operations with these replies, and states that in the report."""
+        if not (self.null_reply or self.own_results):
+            return
+        used = set()
+        for span in [span for span in spans if span.dropped_end is not None]:
+            operation = span.operation
+            if text := self._find_null_reply(operation):
+                used.add(text)
+                _return_null(operation)
+            elif name_result(operation) not in self.own_results:
+                continue
+            span.set_status("ok")
+            span.end = span.dropped_end
+        if used:
+            history.guesses.append(f"{truncate(', '.join(sorted(used)), 80)} read as no value")
+        history.guesses += [f"{x} read as a result of `{f}`" for f, x in sorted(self.own_results)]
+        for text in sorted(set(self.null_reply) - used):
+            reason = f"no read has the reply {text}"
+            entry = NotChecked(Unchecked.CONFIGURATION, "--null-reply", reason, "", intended=True)
+            history.omissions.append(entry)
+
+    def _find_null_reply(self, operation: ClientOperation) -> str | None:
+        reply = _find_dropped_reply(operation, False) if _may_return_null(operation) else None
+        if reply is None or reply in self.null_reply:
+            return reply
+        parts = [x for x in self.null_reply if x in reply]
+        return next((x for x in parts if re.search(rf"\b{re.escape(x)}\b", reply)), None)
+
+
+def _may_return_null(operation: ClientOperation) -> bool:
+    return is_query(operation) and "contains" not in possible_actions(operation.f)
+
+
+def _return_null(operation: ClientOperation) -> None:
+    """Replaces a reply by null. Its fields are removed, so that none is listed as unread."""
+    assert operation.done is not None
+    for name in (*fields.OUTCOMES, *fields.ERRORS, *fields.ANSWERS, *EXPLANATIONS):
+        operation.done.data.pop(name, None)
+    operation.answer = None
+    operation.explicit = True
+
+
+def name_result(operation: ClientOperation) -> tuple[str, str] | None:
+    """An operation's name and result; None if another field says that it did not succeed."""
+    line = operation.done
+    if line is None or operation.answer in (None, MISSING):
+        return None
+    is_stated = fields.parse_outcome(fields.first(line.data, fields.KINDS)) in ("fail", "info")
+    if is_stated or fields.outcome_of(line.data, line) != "ok":
+        return None
+    return operation.f, value_text(operation.answer)
+
+
+def list_dropped(history: History) -> list[ClientOperation]:
+    """The operations whose replies take no part in the verdict."""
+    return [op for op in history.operations if not op.known] + history.aborted
+
+
+def find_absent_replies(history: History) -> dict[str, str]:
+    """The dropped replies of reads that say "not found", each with the subject of its entry."""
+    subjects = {}
+    for operation in filter(_may_return_null, list_dropped(history)):
+        reply = _find_dropped_reply(operation, False)
+        if reply and ABSENT.search(reply):
+            subjects[reply] = _name_reply(operation, reply)
+    return subjects
+
+
+def _name_reply(operation: ClientOperation, reply: str) -> str:
+    return f"{operation.title} {reply:.60}"
+
+
+def list_dropped_replies(history: History) -> Iterator[NotChecked]:
+    """The replies that were taken for outcomes, although they may say what the object held.
+
+    The subject has the reply, as in `get 404`, so that a declaration covers no other one.
+    """
+    first: dict[str, tuple[ClientOperation, str]] = {}
+    for operation in list_dropped(history):
+        if reply := _find_dropped_reply(operation, history.has_custom_object):
+            first.setdefault(_name_reply(operation, reply), (operation, reply))
+    reason = "this reply was read as an unknown or failed outcome, and not as a result"
+    for subject, (operation, reply) in first.items():
+        remedy = f"if it is one, log `status` ok and its `result`; or {DECLARE}"
+        if _may_return_null(operation) and not _has_value(operation):
+            remedy = f"if it means null, pass --null-reply {shlex.quote(reply)}; or {DECLARE}"
+        elif not (operation.failed or is_query(operation)):
+            remedy = f"log `status` fail if it had no effect, or ok and its `result`; or {DECLARE}"
+        yield NotChecked(Unchecked.RESULT, subject, reason, remedy, results.place_of(operation))
+
+
+def is_query(operation: ClientOperation) -> bool:
+    return not QUERIES.isdisjoint(possible_actions(operation.f))
+
+
+def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | None:
+    """What the reply says besides its outcome; None if that is nothing, or that it never came."""
+    if operation.done is None:
+        return None
+    data = operation.done.data
+    answer = operation.answer
+    is_word = type(answer) is str and fields.parse_outcome(answer) in ("fail", "info")
+    if is_word and is_custom:  # the user's object may return it
+        return str(answer)
+    if operation.explicit and isinstance(answer, dict):
+        data = data | fields.normalize_fields(answer)
+    statuses = [data.get(name) for name in fields.OUTCOMES]
+    said: list[Any] = [x for x in statuses if type(x) is int and fields.parse_outcome(x) == "info"]
+    said += filter(fields.is_error, map(data.get, fields.ERRORS))
+    if is_query(operation):
+        said += filter(fields.is_error, map(data.get, EXPLANATIONS))
+
+    # This comes first, as a text may quote a key: "connection_limit not found".
+    if any(ABSENT.search(str(x)) for x in said):
+        return str(said[0])
+    if any(NO_REPLY.search(str(x)) for x in (*statuses, *said)):
+        is_error_page = any(type(x) is int for x in said) and type(answer) is str
+        return value_text(answer) if _has_value(operation) and not is_error_page else None
+    if is_query(operation):
+        said += [x for x in statuses if str(x).lower() in ERROR_WORDS]
+        is_result = not (is_word or fields.is_blank(answer) or data.get("unknown"))
+        if (operation.explicit and is_result) or _has_value(operation):
+            said.append(value_text(answer))
+    elif operation.failed or data.get("unknown") or "info" in statuses or "unknown" in statuses:
+        return None  # the client has stated the outcome of this update
+    elif "cas" in possible_actions(operation.f):  # its comparison may be what has failed
+        said += [x for x in statuses if str(x).lower() in ("failed", "failure")]
+    if any(fields.parse_bool(x) is False for x in (*statuses, data.get("ok"), operation.changed)):
+        said.append("not ok")
+    return str(said[0]) if said else None
+
+
+def _has_value(operation: ClientOperation) -> bool:
+    """Is a read's result more than an error message, a copy of its call, or a default such as 0?"""
+    answer = operation.answer
+    if not answer or fields.is_blank(answer) or not _may_return_null(operation):
+        return False
+    if results.is_echo(operation) and operation.done is not operation.at:
+        return False
+    is_error = fields.parse_outcome(str(answer)) or results.is_failure(answer)
+    return not (is_error or isinstance(answer, dict) or NO_REPLY.search(str(answer)))
