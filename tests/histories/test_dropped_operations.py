@@ -100,7 +100,7 @@ Next == Add(IF full THEN {1} ELSE {0})
 ====
 """
 SLOT_SPEC = """protocol slot
-enum Word = fine | fail
+enum Word = fine, fail
 record Reply(error: Word)
 var full: bool = false
 action Add(result: {2})
