@@ -17,6 +17,7 @@ from collections.abc import Callable, Iterable
 from contextlib import ExitStack, suppress
 from functools import cache, partial
 from importlib import import_module
+from itertools import accumulate
 from multiprocessing.synchronize import SemLock
 from operator import attrgetter
 from typing import Any
@@ -33,6 +34,7 @@ from spectrace.races.tasks import Task, local, uncontrolled
 WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT
 RENEWING = os.O_TRUNC | os.O_EXCL  # the file gets the current time
 PATH_KEYWORDS = ("path", "src", "dst")
+MOVING = ("rename", "replace", "symlink", "rmdir")  # they also change all paths below their own
 POLL_SECONDS = 0.01
 FILE_METHODS = "read readline readinto readall write seek truncate flush close"
 
@@ -44,12 +46,20 @@ def _switch_at_paths(task: Task, verb: str, names: Iterable[Any], changes: objec
         return False
     named = (name for name in names if isinstance(name, str | bytes | os.PathLike))
     paths = [os.path.abspath(os.fsdecode(name)) for name in named]
-    if not (paths and (changes or paths[0] in written)) or os.devnull in paths or is_unscheduled():
+    is_changed = paths and (changes or paths[0] in written or _has_moved_folder(paths[0], written))
+    if not is_changed or os.devnull in paths or is_unscheduled():
         return False
     if changes:
         written.update(paths, map(os.path.dirname, paths))
+    if verb in MOVING:
+        written.update(path + os.sep for path in paths)
     task.switch(" ".join([verb, *map(os.path.basename, paths)]))
     return True
+
+
+def _has_moved_folder(path: str, written: set[object]) -> bool:
+    folders = accumulate(name + os.sep for name in path.split(os.sep))
+    return not written.isdisjoint(folders)
 
 
 def _note_change(file: Any) -> None:

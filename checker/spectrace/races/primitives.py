@@ -31,6 +31,7 @@ from spectrace.races.patching import (
 )
 from spectrace.races.schedules import Need, Place
 from spectrace.races.tasks import Released, Stop, Task, local, uncontrolled
+from spectrace.races.tracing import invoke
 
 RLock: Any = type(threading.RLock())
 LIBRARY = {"threading", "queue", "concurrent.futures._base", "concurrent.futures.thread"}
@@ -297,7 +298,7 @@ def _add_callback(original: Callable[..., Any], job: Any, fn: Callable[[Any], ob
 
     def call(job: Any) -> None:
         try:
-            fn(job)
+            invoke(fn, job)
         except Exception as error:
             if not (task and task.scheduler.scope.add(error)):
                 raise

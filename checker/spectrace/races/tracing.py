@@ -23,6 +23,11 @@ DISABLE = getattr(MONITORING, "DISABLE", None)
 TOOL_IDS = (3, 4, 5, 2)  # not those of debuggers and coverage
 
 
+def invoke(function: Callable[[Any], Any], argument: object) -> Any:
+    """Makes a call in a frame that is traced, since the function may be native: `dict.clear`."""
+    return function(argument)
+
+
 class Tracer(ABC):
     """modules: the names of the modules or packages in `switch_in`."""
 

@@ -12,6 +12,10 @@ Python function has no access, as its own instructions are traced. Native code c
 it is taken to write its object, its arguments and the state of its module. The tables below list
 the exceptions. A name that they lack costs schedules, but hides no race.
 
+Native code also reaches things that no operand names. It may call a native method that it was
+given, as in `map(cache.pop, keys)`, or that it keeps, as a `csv.writer` does. And it reads the
+settings of the process, such as the working directory.
+
 Nothing here may run code of the objects, so it goes by `type` and never by `isinstance`.
 """
 
@@ -23,6 +27,7 @@ import contextvars
 import datetime
 import decimal
 import gc
+import io
 import os
 import re
 import sys
@@ -47,12 +52,19 @@ ORDER = object()  # the key for the order of a dict, which each new item changes
 CLASSES = object()  # owns the attributes of all classes, so that inheritance need not be followed
 UNKNOWN: Access = (object(), WHOLE, False)  # it cannot be attributed, and so is always a switch
 CLOCK: Access = (sys.modules["time"], WHOLE, True)  # it matters who reads the time first
-MAX_NESTED = 500  # objects that are followed from one operand
+TOO_LARGE: Access = (object(), WHOLE, False)  # stands for the objects beyond `MAX_NESTED`
+MAX_NESTED = 5_000  # objects that are followed from one operand
+PROCESS = types.ModuleType("process")  # owns the settings of the process and its descriptors
+PROCESS_WRITERS = {"chdir", "fchdir", "umask", "setlocale", "tzset", "dup2", "lseek"}
 
 # These are not traced: the scheduler is built on them, and switches at their locks and waits.
 MACHINERY = ("spectrace.", "threading.", "asyncio.", "selectors.", "concurrent.", "coverage.")
-# Their classes whose methods may take no lock, and so count as native code.
-UNTRACED = (threading.Thread, asyncio.AbstractEventLoop, asyncio.Queue, asyncio.Event, asyncio.Lock)
+# Their classes whose methods may take no lock, and so count as native code. So do the methods of
+# files, which spectrace has replaced: even a file that is only read has a position.
+UNTRACED = (
+    *(threading.Thread, asyncio.AbstractEventLoop, asyncio.Queue, asyncio.Event, asyncio.Lock),
+    *(io.TextIOWrapper, io.BufferedReader, io.BufferedWriter, io.BufferedRandom, io.FileIO),
+)
 SCALARS = frozenset({str, int, float, bool, bytes, type(None)})
 CONTAINERS = (dict, list, set, deque, bytearray)
 # Their contents never change, or each thread has its own.
@@ -168,13 +180,20 @@ def _has_dict(kind: type) -> bool:
 
 
 def sketch_value(access: Access) -> object:
-    """What a branch is likely to ask of the accessed value: its presence, class and truth."""
+    """What a branch is likely to ask of the accessed value: its presence, class and truth.
+
+    Small numbers and words are kept, since they may name a state. Times and ids would never repeat.
+    """
     value, key, _ = access
     if type(value) is types.CellType:
         value = next(iter(gc.get_referents(value)), WHOLE)
     elif issubclass(type(value), dict) and key is not WHOLE:
         value = dict.get(value, key, WHOLE)
     kind = type(value)
+    if (kind is int and abs(value) < 1_000) or (kind is str and value.replace("_", "").isalpha()):
+        return value
+    if issubclass(kind, Enum):
+        return vars(value).get("_name_")
     return kind.__name__, kind in (*SCALARS, *CONTAINERS) and bool(value)
 
 
@@ -227,12 +246,17 @@ def touch_contents(values: Sequence[Any], writes: bool = False, deep: bool = Fal
     """The accesses of native code that uses these values. deep: it also reads their elements."""
     accesses: list[Access] = []
     todo = list(values)
+    seen: set[int] = set()
     for position, value in enumerate(todo):
         nature = _find_nature(value)
         if nature is CONSTANT:
+            accesses += _touch_by_callback(value)
             continue
-        if position > MAX_NESTED:
-            return [*accesses, UNKNOWN]
+        if id(value) in seen:
+            continue
+        seen.add(id(value))
+        if len(seen) > MAX_NESTED:
+            return [*accesses, UNKNOWN, TOO_LARGE]
         kind = type(value)
         is_written = writes and position < len(values)
         if nature is CONTAINER:
@@ -244,6 +268,8 @@ def touch_contents(values: Sequence[Any], writes: bool = False, deep: bool = Fal
                 accesses += touch_contents([value.obj], is_written)
         elif nature is NATIVE:
             accesses.append((_find_library(kind.__module__) or value, WHOLE, is_written))
+            if is_written or kind is partial:
+                todo += [part for part in gc.get_referents(value) if type(part) in BOUND]
         if deep and (nature is INSTANCE or nature is NATIVE):
             accesses.append((_find_attributes(value), WHOLE, False))
         elif nature is VIEW or (nature is ITERATOR and kind is not types.GeneratorType):
@@ -251,6 +277,13 @@ def touch_contents(values: Sequence[Any], writes: bool = False, deep: bool = Fal
         elif deep and nature is not ITERATOR:
             todo += [part for part in gc.get_referents(value) if type(part) not in SCALARS]
     return accesses
+
+
+def _touch_by_callback(value: Any) -> list[Access]:
+    """The access of a value that is a native method, if untraced code calls it."""
+    if type(value) not in BOUND or _find_nature(value.__self__) is CONSTANT:
+        return []
+    return [(value.__self__, WHOLE, value.__name__ not in READING_METHODS)]
 
 
 def _list_sources(iterator: object) -> list[object]:
@@ -265,15 +298,17 @@ def touch_by_call(function: Any, arguments: Sequence[Any]) -> list[Access]:
     kind = type(function)
     if kind is types.FunctionType:
         module = function.__module__
-        if arguments and issubclass(type(arguments[0]), UNTRACED):
-            return [(arguments[0], WHOLE, True)] if f"{module}.".startswith(MACHINERY) else []
+        is_method = arguments and issubclass(type(arguments[0]), UNTRACED)
+        if is_method and f"{module}.".startswith(MACHINERY):
+            callbacks = [each for each in arguments if type(each) in (*BOUND, partial)]
+            return [(arguments[0], WHOLE, True), *touch_contents(callbacks)]
         return [CLOCK] if module == clocks.__name__ else []
     if kind is types.MethodType:
         return touch_by_call(function.__func__, [function.__self__, *arguments])
     if kind is partial:
         return touch_by_call(function.func, [*function.args, *arguments])
     if kind is Replacement:  # I/O is a switch already
-        return [CLOCK] if function.__module__ == "time" else []
+        return [CLOCK] if function.__module__ == "time" else [(PROCESS, WHOLE, False)]
     if kind in UNBOUND and arguments:
         return _touch_by_method(arguments[0], function.__name__, arguments[1:])
     if kind in BOUND and type(function.__self__) is not types.ModuleType:
@@ -294,6 +329,8 @@ def _touch_by_method(owner: Any, name: str, arguments: Sequence[Any]) -> list[Ac
         return touch_attribute(owner, str.__str__(arguments[0]), name in ATTRIBUTE_WRITERS)
     if arguments and name in ("__get__", "__set__") and type(owner) in DESCRIPTORS:
         return touch_attribute(arguments[0], owner.__name__, name == "__set__")
+    if arguments and type(owner) is contextvars.Context and name == "run":
+        return touch_by_call(arguments[0], arguments[1:])
     nature = _find_nature(owner)
     if nature is CONTAINER:
         writes = name not in READING_METHODS
@@ -301,6 +338,8 @@ def _touch_by_method(owner: Any, name: str, arguments: Sequence[Any]) -> list[Ac
             return touch_item(owner, arguments[0], writes)
         return [(owner, WHOLE, writes), *touch_contents(arguments)]
     own = touch_contents([owner], writes=True, deep=nature is INSTANCE)
+    if issubclass(owner if type(owner) is type else type(owner), datetime.date):
+        own.append((PROCESS, WHOLE, False))  # the time zone and the locale
     fills_argument = name.endswith("into")  # as `readinto` does
     return own + touch_contents(
         arguments, fills_argument, deep=nature is not CONSTANT or name == "format"
@@ -319,9 +358,13 @@ def _touch_by_function(function: Any, arguments: Sequence[Any]) -> list[Access]:
         return _touch_by_method(arguments[0], name, arguments[1:])
     if is_class:
         return touch_contents(arguments, deep=function is str)
+    if function is print:  # the order of real output is not compared
+        captured = [sys.stdout] if issubclass(type(sys.stdout), io.StringIO) else []
+        return [(vars(sys), "stdout", False), *touch_contents([*captured, *arguments], deep=True)]
     if module in PURE_MODULES:
         return touch_contents(arguments, deep=function not in SHALLOW_FUNCTIONS)
     accesses = touch_contents(arguments, writes=True, deep=True)
     if module not in STATELESS_MODULES:
         accesses.append((_find_library(module) or function.__self__, WHOLE, True))
+        accesses.append((PROCESS, WHOLE, name in PROCESS_WRITERS))
     return accesses

@@ -99,7 +99,10 @@ def _name_subject(touch: Touch) -> str:
 
 
 def _describe(touch: Touch) -> str:
-    text = f"{name_lane(touch.lane)} {'writes' if touch.writes else 'reads'} it"
+    verb = (
+        "writes" if touch.site else "uses"
+    )  # the text of a statement, such as `open`, may not tell
+    text = f"{name_lane(touch.lane)} {verb if touch.writes else 'reads'} it"
     file, line = find_source(touch.place.file), touch.place.line
     if file.startswith(OWN_PACKAGE):
         return f"{text} in its call, which is native code"

@@ -58,7 +58,9 @@ def use_inherited(site: Site, frame: FrameType, operands: list[Any]) -> list[Acc
 
 
 def use_global(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
-    return [(frame.f_globals, site.name, site.writes)]
+    if site.writes or site.name in frame.f_globals:
+        return [(frame.f_globals, site.name, site.writes)]
+    return [(frame.f_builtins, site.name, False), (frame.f_globals, site.name, False)]
 
 
 def use_cell(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:

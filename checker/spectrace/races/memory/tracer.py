@@ -22,6 +22,7 @@ from spectrace.races.memory import sites
 from spectrace.races.memory.accesses import (
     MACHINERY,
     SCALARS,
+    TOO_LARGE,
     UNKNOWN,
     forget_classes,
     sketch_value,
@@ -29,9 +30,9 @@ from spectrace.races.memory.accesses import (
 from spectrace.races.memory.conflicts import Recording
 from spectrace.races.memory.operands import measure_header, read_slots
 from spectrace.races.memory.sites import Site, find_sites
-from spectrace.races.schedules import MAX_STREAK, Point, find_site_number
+from spectrace.races.schedules import MAX_STREAK, Place, Point, find_site_number
 from spectrace.races.tasks import FIRST_BACKGROUND, Task, local
-from spectrace.races.tracing import DISABLE, MONITORING, Tracer
+from spectrace.races.tracing import DISABLE, MONITORING, Tracer, invoke
 
 RECORDED_ACCESSES = 50_000
 FEW_ACCESSES = 500  # a schedule with so many is always recorded
@@ -39,11 +40,8 @@ MAX_ACCESSES = 2_000_000  # of one schedule, up to which tracing does not count 
 SPIN_PERIOD, SPIN_WINDOW = 32, 12  # of so many points in a row, the last ones are compared
 LONG_STRETCH, STRETCH_WINDOW = 2_000, 40  # the same for accesses that are no points
 JOB_RUNNERS = ("run", "_run")  # the methods that call the target of a thread, a job or a handle
-
-
-def invoke(function: Callable[[Any], Any], argument: object) -> Any:
-    """Makes a call in a frame that is traced, since the function may be native: `dict.clear`."""
-    return function(argument)
+THREAD_MODULES = ("threading", "concurrent.futures.thread")
+PROGRESS_ACCESSES = 10_000  # after so many, a long schedule may show that it is alive
 
 
 class AccessTracer(Tracer):
@@ -64,9 +62,11 @@ class AccessTracer(Tracer):
         """False while all calls are tasks of one event loop, which switch only where they wait."""
         self.has_new_path = False
         """Has the last schedule, which was not recorded, done what no earlier one has?"""
+        self.large_value: Place | None = None
+        """Where native code has got more objects than are followed."""
+        self.report_progress: Callable[[], object] = lambda: None
         self._sites: dict[int, dict[int, Site]] = {}  # by the id of the code
         self._has_switch: dict[int, bool] = {}  # the same
-        self._writers: set[Site] = set()
         self._unattributed: set[int] = set()
         self._paths: set[object] = set()
         self._path: dict[int, set[object]] = {}  # of each thread in this schedule
@@ -93,7 +93,6 @@ class AccessTracer(Tracer):
             if recording:
                 recording.release_all()
                 self._recorded += self._accesses if self._accesses > FEW_ACCESSES else 0
-                self._writers |= recording.writers
                 self.switching.update(self._unattributed, (x.number for x in recording.conflicting))
                 self._has_switch.clear()
             else:
@@ -118,11 +117,11 @@ class AccessTracer(Tracer):
 
     def measure_knowledge(self) -> object:
         """A value that changes whenever there are new switches."""
-        return self.is_needed and (not self.sees_all or (len(self.switching), len(self._writers)))
+        return self.is_needed and (not self.sees_all or len(self.switching))
 
     def forget(self) -> None:
         """Drops what the schedules so far have shown."""
-        for learnt in (self.switching, self.executed, self._writers, self._unattributed):
+        for learnt in (self.switching, self.executed, self._unattributed):
             learnt.clear()
 
     def is_traced(self, module: str) -> bool:
@@ -157,6 +156,10 @@ class AccessTracer(Tracer):
         return self._has_switch[id(code)]
 
     def _find_sites(self, code: CodeType, module: str, is_code: bool) -> dict[int, Site]:
+        if self.sees_all and module in THREAD_MODULES and code.co_name in JOB_RUNNERS:
+            # The target may be native, as in `Timer(1, cache.clear)`, so its call is traced.
+            found = find_sites(code, code.co_filename, module)
+            return {offset: x for offset, x in found.items() if x.rule is sites.call_unpacked}
         if not (is_code or (code is invoke.__code__ and self.sees_all)):
             return {}
         found = find_sites(code, code.co_filename, module)
@@ -192,6 +195,8 @@ class AccessTracer(Tracer):
         self._accesses += 1
         if self._accesses < MAX_ACCESSES:
             task.scheduler.note_work()
+        if self._accesses % PROGRESS_ACCESSES == 0:
+            self.report_progress()
         operands = read_slots(frame, site.slots) if site.slots else []
         accesses = site.list_accesses(frame, operands)
         writes = is_unknown = False
@@ -204,7 +209,7 @@ class AccessTracer(Tracer):
             self.has_new_path = True
         self.executed[site] = None
         if site.rule is sites.leave:
-            is_unknown = self._returns_to_writer(frame)
+            is_unknown = self._returns_to_conflict(frame)
         elif not self.sees_all:
             is_unknown |= site.rule in (sites.call, sites.call_unpacked)
         if not (accesses or is_unknown):
@@ -213,6 +218,8 @@ class AccessTracer(Tracer):
             return True
         if is_unknown and self.sees_all:
             self._unattributed.add(site.number)
+            if any(access is TOO_LARGE for access in accesses):
+                self.large_value = site.place
         if self._accesses % LONG_STRETCH >= LONG_STRETCH - STRETCH_WINDOW and not is_switch:
             self._look_for_spin(site, frame)
         if is_switch:
@@ -232,14 +239,16 @@ class AccessTracer(Tracer):
         if is_conflicting or (self.recording and self._repeats_state(frame)):
             self.switching.add(site.number)
 
-    def _returns_to_writer(self, frame: FrameType) -> bool:
-        """Has native code called this function in the middle of a conflicting write?
+    def _returns_to_conflict(self, frame: FrameType) -> bool:
+        """Has native code called this function in the middle of a conflicting access?
 
         `lru_cache` looks a key up, calls the function, and stores its result. Another thread can
-        get in between, even if the function shares nothing. The same holds for a shared generator.
+        get in between, even if the function shares nothing. The same holds for a shared generator,
+        and for `min(cache, key=...)`, whose dict may change between two keys.
         """
         caller = frame.f_back or frame
-        return self._sites.get(id(caller.f_code), {}).get(caller.f_lasti) in self._writers
+        site = self._sites.get(id(caller.f_code), {}).get(caller.f_lasti)
+        return site is not None and site.number in self.switching
 
     def is_spinning(self, task: Task) -> bool:
         """Has the running thread been at this point with the same variables, and written nothing?

@@ -15,10 +15,10 @@ from spectrace.core.interface.machine import show_plain
 from spectrace.drivers.aio.runtime import refuse_generator
 from spectrace.drivers.driver import Driver, Input
 from spectrace.drivers.errors import DriverError, Mismatch, describe_exception
-from spectrace.races.memory.tracer import invoke
 from spectrace.races.playing import is_caused_by
 from spectrace.races.specless.values import Raised, freeze, name_function
 from spectrace.races.tasks import uncontrolled
+from spectrace.races.tracing import invoke
 
 NO_LOOP = ("no running event loop", "There is no current event loop")
 

@@ -9,6 +9,7 @@ from dataclasses import replace
 from spectrace.core.interface.reports import Unchecked
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.errors import DriverError
+from spectrace.drivers.result import shorten_path
 from spectrace.races.async_calls import IN_THREADS
 from spectrace.races.harness import has_drawn
 from spectrace.races.memory.causes import find_cause
@@ -19,6 +20,7 @@ from spectrace.races.specless.rehearsal import rehearse
 from spectrace.races.specless.result import RaceResult
 from spectrace.races.specless.values import Raised
 from spectrace.races.systematic import SystematicSearch
+from spectrace.races.tasks import uncontrolled
 
 FIRST_ERROR_STATUS = 400
 SYSTEMATIC_LEVELS = 2  # a later one is searched only while it seems to fit into the budget
@@ -38,6 +40,7 @@ class RaceRunner(ConcurrentRunner):
 
     def _prepare(self) -> None:
         self._reported_at = perf_counter()
+        self.searcher.tracer.report_progress = self._report_progress
         rehearse(self.searcher)
 
     def _play_new(self) -> Iterator[Run]:
@@ -66,10 +69,16 @@ class RaceRunner(ConcurrentRunner):
         super()._count(run)
         result, tracer = self.result, self.searcher.tracer
         result.unrecorded += tracer.sees_all and tracer.is_needed and not tracer.recording
+        self._report_progress()
+
+    @uncontrolled()
+    def _report_progress(self) -> None:
+        result = self.result
         if perf_counter() - self._reported_at >= PROGRESS_SECONDS:
             self._reported_at = perf_counter()
             count = f"{result.behaviours:,} of at most {self._schedules:,} schedules"
-            self.progress(f"{result.title}: {count}; tried {result.describe_bound()}")
+            stage = f"tried {result.describe_bound()}" if result.levels else "tracing the calls"
+            self.progress(f"{result.title}: {count}; {stage}")
 
     def _report(self, run: Run) -> None:
         super()._report(run)
@@ -82,6 +91,10 @@ class RaceRunner(ConcurrentRunner):
 
     def _judge_extent(self) -> None:
         super()._judge_extent()
+        if place := self.searcher.tracer.large_value:
+            reason = f"native code at {shorten_path(place.file)}:{place.line} gets a value "
+            reason += "with too many parts to find all its conflicts"
+            self._omit(Unchecked.SWITCH, "large_values", reason, "test with less data")
         if self.result.preemption_bound is None and self.result.verdict == "accept":
             remedy = "raise `time_limit`" if self.result.stopped_by else "raise `schedules`"
             remedy += ", or make the calls shorter"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import copy
 import linecache
+import sys
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
@@ -13,7 +14,7 @@ from typing import Any, NamedTuple
 
 from spectrace.core.interface.machine import show_plain
 from spectrace.drivers.errors import DriverError, describe_exception
-from spectrace.races.events import is_standard
+from spectrace.races.events import classify_file, is_standard
 from spectrace.races.tasks import uncontrolled
 
 PLAIN_VALUES = "return numbers, strings or containers of them, such as the fields that matter"
@@ -70,6 +71,8 @@ def _list_fields(value: Any, path: Path, outer: set[int]) -> Iterator[tuple[Path
         return
     parts: list[tuple[object, Any]] = []
     equality = getattr(type(value).__eq__, "__code__", None)
+    # The project's classes also count if they inherit `==` from `dict` or `object`.
+    has_fields = not equality and _is_of_project(type(value))
     if isinstance(value, Mapping):
         parts = list(value.items())
     elif isinstance(value, list | tuple | deque):
@@ -79,14 +82,21 @@ def _list_fields(value: Any, path: Path, outer: set[int]) -> Iterator[tuple[Path
     elif isinstance(value, SimpleNamespace):
         parts = list(vars(value).items())
     elif equality and not is_standard(equality.co_filename):
+        has_fields = True
+    if has_fields:
         state: Any = object.__getstate__(value)  # with `__slots__`, it is a pair of dicts
         for members in state if isinstance(state, tuple) else [state]:
-            parts += (members or {}).items()
-        for name, part in parts:
-            if _is_ignored(value, str(name), part):
-                yield (*path, name), part
+            for name, part in (members or {}).items():
+                parts.append((name, part))
+                if _is_ignored(value, name, part):
+                    yield (*path, name), part
     for key, part in parts:
         yield from _list_fields(part, (*path, key), outer | {id(value)})
+
+
+def _is_of_project(kind: type) -> bool:
+    file = getattr(sys.modules.get(kind.__module__), "__file__", None)
+    return file is not None and classify_file(file) == "project"
 
 
 def _is_ignored(owner: object, name: str, value: object) -> bool:
@@ -96,7 +106,8 @@ def _is_ignored(owner: object, name: str, value: object) -> bool:
         if changed is owner:
             return False
         object.__setattr__(changed, name, object())
-        return bool(changed == owner and value == copy.deepcopy(value))
+        has_no_equality = type(owner).__eq__ is object.__eq__
+        return bool((has_no_equality or changed == owner) and value == copy.deepcopy(value))
     except Exception:  # `==` has tried to use it, or it is an array that has no truth value
         return False
 

@@ -1,0 +1,172 @@
+"""Races in which no instruction names the shared thing, since native code reaches it."""
+
+import asyncio
+import builtins
+import contextlib
+import csv
+import functools
+import io
+import json
+import os
+import threading
+from concurrent.futures import Future
+from dataclasses import dataclass, field
+from pathlib import Path
+
+import pytest
+
+import spectrace
+from spectrace.races.memory import accesses, tracer
+
+pytestmark = pytest.mark.slow
+race = functools.partial(spectrace.race, saved=False, strict=True, shrink=False)
+
+
+def assert_race(*functions, **options):
+    result = race(*functions, **options)
+    assert result.verdict == "reject" and result.failure_switches, result
+
+
+def make_prices():
+    return {"a": 1, "b": 2}
+
+
+def look_up(prices):
+    return prices["a"] if prices.get("a") else 0
+
+
+def test_native_code_is_interrupted_in_the_callback_of_a_read():
+    assert_race(make_prices, lambda x: min(x.values(), key=lambda n: -n), lambda x: x.pop("a"))
+
+
+def remove_when_done(prices):
+    job = Future()
+    job.add_done_callback(functools.partial(prices.pop, "a"))
+    job.set_result(None)
+
+
+async def remove_soon(prices):
+    asyncio.get_running_loop().call_soon(prices.clear)
+
+
+REMOVALS = {
+    "map": lambda x: list(map(x.pop, "a")),
+    "timer": lambda x: threading.Timer(0.1, x.pop, "a").start(),
+    "future": remove_when_done,
+    "loop": lambda x: asyncio.run(remove_soon(x)),
+    "worker": lambda x: asyncio.run(asyncio.to_thread(x.clear)),
+}
+
+
+@pytest.mark.parametrize("name", REMOVALS)
+def test_a_native_method_is_a_callback(name):
+    assert_race(make_prices, look_up, REMOVALS[name], invariant=lambda _: True, schedules=100)
+
+
+def test_a_native_object_writes_to_another():
+    def setup():
+        text = io.StringIO()
+        return text, csv.writer(text)
+
+    assert_race(setup, lambda x: x[0].tell() - x[0].tell(), lambda x: x[1].writerow("a"))
+
+
+def test_an_open_file_has_a_position_even_if_it_is_only_read():
+    def read_start(file):
+        file.seek(0)
+        return file.read(9)
+
+    with open(__file__, "rb") as file:
+        assert_race(lambda: file, read_start, read_start)
+
+
+def test_print_reads_the_current_stream():
+    def capture(_):
+        with contextlib.redirect_stdout(io.StringIO()) as text:
+            pass
+        return text.getvalue()
+
+    assert_race(list, capture, print)
+
+
+def test_a_global_may_be_a_builtin(monkeypatch):
+    def translate(_):
+        builtins.language = "fr"
+        builtins.language = "en"
+
+    monkeypatch.setattr(builtins, "language", "en", raising=False)
+    assert_race(list, translate, lambda _: language)  # noqa: F821
+
+
+def test_a_relative_path_depends_on_the_working_directory(tmp_path, monkeypatch):
+    def visit(_):
+        os.chdir("inner")
+        os.chdir("..")
+
+    (tmp_path / "inner").mkdir()
+    monkeypatch.chdir(tmp_path)
+    assert_race(list, visit, lambda _: os.listdir(".") == os.listdir("."))
+
+
+def test_a_file_changes_with_its_folder(tmp_path):
+    def setup():
+        with contextlib.suppress(OSError):
+            os.rename(tmp_path / "old", file.parent)
+
+    file = Path(tmp_path, "current", "settings")
+    file.parent.mkdir()
+    file.touch()
+    assert_race(
+        setup,
+        lambda _: os.access(file, os.R_OK) and file.read_text(),
+        lambda _: os.rename(file.parent, tmp_path / "old"),
+    )
+
+
+def test_a_large_value_is_followed_or_listed(monkeypatch):
+    def change(rows):
+        rows[600][0] = 1
+        rows[600][0] = 0
+
+    functions = (lambda: [[0] for _ in range(1200)], change, lambda rows: "1" in json.dumps(rows))
+    assert_race(*functions)
+    monkeypatch.setattr(accesses, "MAX_NESTED", 100)
+    assert "large_values" in [entry.subject for entry in race(*functions).not_checked]
+
+
+def test_a_schedule_that_reads_a_new_value_is_recorded(monkeypatch):
+    def work(job):
+        job["state"] = "busy"
+        job["state"] = "idle"
+        return job["count"] == job["count"]
+
+    def get_state(job):
+        return job["state"]
+
+    def complain(job):
+        if get_state(job) == "busy":
+            job["count"] = 1
+
+    monkeypatch.setattr(tracer, "RECORDED_ACCESSES", 0)
+    assert_race(lambda: {"state": "idle", "count": 0}, work, complain)
+
+
+class Statistics:
+    hits = 0
+
+
+class Cache(dict, Statistics):
+    pass
+
+
+@dataclass
+class Page:
+    statistics: Statistics = field(default_factory=Statistics, compare=False)
+
+
+@pytest.mark.parametrize("setup", [Cache, Page])
+def test_the_fields_of_containers_and_of_plain_objects_are_compared(setup):
+    def hit(owner):
+        getattr(owner, "statistics", owner).hits += 1
+
+    assert_race(setup, hit, hit, observe=lambda owner: owner)
