@@ -17,6 +17,7 @@ import pytest
 
 import spectrace
 from spectrace.races.memory import accesses, tracer
+from spectrace.races.specless import runner
 
 pytestmark = pytest.mark.slow
 race = functools.partial(spectrace.race, saved=False, strict=True, shrink=False)
@@ -170,3 +171,10 @@ def test_the_fields_of_containers_and_of_plain_objects_are_compared(setup):
         getattr(owner, "statistics", owner).hits += 1
 
     assert_race(setup, hit, hit, observe=lambda owner: owner)
+
+
+def test_progress_within_a_schedule_is_no_output_of_the_code(monkeypatch, capfd):
+    monkeypatch.setattr(tracer, "PROGRESS_ACCESSES", 2)
+    monkeypatch.setattr(runner, "PROGRESS_SECONDS", 0)
+    assert race(make_prices, lambda x: x.get("a"), dict.clear).exit == 0
+    assert "tracing the calls" in capfd.readouterr().err

@@ -30,6 +30,7 @@ from spectrace.races.memory.accesses import (
 from spectrace.races.memory.conflicts import Recording
 from spectrace.races.memory.operands import measure_header, read_slots
 from spectrace.races.memory.sites import Site, find_sites
+from spectrace.races.native_writes import run_known
 from spectrace.races.schedules import MAX_STREAK, Place, Point, find_site_number
 from spectrace.races.tasks import FIRST_BACKGROUND, Task, local
 from spectrace.races.tracing import DISABLE, MONITORING, Tracer, invoke
@@ -196,7 +197,7 @@ class AccessTracer(Tracer):
         if self._accesses < MAX_ACCESSES:
             task.scheduler.note_work()
         if self._accesses % PROGRESS_ACCESSES == 0:
-            self.report_progress()
+            run_known(task, self.report_progress)  # its output is not that of the code
         operands = read_slots(frame, site.slots) if site.slots else []
         accesses = site.list_accesses(frame, operands)
         writes = is_unknown = False
