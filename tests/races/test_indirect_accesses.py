@@ -178,3 +178,10 @@ def test_progress_within_a_schedule_is_no_output_of_the_code(monkeypatch, capfd)
     monkeypatch.setattr(runner, "PROGRESS_SECONDS", 0)
     assert race(make_prices, lambda x: x.get("a"), dict.clear).exit == 0
     assert "tracing the calls" in capfd.readouterr().err
+
+
+def test_a_bound_with_unrecorded_schedules_is_listed(monkeypatch):
+    monkeypatch.setattr(tracer, "RECORDED_ACCESSES", 0)
+    result = race(make_prices, lambda x: x.get("a"), dict.clear)
+    assert [entry.subject for entry in result.not_checked] == ["conflicts"]
+    assert not result.exhaustive and "preemption at the known conflicts" in str(result)

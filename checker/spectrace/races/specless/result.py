@@ -32,6 +32,8 @@ class RaceResult(ConcurrentResult):
     random_schedules: int = 0
     unrecorded: int = 0
     """The schedules that took no new path, and were not searched for new conflicts to save time."""
+    has_all_conflicts: bool = True
+    """False if one of those is within the bound, which then covers only the known conflicts."""
     cause: Cause | None = None
     """In a failure, what both calls have touched, and where."""
 
@@ -46,6 +48,8 @@ class RaceResult(ConcurrentResult):
             known = sum(level.known for level in self.levels[:2])
             return f"{tried:,} of at least {format_count(known, 'schedule')} with {preemptions}"
         text = f"all {format_count(tried, 'schedule')} with {preemptions}"
+        if not self.has_all_conflicts:
+            text += " at the known conflicts"
         for level in self.levels[bound + 1 : bound + 2]:
             if level.tried:
                 share = min(99, 100 * level.tried // level.known) or "under 1"

@@ -37,6 +37,7 @@ class RaceRunner(ConcurrentRunner):
     result_class = RaceResult
     progress: Callable[[str], object]
     _is_repeatable = True
+    _unrecorded_level = 0  # the lowest one with a schedule that was not recorded, if any
 
     def _prepare(self) -> None:
         self._reported_at = perf_counter()
@@ -48,6 +49,7 @@ class RaceRunner(ConcurrentRunner):
         scenario = self.searcher.scenarios.draw(self._rng, 0)
         scenario = replace(scenario, seed=scenario.seed & ~IN_THREADS)
         search = SystematicSearch(self.searcher, scenario, remaining)
+        is_finished = False
         uses_random = False  # then other seeds may take other paths
         while remaining and (level := search.next_level):
             if level > SYSTEMATIC_LEVELS and search.pending > remaining:
@@ -58,17 +60,27 @@ class RaceRunner(ConcurrentRunner):
             result.levels = search.levels
             unfinished = search.find_unfinished()
             result.preemption_bound = (unfinished or len(search.levels)) - 1 or None
-            result.exhaustive = not (unfinished or uses_random or run.error)
+            is_finished = not (unfinished or uses_random or run.error)
+            if self._lacks_recording():
+                self._unrecorded_level = min(level, self._unrecorded_level or level)
+            result.has_all_conflicts = (
+                not 0 < self._unrecorded_level <= (result.preemption_bound or 0)
+            )
+            result.exhaustive = is_finished and result.has_all_conflicts
             self._is_repeatable = search.is_repeatable
             yield run
-        for run in self._play_random(0 if result.exhaustive else remaining):
+        for run in self._play_random(0 if is_finished else remaining):
             result.random_schedules += 1
             yield run
 
+    def _lacks_recording(self) -> bool:
+        """Could the latest schedule have had a new conflict that went unnoticed?"""
+        tracer = self.searcher.tracer
+        return tracer.sees_all and tracer.is_needed and not tracer.recording
+
     def _count(self, run: Run) -> None:
         super()._count(run)
-        result, tracer = self.result, self.searcher.tracer
-        result.unrecorded += tracer.sees_all and tracer.is_needed and not tracer.recording
+        self.result.unrecorded += self._lacks_recording()
         self._report_progress()
 
     @uncontrolled()
@@ -91,6 +103,9 @@ class RaceRunner(ConcurrentRunner):
 
     def _judge_extent(self) -> None:
         super()._judge_extent()
+        if not self.result.has_all_conflicts:
+            reason = "not all schedules were recorded, so the bound covers only the known conflicts"
+            self._omit(Unchecked.SWITCH, "conflicts", reason, "make the calls shorter")
         if place := self.searcher.tracer.large_value:
             reason = f"native code at {shorten_path(place.file)}:{place.line} gets a value "
             reason += "with too many parts to find all its conflicts"
