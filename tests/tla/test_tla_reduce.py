@@ -196,6 +196,7 @@ def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path):
     [
         ("invariant", r"(Late => ENABLED \E d \in Dock : bell' = 2 \div load[d])"),
         ("invariant", r"(Late => ENABLED (raised' \in Dock /\ 2 \div load[raised'] > 0))"),
+        ("invariant", r"(Late => ENABLED \E d \in Dock : bell = 1 \/ 2 \div load[d] > 0)"),
         ("step", r"(Late => \E d \in Dock : bell' = 0 \div load[d]) /\ TRUE"),
         ("allowed", r"(Late => \E d \in Dock : bell' = 0 \div load[d]) /\ TRUE"),
         ("ring", r"~Late /\ (\A d \in Dock : bell' = 2 \div load[d] /\ bell = 1)"),

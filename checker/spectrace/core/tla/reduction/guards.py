@@ -130,7 +130,7 @@ class Guards:
             return with_operands(term, [self._guard_order(choice, field), field])
         if term.kind in (Kind.EXISTS, Kind.FORALL):
             return self._guard_quantifier(term)
-        if term.kind is Kind.ENABLED:
+        if term.kind is Kind.ENABLED and any(map(_chooses_next_value, walk([term]))):
             action = self._guard_action(term.operands[0], frozenset(term.data))
             return _exhaust_before(with_operands(term, [action]), term)
         if term.kind is Kind.COMPOSE:
@@ -221,6 +221,12 @@ def _is_field_of_choice(term: Term) -> bool:
         return False
     function, key = term.operands
     return function.kind is Kind.CHOOSE and key.kind in LITERALS
+
+
+def _chooses_next_value(term: Term) -> bool:
+    """May the order of a set decide which value the term gives a variable first?"""
+    takes_elements = term.kind in (Kind.EXISTS, Kind.FORALL, Kind.IN, Kind.SUBSETEQ, Kind.CALL)
+    return takes_elements and any(name.kind is Kind.NEXT for name in term.free)
 
 
 def _exhaust_before(search: Term, original: Term) -> Term:
