@@ -38,6 +38,7 @@ def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setattr(blockfile, "BLOCK_ROWS", 8)
     monkeypatch.setattr(external, "CHUNK", 64)
     monkeypatch.setattr(external, "MERGE_STATES", 100)
+    monkeypatch.setattr(external, "PENDING_RANGES", 4)
     monkeypatch.setattr(external, "PARALLEL_LEVEL", 2)
     monkeypatch.setattr("spectrace.core.engines.native.searching.search.PARALLEL_LEVEL", 6)
     monkeypatch.setattr(worker, "FIRST_CAP", 64)
@@ -133,7 +134,8 @@ def test_path_find_and_sweep(tmp_path: Path, threads: int) -> None:
 def test_a_narrow_range_of_a_run_keeps_no_whole_block(tmp_path: Path) -> None:
     rows = np.arange(2000, dtype=np.uint64).reshape(-1, 2)
     file = blockfile.BlockFile(tmp_path / "runs", 2)
-    middle = external.FileRun(file, file.put(rows)).split(rows[[5, 9]])[1]()
+    _, read, _ = external.FileRun(file, file.put(rows)).split(rows[[5, 9]])
+    middle = read()
     file.close()
     assert np.array_equal(middle, rows[5:9]) and middle.flags.owndata
 

@@ -17,7 +17,7 @@ from concurrent.futures import wait
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
-from itertools import islice, pairwise
+from itertools import chain, islice, pairwise
 from typing import Any, Protocol
 
 import numpy as np
@@ -60,6 +60,7 @@ from spectrace.core.system.memory import available_memory
 
 CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
 MERGE_STATES = 1 << 21  # states that a thread merges at once; fewer with little memory
+PENDING_RANGES = 32  # of a merge, for each thread
 SUCCESSOR_SHARE = 0.75  # fraction of the memory for successors; the rest is for merging
 # each thread needs this multiple of its buffers as memory; with less, fewer threads run
 BUFFER_FACTOR = 4
@@ -125,8 +126,9 @@ class FileRun:
     def samples(self, _: int) -> Rows:
         return self.firsts
 
-    def split(self, bounds: Rows) -> list[Callable[[], Rows]]:
-        return [partial(self._between, a, b) for a, b in pairwise([None, *bounds, None])]
+    def split(self, bounds: Rows) -> Iterator[Callable[[], Rows]]:
+        ends: Iterable[Rows | None] = chain([None], bounds, [None])
+        return (partial(self._between, low, high) for low, high in pairwise(ends))
 
     def _between(self, low: Rows | None, high: Rows | None) -> Rows:
         first = 0 if low is None else max(0, count_less(self.firsts, low) - 1)
@@ -410,7 +412,14 @@ class DiskSearch(SpilledSearch):
         samples = np.concatenate([run.samples(distance) for run in runs])
         sort(samples)
         bounds = samples[self._merge_rows // distance :: self._merge_rows // distance]
-        return self._run_in_pool(work, zip(*(run.split(bounds) for run in runs), strict=True))
+        # The readers of all ranges at once would take memory that is quadratic in the level.
+        ranges = zip(*(run.split(bounds) for run in runs), strict=True)
+        results: list[Any] = []
+        while batch := list(islice(ranges, PENDING_RANGES * self.threads)):
+            if results:
+                self._report_progress()
+            results += self._run_in_pool(work, batch)
+        return results
 
     def _store_new(self, readers: tuple[Callable[[], Rows], ...]) -> Index:
         self._check_halt()
