@@ -293,14 +293,14 @@ class FollowedService:
         typed = ending.type, ending.value
         return Outcome(Status.OK, self.interface.values.write(*typed), typed)
 
-    def list_omissions(self) -> Iterator[NotChecked]:
+    def list_omissions(self, needs_replies: bool = True) -> Iterator[NotChecked]:
         remedy = "let the code answer it, or list it in `not_checked`"
         for name in self.requests:
-            if name not in self._answered:
+            if needs_replies and name not in self._answered:
                 yield NotChecked(Unchecked.RESULT, f"request {name}", "never answered", remedy)
         if self.interface.object and self._missing:
             yield omit(f"the history lacks {', '.join(self._missing)}", "report these requests too")
-        elif self.interface.object and not self._linearizable:
+        elif needs_replies and self.interface.object and not self._linearizable:
             yield omit("no history with a reply was checked", "let the code answer some requests")
         yield from self._omissions
 

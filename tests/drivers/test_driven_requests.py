@@ -12,6 +12,7 @@ from mirror_code import Ignored, Mirror
 import spectrace
 from spectrace.drivers.outline import write_outline
 from spectrace.testing import Driver, DriverError, action, on, request
+from spectrace_impl.requests.history import History, omit
 
 SPEC = Path(__file__).parents[1] / "support" / "mirror" / "mirror.spec"
 FAST = {"saved": False, "steps": 40, "depth": 10}
@@ -191,6 +192,62 @@ def test_held_requests_that_the_code_loses_are_listed():
     result = spectrace.drive(vary(early="drop"), **FAST)
     assert result.verdict == "accept"
     assert list_subjects(result) == {"unanswered read", "unanswered write"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("retries", [False, True])
+def test_a_heartbeat_does_not_hide_lost_requests(retries):
+    def setup(self):
+        Nodes.setup(self)
+        kept = []
+        self.code.hold = lambda retry, reply: kept.append((retry, reply))
+
+        async def beat():
+            while True:
+                await asyncio.sleep(1)
+                while retries and kept and not self.code.dirty:
+                    retry, reply = kept.pop(0)
+                    retry(reply)
+
+        self.spawn(beat())
+
+    result = spectrace.drive(vary(setup=setup), **FAST)
+    assert result.verdict == "accept"
+    assert list_subjects(result) == (set() if retries else {"unanswered read", "unanswered write"})
+
+
+@pytest.mark.slow
+def test_a_time_out_that_answers_a_held_read_is_listed():
+    async def read(self, reply):
+        is_clean = asyncio.Event()
+        self.code.read(lambda value: (reply(value), is_clean.set()))
+        try:
+            await asyncio.wait_for(is_clean.wait(), 5)
+        except TimeoutError:
+            reply(self.code.value)
+
+    assert list_subjects(spectrace.drive(vary(ask_primary=read), **FAST)) == {"time-outs"}
+
+
+@pytest.mark.slow
+def test_a_time_out_that_outlives_its_answer_is_listed():
+    def write(self, v, reply):
+        def expire():
+            return reply.unknown() if self.code.dirty else reply.refused()
+
+        if not self.code.dirty:
+            asyncio.get_running_loop().call_later(5, expire)
+        self.code.write(v, reply)
+
+    result = spectrace.drive(vary(write=write, early="refuse"), **FAST)
+    assert list_subjects(result) == {"time-outs"}
+
+
+def test_a_replay_lists_a_history_that_is_not_decided(monkeypatch):
+    steps = ["Primary: Read(none)"]
+    assert not list_subjects(spectrace.drive(Served, replay=steps))
+    monkeypatch.setattr(History, "check", lambda self: (None, [omit("too long", "shorten it")]))
+    assert list_subjects(spectrace.drive(Served, replay=steps)) == {"Linearizable"}
 
 
 def test_a_driver_without_requests_keeps_its_verdict(tmp_path):

@@ -94,10 +94,10 @@ def _enter_requests(account: Account, player: Player, is_replay: bool) -> None:
     followed = service.requests if service else {}
     how = "add a `@request` method (for a program, `requests` in its answer to `hello`)"
     entries = list(list_other_requests(methods.spec.source, followed, how))
-    if service and not is_replay:  # a trace need not have a reply to each request
-        entries += service.list_omissions()
+    if service:  # a trace need not have a reply to each request
+        entries += service.list_omissions(needs_replies=not is_replay)
     for name in sorted(player.evidence.left_waiting):
-        reason = "the spec no longer holds a call back, but the code is idle and has not taken it"
+        reason = "the spec no longer holds a call back, but the code does not take it"
         remedy = f"let it take or refuse the call, or {DECLARE}"
         entries.append(NotChecked(Unchecked.RESULT, f"unanswered {name}", reason, remedy))
     for name in sorted(player.evidence.given_up):

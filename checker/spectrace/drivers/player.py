@@ -138,8 +138,8 @@ class Player:
         self.has_time_passed = False
         self.with_timers: Plan | None = None
         """The longest behaviour that has ended with timers that steps may have set."""
-        self.with_open_calls: dict[tuple[str, bool], Plan] = {}
-        """For each stage of a request: the shortest behaviour that leaves it open, with timers."""
+        self.with_calls: dict[tuple[str, str], Plan] = {}
+        """For each stage of a request: the shortest behaviour that ends in it, with timers."""
         self._start_groups: dict[frozenset[str], dict[tuple[Any, ...], list[Node]]] = {}
 
     def play(self, plan: Plan, choose: Chooser, fires_timers: bool = False) -> Behaviour:
@@ -306,7 +306,7 @@ class _Run:
                 situation = results[input] = self._compare()
             situations.append(situation)
             if self.serving and runtime.has_timers:
-                self._note_open_calls(self.serving)
+                self._note_stages(self.serving)
             if self.waiting:
                 at_rest = situation if runtime.at_rest else None
                 self.waiting = self.player.calls.follow(self.waiting, at_rest)
@@ -318,8 +318,8 @@ class _Run:
         if not runtime.idle:
             self._leave_timers()
 
-    def _note_open_calls(self, serving: ServingCandidates) -> None:
-        plans = self.player.with_open_calls
+    def _note_stages(self, serving: ServingCandidates) -> None:
+        plans = self.player.with_calls
         plan = self.behaviour.plan
         for stage in serving.list_stages():
             if stage not in plans or len(self.inputs) < len(plans[stage].inputs):
@@ -332,8 +332,9 @@ class _Run:
         for _ in range(PROBED_TIMERS if self.fires_timers else 0):
             if not self.runtime.idle:
                 self.runtime.fire_next_timer()
-        if self.fires_timers and self.serving and self.session.replies:
-            self.serving.check_timeouts(self.session)
+        if self.fires_timers and self.serving:
+            observe = partial(self.runtime.evaluate, self.driver.observe if self.observes else dict)
+            self.serving.check_timeouts(self.session, observe)
 
     def _set_up(self) -> None:
         driver = self.driver

@@ -130,12 +130,12 @@ class Runner:
         return player.find_late_failure()
 
     def _probe_timers(self) -> None:
-        """Looks whether timers that no step has fired hide a wrong reply or an exception.
+        """Looks whether timers that no step has fired hide a wrong or lost reply, or an exception.
 
         They may take steps that the spec does not have, so this is only a warning.
         """
         player = self.player
-        errors = map(self._fire_timers, player.with_open_calls.values())
+        errors = [self._fire_timers(plan) for plan in player.with_calls.values()]
         if wrong := next((x for x in errors if isinstance(x, WrongTimeout)), None):
             reason = f"if time passes, {wrong.text}"
             remedy = "report a time-out with `reply.unknown()`, or add its action to the spec"
@@ -154,7 +154,9 @@ class Runner:
         """Repeats a behaviour, lets time pass after it, and returns what goes wrong then."""
         probe = Player(self.graph, self.player.runtime, self.player.fixtures)
         probe.is_covering = probe.checks_history = False
+        probe.refusals = self.player.refusals  # the inputs of the plan are compared by identity
         probe.offers_refused = any(input.is_refused for input in plan.inputs)
+        probe.evidence.left_waiting = self.player.evidence.left_waiting  # it adds to this set
         self.result.behaviours += 1
         try:
             return repeat(probe, plan, fires_timers=True).error

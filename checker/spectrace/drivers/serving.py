@@ -8,8 +8,10 @@ rules out those in which one is due.
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import partial
+from typing import Any
 
 from spectrace.core.interface.machine import Call, OpenCalls, WrongCall, show_plain
 from spectrace.drivers.driver import Session
@@ -35,6 +37,7 @@ class ServingCandidates(Candidates):
         assert self.graph.methods.requests
         self.requests = self.graph.methods.requests
         self.made = []
+        self._answered: set[str] = set()
         for link in self.links:
             link.calls = OpenCalls()
 
@@ -144,7 +147,9 @@ class ServingCandidates(Candidates):
             if not kept:
                 raise Mismatch(reason)
             self.links = kept
-            self.evidence.results += status == "ok"
+            if status == "ok":
+                self.evidence.results += 1
+                self._answered.add(self.made[number].name)
 
     def follow_late_replies(self, session: Session, due: set[Hashable]) -> None:
         """Compares the due replies that timers have brought after the last step.
@@ -155,19 +160,28 @@ class ServingCandidates(Candidates):
         session.replies[:] = [x for x in session.replies if x[0] in due and x[1] != "unknown"]
         self._compare_replies(session)
 
-    def list_stages(self) -> list[tuple[str, bool]]:
-        """For each call that a time-out could end: its request, and whether it has been taken."""
+    def list_stages(self) -> list[tuple[str, str]]:
+        """For each call on which a timer could act: its request, and how far it has come."""
         opened = self.links[0].calls
         assert opened
-        return [] if opened.due else [(x.name, x.is_taken) for x in opened.calls]
+        if opened.due:
+            return []
+        stages = [(x.name, "running" if x.is_taken else "held") for x in opened.calls]
+        stages += [(name, "ready") for name in sorted(self._list_left_waiting())]
+        return stages + [(name, "answered") for name in sorted(self._answered)]
 
-    def check_timeouts(self, session: Session) -> None:
+    def check_timeouts(self, session: Session, observe: Callable[[], Mapping[str, Any]]) -> None:
         """Compares the replies that timers have brought, after any steps that these may have taken.
 
         A timer can take an action of its node, but cannot deliver a message. So a write that waits
         for an acknowledgement can neither succeed nor fail by a time-out, unless the spec says so.
+        A call that the code could take, and that no timer has taken either, may be lost.
         """
+        was_waiting = self._list_left_waiting()
+        if not (session.replies or was_waiting):
+            return
         owners = {self.made[number].owner for number, _, _ in session.replies}
+        owners |= {call.owner for call in self._list_waiting(self.links[0])}
         seen = {(link.node, link.calls) for link in self.links}
         for link in self.links:  # a breadth-first search, which appends to this list
             if len(seen) > MAX_UNSEEN or not is_within_bound(link):
@@ -180,6 +194,10 @@ class ServingCandidates(Candidates):
             self._compare_replies(session)
         except Mismatch as why:
             raise WrongTimeout(why.text) from None
+        if was_waiting:
+            with suppress(Mismatch):  # the timers of other nodes may have changed the variables
+                self._select_by_variables(observe())
+            self.evidence.left_waiting |= was_waiting & self._list_left_waiting()
 
     def _list_own_steps(self, link: Link, owners: set[Hashable]) -> Iterator[Link]:
         """The candidates after a step that these nodes can take without a new input."""
@@ -204,7 +222,12 @@ class ServingCandidates(Candidates):
 
     def note_left_waiting(self) -> None:
         """Notes the requests that idle code could take now. It may have lost them."""
-        self.evidence.left_waiting |= set.intersection(*map(self._list_ready, self.links))
+        self.evidence.left_waiting |= self._list_left_waiting()
+
+    def _list_left_waiting(self) -> set[str]:
+        """The requests that are ready in every candidate that does not owe a reply."""
+        ready = [self._list_ready(x) for x in self.links if x.calls and not x.calls.due]
+        return set.intersection(*ready) if ready else set()
 
     def _list_ready(self, link: Link) -> set[str]:
         """The requests of the calls that are first in line at their nodes, and not held back."""

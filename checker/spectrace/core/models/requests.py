@@ -118,8 +118,11 @@ class Service(Protocol):
     def check_history(self, opened: OpenCalls) -> tuple[int, str] | None:
         """The `position` of a reply that the `object` does not allow, and the reason."""
 
-    def list_omissions(self) -> Iterator[NotChecked]:
-        """What the replies and histories so far have left unchecked."""
+    def list_omissions(self, needs_replies: bool = True) -> Iterator[NotChecked]:
+        """What the replies and histories so far have left unchecked.
+
+        needs_replies: also list the requests that were never answered.
+        """
 
 
 def read_run_table(spec: str, key: str) -> Mapping[str, Any]:
