@@ -138,7 +138,10 @@ class ShareWorker:
         return str(self.folder.path)
 
     def _open_share(self, folder: SearchFolder, levels: int, old_owners: int) -> Any:
-        """`old_owners` is 0 if the levels are in the folder."""
+        """Opens this machine's share of the states.
+
+        `old_owners` is 0 if the levels are in the folder.
+        """
         raise NotImplementedError
 
     def set_peers(self, peers: list[Any], epoch: int) -> None:

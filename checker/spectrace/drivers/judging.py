@@ -54,7 +54,7 @@ class Judge:
         self.result.add_not_checked(NotChecked(kind, subject, reason, remedy), warns=True)
 
     def judge_search(self) -> None:
-        """Raises DriverError if nothing was compared."""
+        """Notes what a search has left untested. Raises DriverError if nothing was compared."""
         if not self.graph.taken:
             self._doubt("has taken no step")
         else:
@@ -64,7 +64,7 @@ class Judge:
         self._judge_steps()
 
     def judge_replay(self) -> None:
-        """Raises DriverError if nothing was compared."""
+        """Notes what a replay has left untested. Raises DriverError if nothing was compared."""
         if self.result.steps or self.result.output_count:
             self._judge_steps()
         elif self.result.verdict == "accept":

@@ -29,7 +29,10 @@ class ReportedStep:
         return f"{self.name}({', '.join(arguments)})" if arguments else self.name
 
     def allows(self, label: Label) -> bool:
-        """Raises DriverError if an argument has the wrong shape."""
+        """Can the reported step be the spec's step with this label?
+
+        Raises DriverError if an argument has the wrong shape.
+        """
         if label.signature not in self.signatures:
             return False
         for name, given in self.name_arguments(label.signature):
@@ -56,7 +59,10 @@ class ReportedStep:
 def read_report(
     report: tuple[str, tuple[Any, ...], dict[str, Any]], outputs: Collection[Signature]
 ) -> ReportedStep:
-    """Raises DriverError unless the report fits one of the outputs."""
+    """Reads a step that the code reports.
+
+    Raises DriverError unless the report fits one of the outputs.
+    """
     name, args, named = report
     step = ReportedStep(name, args, named, find_signatures(name, outputs))
     if not step.signatures:

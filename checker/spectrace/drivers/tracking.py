@@ -194,7 +194,7 @@ class Candidates:
             raise mismatch
 
     def _compare_replies(self, session: Session) -> None:
-        """Only a driver with requests has replies."""
+        """Compares the code's replies with the spec's. Only a driver with requests has replies."""
         raise NotImplementedError
 
     def find_situation(self) -> Situation:

@@ -95,8 +95,11 @@ class UnboundedAttempt(Attempt):
             self.proof.vacuous = NO_START
 
     def _prove_easy_invariants(self) -> None:
-        """If they are the parts of an inductive invariant, few are implied by the others. To find
-        that out may take far longer than to prove that they are preserved."""
+        """Tries quick queries on the invariants that nothing has been asked about.
+
+        If they are the parts of an inductive invariant, few are implied by the others. To find that
+        out may take far longer than to prove that they are preserved.
+        """
         proof = self.proof
         asked = {answer.query.target for answer in proof.answered}
         for name in (name for name in proof.plan.invariants if name not in asked):

@@ -47,7 +47,10 @@ def require_cvc5() -> None:
 
 
 def confirm_files(files: Mapping[str, str], options: ProveArguments) -> Confirmation:
-    """Raises AuditError if cvc5 has a model of a query that Z3 has found unsatisfiable."""
+    """Asks cvc5 the queries of a proof again.
+
+    Raises AuditError if cvc5 has a model of a query that Z3 has found unsatisfiable.
+    """
     answers: dict[str, object] = {}
     for strategy, default in (*ATTEMPTS.items(), LAST_ATTEMPT):
         seconds = options.timeout or default

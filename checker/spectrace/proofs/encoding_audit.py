@@ -76,7 +76,7 @@ class EncodingAuditor:
         )
 
     def run(self) -> None:
-        """Raises Excluded."""
+        """Checks sampled steps against the encoding. Raises Excluded if it rules one out."""
         axioms = ProofAxioms(self.proof.encoding)
         postponed = []
         # An initial value that the proof could not encode may fail at a small size.

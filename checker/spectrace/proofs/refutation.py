@@ -135,7 +135,7 @@ def _encode(instance: Instance) -> Induction:
 
 
 def _list_small_instances(instance: Instance) -> Iterator[Instance]:
-    """The same model with the same switches at small sizes, by the sum of the sizes."""
+    """Yields the instance at small sizes, with the same switches, by the sum of the sizes."""
     model = instance.model
     numbers = [n for n, d in model.params.items() if isinstance(d.type, types.Int)]
     names = [*model.sorts, *numbers]

@@ -58,7 +58,7 @@ class ProofResult(CommandResult):
 
     @property
     def internal_errors(self) -> dict[str, str]:
-        """As in the result of `check`."""
+        """The internal errors of the audit and of the search, as in the result of `check`."""
         return self.audit_errors | (self._shown.result.internal_errors if self._shown else {})
 
     @property

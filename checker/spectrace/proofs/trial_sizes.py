@@ -22,7 +22,7 @@ SIZING_LIMITS = Limits(max_states=20_000, time_limit=3.0)
 
 
 def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
-    """The same instance with the capacities that a short search needs.
+    """Gives an instance the capacities that a short search needs.
 
     Also returns whether they are known to suffice for all reachable states.
     """

@@ -56,7 +56,7 @@ def create_dump(dump: Dump, metadir: Path | None) -> Dump:
 
 @with_deep_stack
 def write_dump(dump: Dump, report: TlaReport, settings: Settings, writer: MessageWriter) -> None:
-    """Raises OSError, and KeyboardInterrupt."""
+    """Writes the states or the graph for `-dump`. Raises OSError or KeyboardInterrupt."""
     is_interrupted = report.result.stopped_by == StopCause.INTERRUPT
     limit = _TimeLimit(INTERRUPTED_SECONDS if is_interrupted else settings.time_limit)
     if not Inspector(report.model, report.evaluator).is_repeatable():
@@ -158,7 +158,10 @@ class _StateText:
         return self._escape(self._printer.format_values(self._name_values(node), old).strip())
 
     def _name_values(self, node: Node) -> Values:
-        """As in TLC, an ALIAS that reads the next state is not used."""
+        """The values to print for a state, by name.
+
+        As in TLC, an ALIAS that reads the next state is not used.
+        """
         state = self._repetition.read_state(node)
         alias = self._repetition.model.alias
         if alias and alias.term.level < Level.ACTION:
@@ -254,7 +257,7 @@ class _Graph:
                 yield f"{node},style = filled, fillcolor=lightyellow];\n"
 
     def _format_node(self, number: int, node: Node, source: Node, tooltip: str) -> str:
-        """Without its closing bracket."""
+        """A node in the dot language, without its closing bracket."""
         label = tooltip
         if not self._has_plain_labels:
             label = self._text.format_alias(node, source if self._difftrace else None)

@@ -94,7 +94,7 @@ class Words:
         return self.rest[0] if self.rest else ""
 
     def take(self, what: str = "a value") -> str:
-        """Raises UsageError, as all methods do that take a word."""
+        """Takes the next word. Raises UsageError if there is none."""
         if not self.rest:
             raise UsageError(f"{self.flag} needs {what}")
         return self.rest.popleft()
@@ -201,7 +201,7 @@ def _read_codes(settings: Settings, words: Words) -> None:
 
 
 def _read_folders(words: Words) -> list[Path]:
-    """As in TLC, an entry need not exist."""
+    """The folders of a search path. As in TLC, an entry that does not exist is skipped."""
     return [Path(entry) for entry in words.take().split(os.pathsep) if os.path.isdir(entry)]
 
 
@@ -316,7 +316,7 @@ ANY_CASE = ("-noTE", "-noTEBin", "-loadTrace", "-dumpTrace", "-postCondition")
 
 
 def parse_arguments(arguments: Sequence[str]) -> Settings:
-    """Raises UsageError."""
+    """Reads TLC's command line into settings. Raises UsageError."""
     settings = Settings()
     words = Words(arguments)
     modules = []

@@ -129,7 +129,7 @@ def format_now() -> str:
 
 
 def format_duration(seconds: float, tool: bool = False) -> str:
-    """With `tool` in milliseconds, or else in its two largest units."""
+    """Formats a duration in its two largest units, or with `tool` in milliseconds."""
     if tool:
         return f"{int(seconds * 1000)}ms"
     minutes, rest = divmod(int(seconds), 60)

@@ -146,7 +146,10 @@ def _parse_file(name: str, options: _Options, emit: Callable[[str], None]) -> in
 
 
 def _report_algorithm_errors(source: Source, emit: Callable[[str], None]) -> None:
-    """As in SANY, they are printed if there is a translation, and do not change the exit code."""
+    """Reports the errors of a PlusCal algorithm.
+
+    As in SANY, they are printed if there is a translation, and do not change the exit code.
+    """
     from spectrace.core.tla.algorithms import markers
     from spectrace.core.tla.pluscal.tokens import find_algorithm
 
@@ -162,7 +165,7 @@ def _report_algorithm_errors(source: Source, emit: Callable[[str], None]) -> Non
 
 
 def _list_warnings(loader: ModuleLoader) -> Iterator[Diagnostic]:
-    """Those that SANY has too, with its codes."""
+    """The loader's warnings that SANY has too, with SANY's codes."""
     sources = {Path(source.name).name: source for source in loader.sources}
     for match in filter(None, map(_DEFINED_TWICE.fullmatch, loader.warnings)):
         source = sources[Path(match[1]).name]

@@ -166,7 +166,7 @@ class Search:
         return stopped_by in (None, StopCause.EXIT)
 
     def _list_violations(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
-        """Also returns the limit that has stopped that search."""
+        """The violations for `-continue`, and the limit that stopped the search for them."""
         inspector = Inspector(evaluator.model, evaluator)
         if inspector.is_repeatable() and not self._ends_soon(evaluator.copy(quiet=True)):
             from spectrace.tlc_cli.violations import NotCompilable, list_violations

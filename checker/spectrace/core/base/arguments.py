@@ -189,7 +189,7 @@ def _convert(value: Any, kind: Any) -> Any:
 
 
 def _convert_to_one(value: Any, kind: Any) -> Any:
-    """As `_convert`, for a type that is not a union."""
+    """Converts an argument to a type that is not a union, or returns `_NO_FIT`."""
     origin = get_origin(kind) or kind
     parts = get_args(kind)
     if origin in (Mapping, dict) and parts:

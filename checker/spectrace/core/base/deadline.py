@@ -228,7 +228,7 @@ def is_stop_deferred() -> bool:
 
 
 def raise_deferred_stop() -> None:
-    """Raises that exception, if there is one."""
+    """Raises the exception of a Ctrl-C or a limit that was deferred, if there is one."""
     if is_stop_deferred():
         _raise_deferred_interrupt()
         for limits in ACTIVE_LIMITS:

@@ -147,6 +147,6 @@ def _system_class(builtin: type) -> type[SystemCallError]:
 
 
 def require_posix(feature: str) -> None:
-    """Raises UsageError on Windows."""
+    """Refuses a feature on Windows, with a UsageError that points to WSL."""
     if IS_WINDOWS:
         raise UsageError(f"`{feature}` needs Linux or macOS; on Windows, use WSL (`wsl --install`)")

@@ -34,7 +34,7 @@ MISSING = {errno.ENOENT, errno.ENOTDIR, errno.ELOOP, errno.EINVAL}  # the last: 
 
 
 def exists(path: str | os.PathLike[str]) -> bool:
-    """Raises SystemCallError if that is unknown, as in a folder without permission.
+    """Does a path exist? Raises SystemCallError if that is unknown, as without permission.
 
     `os.path` answers False then, and so does pathlib from Python 3.14 on.
     """
@@ -42,12 +42,12 @@ def exists(path: str | os.PathLike[str]) -> bool:
 
 
 def is_file(path: str | os.PathLike[str]) -> bool:
-    """Raises as `exists` does."""
+    """Is a path a regular file? Raises SystemCallError if that is unknown."""
     return stat.S_ISREG(_read_mode(path))
 
 
 def is_dir(path: str | os.PathLike[str]) -> bool:
-    """Raises as `exists` does."""
+    """Is a path a folder? Raises SystemCallError if that is unknown."""
     return stat.S_ISDIR(_read_mode(path))
 
 

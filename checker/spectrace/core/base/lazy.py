@@ -17,7 +17,7 @@ class _LazyPattern:
 
 
 def compile_on_use(pattern: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
-    """As `re.compile`, which takes up to a millisecond, for a pattern that few runs need."""
+    """A pattern that is compiled at its first use, since that takes up to a millisecond."""
     return cast("re.Pattern[AnyStr]", _LazyPattern(pattern, flags))
 
 

@@ -28,7 +28,10 @@ class NestingError(RecursionError):
 
 
 def limit_nesting(text: str, token: str) -> None:
-    """Raises NestingError. The pattern `token` has the groups `opening` and `closing`."""
+    """Raises NestingError if the brackets of a text are nested too deeply.
+
+    token: a pattern with the groups `opening` and `closing`.
+    """
     depth = 0
     for match in re.finditer(token, text):
         depth += (match.lastgroup == "opening") - (match.lastgroup == "closing")

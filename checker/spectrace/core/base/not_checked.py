@@ -94,7 +94,7 @@ class NotChecked:
 
     @property
     def title(self) -> str:
-        """Its kind and subject, as a report prints them."""
+        """The entry's kind and subject, as a report prints them."""
         return self.subject if self.subject == self.kind else f"{self.kind} {self.subject}"
 
     def matches(self, declaration: str) -> bool:

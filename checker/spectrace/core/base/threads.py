@@ -29,7 +29,10 @@ class OwnThread(threading.Thread):
 
 
 def start_thread(target: Callable[..., object], *args: object, daemon: bool = True) -> OwnThread:
-    """Raises RuntimeError if the system allows no more threads."""
+    """Starts a thread with a large stack.
+
+    Raises RuntimeError if the system allows no more threads.
+    """
     thread = OwnThread(target=target, args=args, daemon=daemon)
     with _using_large_stacks():
         thread.start()
@@ -58,7 +61,10 @@ def _using_large_stacks() -> Iterator[None]:
 
 
 def wait_for_item(queue: Queue[T] | SimpleQueue[T], end: float | None = None) -> T:
-    """As `queue.get`, which on Windows would not notice Ctrl-C. Raises Empty at the time `end`."""
+    """Takes the next item of a queue, or raises Empty at the time `end`.
+
+    It waits in short intervals, since on Windows `queue.get` does not notice Ctrl-C.
+    """
     from queue import Empty
 
     while (seconds := (end or math.inf) - perf_counter()) > WAKE_SECONDS:

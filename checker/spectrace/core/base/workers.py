@@ -52,7 +52,10 @@ class NoResult(NamedTuple):
 
 
 def can_fork() -> bool:
-    """Not beside the program's threads: the child could inherit a lock that is never released."""
+    """Is it safe to fork this process?
+
+    Beside the program's threads it is not: the child could inherit a lock that is never released.
+    """
     others = set(threading.enumerate()) - {threading.current_thread()}
     return not IS_WINDOWS and all(
         isinstance(thread, OwnThread) and thread.daemon for thread in others

@@ -117,7 +117,10 @@ class BackgroundWalks:
     # during the search
 
     def watch(self, progress: Progress) -> None:
-        """Raises SearchAbandoned if the search cannot reach the depth of a counterexample."""
+        """Collects the news of the walks whenever the search reports its progress.
+
+        Raises SearchAbandoned if the search cannot reach the depth of a counterexample.
+        """
         if not self._has_ended:
             self._grant_share(progress)
             if self._process and _measure_spare_memory(progress) < 0:

@@ -88,7 +88,7 @@ class EarlyLiveness(Generic[C]):
         return GROWTH * self._checked or FIRST_STATES
 
     def watch(self, progress: Progress) -> None:
-        """Raises SearchAbandoned if there is a lasso."""
+        """Checks liveness if a check is due. Raises SearchAbandoned if it finds a lasso."""
         if self.options.progress:
             self.options.progress(progress)
         if not self._is_due(progress):

@@ -131,7 +131,7 @@ class CheckedModel(ABC, Generic[C]):
     def walk_with_reference(
         self, options: WalkOptions, end: float | None
     ) -> tuple[C, Sequence[Trace]]:
-        """Likewise, by the reference interpreter."""
+        """Takes random walks with the reference interpreter."""
 
     # ── the walks beside a search ──
 

@@ -44,7 +44,10 @@ def estimate_seconds_to_end(progress: Progress) -> float:
 
 
 def _measure_growth(progress: Progress) -> tuple[float, float]:
-    """Its logarithm before the last two levels, and in them. Single levels may alternate."""
+    """The logarithm of the growth per level, before the last two levels and in them.
+
+    Each is a mean over two levels, since the growth of single levels may alternate.
+    """
     sizes = [math.log(max(1, size)) for size in progress.levels]
     later = (sizes[-1] - sizes[-3]) / 2
     if len(sizes) < 5:  # the first levels tend to grow much faster than the next

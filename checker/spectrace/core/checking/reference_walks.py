@@ -152,7 +152,7 @@ class RandomWalks:
         return formula.holds(path.before, path.state, path.level)
 
     def _check(self, path: Path, properties: list[Property]) -> None:
-        """It also records the witnesses of `reachable` properties."""
+        """Checks properties at the end of a path, and records witnesses of `reachable`."""
         witnesses = self.result.witnesses
         for each in properties:
             if each.kind == "initial" and path.depth:

@@ -22,7 +22,7 @@ from spectrace.core.system.shell import join_words
 
 
 def _get_counterexample(result: Result) -> Trace:
-    """Raises UsageError if the check found none."""
+    """The trace of a result. Raises UsageError if the check found no counterexample."""
     if result.trace is None:
         text = f"there is no counterexample: {result.message or result.verdict}"
         raise UsageError(text, "omit --counterexample to start in an initial state")

@@ -147,7 +147,10 @@ class LabelSearch:
                 yield from self._pass_conditions(Path(state, depth=level - 1), 0)
 
     def _expand(self, node: Node) -> Iterator[Node]:
-        """Raises ModelError, since the step that fails might be the one that is wanted."""
+        """Yields the successors of a node that the scenario's next line allows.
+
+        Raises ModelError, since the step that fails might be the one that is wanted.
+        """
         path, done = node
         line = self.lines[done]
         if line.condition and not line.loose:

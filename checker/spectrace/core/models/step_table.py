@@ -106,5 +106,5 @@ class StepTable:
         return Step(action, label.choices, after, None, received, label.sent, origin=origin)
 
     def confirm_step(self, before: State, number: int, after: State) -> Step:
-        """That step as the reference interpreter takes it. Raises Disagreement if it does not."""
+        """A step as the reference interpreter takes it. Raises Disagreement if it does not."""
         return self.make_step(number, after)

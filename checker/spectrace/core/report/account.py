@@ -63,7 +63,7 @@ def list_spec_omissions(instance: Instance, result: Result, walked: bool) -> Ite
 
 
 def list_omitted_properties(instance: Instance, walks: Result | None = None) -> list[NotChecked]:
-    """Those of the spec, minus those that a search or these walks evaluate."""
+    """The properties of the spec that a search, or the given walks, leave unchecked."""
     model = instance.unhidden or instance.model
     elsewhere = {
         s.name for s in model.scenarios if s.instances and instance.name not in s.instances

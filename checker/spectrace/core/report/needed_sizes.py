@@ -27,7 +27,7 @@ class SizedValue:
     """The start of a condition that would limit it, such as `len(log) <= `; may be empty."""
 
     def sizes(self, sizes: Sizes) -> list[int]:
-        """Its length, or the ends of its range."""
+        """The value's length, or the ends of its range."""
         return [sizes[name] for name in self.capacities if name in sizes]
 
 

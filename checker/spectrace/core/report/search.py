@@ -70,7 +70,7 @@ class SearchReport(CommandResult, ABC):
     @property
     @abstractmethod
     def view(self) -> str | None:
-        """Likewise, the view."""
+        """The view of the search, if it has one."""
 
     @property
     @abstractmethod
@@ -163,7 +163,7 @@ class SearchReport(CommandResult, ABC):
         return mark_intended(dict.fromkeys(entries), self.intended, self.declared_in)
 
     def format_warnings(self) -> text.Lines:
-        """Those that do not repeat an entry of `not_checked`."""
+        """Formats the warnings that do not repeat an entry of `not_checked`."""
         repeated = {entry.warning for entry in self.not_checked}
         warnings = [warning for warning in self.list_warnings() if warning not in repeated]
         return text.format_warnings(warnings)

@@ -173,7 +173,7 @@ def bind_with_cached_capacities(
 
 
 def widen(instance: Instance, needed: Capacities, times: float = 1.5) -> Instance:
-    """The same instance with `times` the capacities that are needed."""
+    """Binds an instance again, with `times` the capacities that are needed."""
     return _with_larger_capacities(
         instance, {**instance.model.capacities, **capacities_of(instance)}, needed, times
     )
@@ -203,7 +203,7 @@ def cache_capacities(instance: Instance) -> None:
 
 
 def _rebind_cached(instance: Instance, capacities: Capacities) -> Instance:
-    """As `rebind`, through the cache of instances."""
+    """Binds an instance with other capacities, through the cache of instances."""
     arguments: BindArguments | None = vars(instance).get("_bind_arguments")
     if arguments and arguments.bind and get_cache_key(instance):
         return arguments.with_capacities(capacities)
@@ -211,7 +211,7 @@ def _rebind_cached(instance: Instance, capacities: Capacities) -> Instance:
 
 
 def with_unlimited_capacities(instance: Instance) -> Instance:
-    """The same instance with ample capacities, for code that does not pack states."""
+    """Gives an instance ample capacities, for code that does not pack states."""
     if instance.model.capacities == UNLIMITED_CAPACITIES:
         return instance
     if not _has_open_sizes(instance):
@@ -231,7 +231,7 @@ def _has_open_sizes(instance: Instance) -> bool:
 
 
 def with_finite_capacities(instance: Instance, state: State | None = None) -> Instance:
-    """The same instance with small capacities that hold `state`, for code that packs states."""
+    """Gives an instance small capacities that hold `state`, for code that packs states."""
     if DEFAULT_KEY not in instance.model.capacities:
         return instance
     needed: dict[str, int] = {}
@@ -241,7 +241,7 @@ def with_finite_capacities(instance: Instance, state: State | None = None) -> In
 
 
 def rebind(instance: Instance, capacities: Capacities) -> Instance:
-    """The same instance with these capacities."""
+    """Binds an instance again with other capacities. Dropped properties stay dropped."""
     from spectrace.core.spec.instantiate.bind import bind
 
     rebound = bind(replace(instance.model, capacities=capacities), instance.name, instance.sizes)

@@ -29,7 +29,7 @@ MOVE_PAUSES = (0.01, 0.05, 0.25) if sys.platform == "win32" else ()
 
 
 def open_descriptor(path: str | Path, flags: int, mode: int = 0o666) -> int:
-    """As `os.open` on POSIX: the file is binary, and can be renamed or deleted while it is open."""
+    """Opens a file as POSIX does: it is binary, and can be renamed or deleted while open."""
     if sys.platform == "win32":
         return windows.open_shared(os.fspath(path), flags)
     return os.open(path, flags, mode)
@@ -123,7 +123,7 @@ def locking_folder(folder: Path) -> Iterator[None]:
 
 
 def make_pipe() -> tuple[int, int]:
-    """As `os.pipe`, but a write does not wait for the reader."""
+    """Makes a pipe in which a write does not wait for the reader."""
     if sys.platform == "win32":
         return windows.make_large_pipe()
     reader, writer = os.pipe()

@@ -50,7 +50,7 @@ def kill_fork(pid: int) -> int:
 
 
 def start_job(run: Callable[[], object]) -> int:
-    """As `start_fork`, in a process group that gets no Ctrl-C or Ctrl-Z from the terminal."""
+    """Forks into a process group that gets no Ctrl-C or Ctrl-Z from the terminal."""
 
     def lead_group() -> None:
         os.setpgid(0, 0)

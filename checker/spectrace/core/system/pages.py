@@ -36,7 +36,7 @@ else:
 
 
 def reserve(size: int) -> Area | None:
-    """None if the system refuses."""
+    """Reserves `size` bytes of address space; None if the system refuses."""
     try:
         if sys.platform == "win32":
             native.load_windows_functions()
@@ -51,7 +51,7 @@ def address_of(area: Area) -> int:
 
 
 def commit(area: Area, start: int, size: int) -> None:
-    """Raises MemoryError."""
+    """Backs a part of a reserved area with memory, as Windows requires. Raises MemoryError."""
     if sys.platform == "win32" and not windows.commit(address_of(area) + start, size):
         raise MemoryError
 
@@ -81,7 +81,10 @@ def _map_over(address: int, size: int, flags: int, file: int = -1) -> bool:
 
 
 def map_sparse_file(descriptor: int, size: int) -> Area:
-    """Raises OSError, also if the file system cannot make holes."""
+    """Maps a sparse file of `size` bytes into memory.
+
+    Raises OSError, also if the file system cannot make holes.
+    """
     os.ftruncate(descriptor, size)
     area = mmap.mmap(descriptor, size)
     area.madvise(mmap.MADV_REMOVE)

@@ -78,7 +78,7 @@ def is_alive(pid: int) -> bool:
 
 
 def replace_process(command: list[str], environment: Mapping[str, str]) -> NoReturn:
-    """Not on Windows. Raises OSError."""
+    """Replaces this process by a command, on POSIX only. Raises OSError."""
     signal.signal(
         signal.SIGPIPE, signal.SIG_DFL
     )  # the program would inherit that Python ignores it
@@ -86,7 +86,7 @@ def replace_process(command: list[str], environment: Mapping[str, str]) -> NoRet
 
 
 def describe_exit(code: int) -> str:
-    """As the predicate of a sentence about the process."""
+    """Says how a process ends, as in "exits with code 1"."""
     if code >= 0:
         return f"exits with code {code}"
     return f"is killed by signal {-code} ({signal.strsignal(-code)})"

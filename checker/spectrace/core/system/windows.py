@@ -141,7 +141,7 @@ def is_readable(descriptor: int) -> bool:
 
 
 def is_terminal(descriptor: int) -> bool:
-    """Also switches on the console's escape sequences."""
+    """Is a descriptor a console? If so, this switches on its escape sequences."""
     virtual_terminal = 4
     mode = c_uint32()
     handle = msvcrt.get_osfhandle(descriptor)
@@ -157,7 +157,10 @@ IN_TIMER_THREAD = 0x20
 
 @cache
 def _make_timer(number: int) -> c_void_p:
-    """It simulates a signal without the GIL, which a regular expression would never release."""
+    """Makes a timer that simulates a signal.
+
+    It works without the GIL, which a regular expression would never release.
+    """
     timer = c_void_p()
     callback = ctypes.pythonapi.PyErr_SetInterruptEx, number
     check(call("CreateTimerQueueTimer", byref(timer), 0, *callback, NEVER, NEVER, IN_TIMER_THREAD))

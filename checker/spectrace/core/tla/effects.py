@@ -185,7 +185,7 @@ class EffectRule:
         return self._functions[old]
 
     def _evaluate(self, effect: Term) -> Term:
-        """Its value as a term without the effect, if that is known."""
+        """The value of an effect as a term without the effect, if that is known."""
         if effect.data in _ALWAYS_TRUE:
             return TRUE
         if effect.data == "TLC!Print":

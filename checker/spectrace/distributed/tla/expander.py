@@ -50,7 +50,7 @@ class Expander(TlaDiskSearch):
     def process(
         self, task: Literal["expand", "keys", "check"], states: RecordFile, ids: range, end: float
     ) -> None:
-        """Raises LimitReached, OSError."""
+        """Performs a task on a range of states. Raises LimitReached or OSError."""
         work = {"expand": self._expand, "keys": self._list_keys, "check": self._check}[task]
         self.levels.states = states
         self._end = end

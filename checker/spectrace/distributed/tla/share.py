@@ -255,7 +255,7 @@ class TlaShare:
         return list_atoms(self._expander.machine)
 
     def pending_events(self) -> LevelFindings:
-        """Those of a level that a limit interrupted. Its new states have no ids yet."""
+        """The events of a level that a limit interrupted. Its new states have no ids yet."""
         events = self._events.items()
         return LevelFindings(events={i: (state,) for i, state in events if i != k.PREDICATES})
 

@@ -459,7 +459,10 @@ class _DriverWarning(RuntimeWarning, metaclass=_InScope):
 
 @contextmanager
 def _raising_never_awaited() -> Iterator[None]:
-    """As an error, the warning reaches `sys.unraisablehook`."""
+    """A block in which the warning about a coroutine that is never awaited is an error.
+
+    As an error, the warning reaches `sys.unraisablehook`.
+    """
     warnings.filterwarnings("error", f".*{NEVER_AWAITED}", _DriverWarning)
     filters: Any = warnings.filters
     try:

@@ -110,7 +110,7 @@ class Gates:
         return any(call.is_waiting for call in self._calls)
 
     def oldest(self, name: str, first_args: tuple[Any, ...]) -> HeldCall:
-        """Raises Mismatch if the code waits in no such call."""
+        """The oldest matching call in which the code waits. Raises Mismatch if there is none."""
         matching = self.held(name, first_args)
         if not matching:
             wanted = ", ".join(map(repr, first_args))

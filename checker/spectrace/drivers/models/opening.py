@@ -21,7 +21,10 @@ def open_driven(
     native: bool = True,
     config: str | Path | None = None,
 ) -> DrivenModel:
-    """Raises what `bind` does. native: states will be expanded, so machine code pays off."""
+    """Loads a spec in either language for driving. Raises what `bind` does.
+
+    native: states will be expanded, so machine code pays off.
+    """
     if tla := find_tla_options(spec, LoadOptions(instance, sizes, faults, config=config)):
         from spectrace.drivers.models.tla import DrivenTla  # slow to import
 

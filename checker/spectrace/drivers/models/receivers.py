@@ -119,7 +119,7 @@ class Receivers:
 
 
 def _list_implicit_guards(action: Transition) -> list[ir.Require]:
-    """They say that the process is neither stopped nor Byzantine."""
+    """The guards that say that an action's process is neither stopped nor Byzantine."""
     head = takewhile(lambda s: isinstance(s, ir.Require) and s.span is None, action.body)
     return [s for s in head if isinstance(s, ir.Require)]
 

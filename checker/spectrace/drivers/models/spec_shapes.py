@@ -63,7 +63,7 @@ class TypedShape:
         return self._to_plain(value, self.type, True)
 
     def _to_plain(self, value: Value, t: types.Type, is_key: bool) -> Any:
-        """`is_key`: the result has to be hashable."""
+        """Converts a value of the spec for the code. `is_key`: the result has to be hashable."""
         if isinstance(value, Id):
             plain = self._display.data(value)
             if plain is not None:
@@ -145,7 +145,10 @@ class _DriverReader(PlainReader):
         return None if is_huge else super().list_names(t)
 
     def read_identity(self, t: types.Sort, given: Any) -> Id:
-        """Only a recorded run has such a sort. The code gives data, or a name that it has got."""
+        """Reads an identity of a sort that is not listed, which only a recorded run has.
+
+        The code gives data, or a name that it has got.
+        """
         if isinstance(given, str) and (t.name, given) in self.unlisted:
             return self.unlisted[t.name, given]
         try:

@@ -121,7 +121,7 @@ class CursorContext:
 
 
 def _find_context(document: Document, place: Place) -> CursorContext | None:
-    """None if the text cannot be read.
+    """The context of the cursor; None if the text cannot be read.
 
     An action with an empty or broken block may not parse, so names are then looked up in a text
     that has `pass` in the cursor's line.

@@ -149,7 +149,7 @@ class Document:
     # ── text ──
 
     def block(self, line: int) -> list[str]:
-        """This line and the following ones that are indented deeper or close its brackets."""
+        """A line and the following ones that are indented deeper or close its brackets."""
         lines = self.source.lines
         indent = indent_of(lines[line - 1])
         block_lines = [lines[line - 1]]

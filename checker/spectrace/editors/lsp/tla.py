@@ -56,7 +56,7 @@ class TlaDocument:
             self._resolved = resolved if resolved.root else self._resolved
 
     def _resolve(self, texts: Mapping[str, str]) -> ResolvedModule:
-        """With a new translation if it can be made, so that names lead to the algorithm."""
+        """Resolves the module, if possible translated anew so that names lead to PlusCal."""
         folders = [Path(self.path).parent, *list_library(())]
         resolved = written = resolve_module(self.source, folders, None, texts)
         own = [x for x in written.algorithms if x.location.source.name == self.path]
@@ -108,7 +108,7 @@ class TlaDocument:
         return sorted(symbols, key=lambda symbol: symbol.range.start.line)
 
     def find_definition(self, position: lsp.Position) -> Location | None:
-        """None for what is built in."""
+        """Where the name at a position is defined; None for what is built in."""
         line, column = self.places.parsed(to_place(position))
         words = re.finditer(r"\w+|[^\w\s(),\[\]{}!']+", self.source.line(line))
         touching = [x for x in words if x.start() < column <= x.end() + 1]

@@ -66,7 +66,7 @@ def keep(file: str) -> None:
 
 
 def _show_constants(model: Model, evaluator: Evaluator) -> dict[str, str]:
-    """Those that a configuration can have spelled out."""
+    """The texts of the constants whose values a configuration can have spelled out."""
     simple = {*LITERALS, Kind.SET}
     plain = [x for x in model.constants if all(t.kind in simple for t in walk([x.term]))]
     return {x.name: show(evaluator.evaluate(x.term), evaluator.order) for x in plain}

@@ -43,7 +43,10 @@ class Outcome(NamedTuple):
 def find_anomaly_from_any_start(
     transactions: list[Transaction], level: str, initial: InitialValues, deadline: float | None
 ) -> Outcome:
-    """Raises TooManyOrders, UsageError."""
+    """Looks for an anomaly that no choice of initial values avoids.
+
+    Raises TooManyOrders or UsageError.
+    """
     known = replace(initial, keys=(*initial.keys, *_find_unwritten(transactions, initial)))
     checks = count()
 

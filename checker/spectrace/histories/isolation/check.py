@@ -72,7 +72,7 @@ def find_anomaly(
 def _is_strictly_serializable(
     transactions: list[Transaction], initial: InitialValues, limit: int
 ) -> bool:
-    """That implies every level. False also stands for unknown."""
+    """Is the history known to be strictly serializable, which implies every level?"""
     if initial.anything:
         return False
     operations = [t.operation for t in transactions if t.status != "fail"]
@@ -116,7 +116,10 @@ class _History:
             self.committed.update(key.observed, filter(None, by_source))
 
     def check(self, level: str, solve: bool = True) -> Anomaly | None:
-        """Without `solve`, only cycles that need no search for an order are found."""
+        """Finds an anomaly that an isolation level forbids.
+
+        Without `solve`, only cycles that need no search for an order are found.
+        """
         graph = DependencyGraph(level)
         for transaction in self.transactions:
             if transaction in self.committed:

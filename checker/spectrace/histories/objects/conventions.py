@@ -82,7 +82,10 @@ def read_deletes(history: History, check_results: bool | None) -> None:
 
 
 def _rewrite_delete(operation: ClientOperation, reply: Any, is_flag: bool) -> None:
-    """`reply`: whether there was a value, or that value; MISSING if it is not checked."""
+    """Rewrites a delete as a `write`, `unset` or `cas`, depending on its reply.
+
+    `reply`: whether there was a value, or that value; MISSING if it is not checked.
+    """
     operation.given = None
     if reply is MISSING:
         operation.rename("write")

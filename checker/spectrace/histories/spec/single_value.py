@@ -36,7 +36,7 @@ class SingleValue:
 
     @staticmethod
     def of(instance: Instance, shown: list[str], longest: int) -> SingleValue | None:
-        """None if the object is not of this kind.
+        """Recognises an object that is a single value; None for any other.
 
         `shown`: its variables.
         `longest`: a bound on the length of the value.

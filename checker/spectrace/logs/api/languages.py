@@ -82,7 +82,10 @@ class ChosenSpec:
 
 
 def choose_spec(spec: str | Path | Model, options: LoadOptions) -> ChosenSpec:
-    """Raises UsageError for an argument that does not apply to the language."""
+    """Finds a spec and its language.
+
+    Raises UsageError for an argument that does not apply to the language.
+    """
     source = find_tla_options(spec, options) or model_of(spec)
     return ChosenSpec(name_of(spec), source, options.instance, options.sizes or {})
 

@@ -27,7 +27,7 @@ class KeyedCoverage(Coverage):
     """The coverage of a validation per key."""
 
     def guards(self) -> dict[str, tuple[int | None, int]]:
-        """None, as a guard is evaluated once for all keys that are in the same state."""
+        """No counts, as a guard is evaluated once for all keys that are in the same state."""
         return {}
 
 

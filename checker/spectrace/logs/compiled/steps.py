@@ -113,7 +113,10 @@ class CompiledMachine(SpecMachine):
         level: int = 1,
         message: Rec | None = None,
     ) -> Iterator[Step]:
-        """`message`: the one that a handler receives; by default any in the network."""
+        """The steps of one action, or of all, from a state.
+
+        `message`: the one that a handler receives; by default any in the network.
+        """
         for each in [action] if action else self.actions:
             transition = each.origin
             self.check_open_parameters(transition, arguments)
@@ -145,7 +148,7 @@ class CompiledMachine(SpecMachine):
         return converted
 
     def compile(self, text: str, names: Mapping[str, Type] = EMPTY) -> Expression:
-        """Its code is generated at its first use."""
+        """Reads an expression. Its code is generated at its first use."""
         expression = super().compile(text, names)
         function = None
 

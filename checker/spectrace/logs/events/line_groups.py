@@ -148,7 +148,7 @@ class TextRecords:
         self.number = 0
 
     def read(self, lines: Iterable[str]) -> Iterator[TextRecord]:
-        """Raises TooCostly."""
+        """Yields the records in the lines of a text log. Raises TooCostly."""
         lines = (COLOUR.sub("", line) if "\x1b" in line else line for line in lines)
         if any(map(spans_lines, self.rules.line)):
             yield from self._matches(list(lines))

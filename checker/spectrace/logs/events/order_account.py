@@ -52,7 +52,7 @@ class ClockAccount:
                 self._named[node] = count, event
 
     def list_omissions(self, name: str) -> Iterator[NotChecked]:
-        """`name`: the field with the clock."""
+        """What the clocks in the field `name` show to be missing, or leave unordered."""
         remedy = f"give the whole log of each node, {DECLARE}"
         for node, gaps in self._gaps.items():
             more = f" (and {gaps.count - 1:,} more such places)" if gaps.count > 1 else ""
@@ -77,7 +77,7 @@ class TimeAccount:
         self.has_order = False
 
     def add(self, event: LogEvent, own: Any) -> None:
-        """`own`: its node, or its file if files are merged."""
+        """Notes the time of an event. `own`: its node, or its file if files are merged."""
         if own is None:  # such as a header
             return
         deadlines = self._deadlines
@@ -88,7 +88,7 @@ class TimeAccount:
             del deadlines[max(deadlines, key=deadlines.__getitem__)]
 
     def list_omissions(self, name: str) -> Iterator[NotChecked]:
-        """`name`: the field with the time."""
+        """An entry if the times in the field `name` order no events of different nodes."""
         if len(self._deadlines) > 1 and not self.has_order:
             reason = "by their times, the events of different nodes may be in any order"
             remedy = f"give `uncertainty` in the unit of `{name}`, log finer times, {DECLARE}"

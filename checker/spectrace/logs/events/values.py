@@ -29,7 +29,7 @@ class FieldDecoder(ABC):
 
     @abstractmethod
     def read(self, t: Any, given: Any) -> Value:
-        """Raises UnreadableValue."""
+        """Converts a logged value to the type `t`. Raises UnreadableValue."""
 
     def _name_type(self, t: Any) -> str | None:
         return None

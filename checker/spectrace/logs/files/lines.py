@@ -185,7 +185,7 @@ class Log(metaclass=_LogType):
         return bool(split_prefix(start.partition("\n")[0].encode())[0])
 
     def is_otlp(self) -> bool:
-        """Raises UsageError."""
+        """Is the log to be read as OpenTelemetry data? Raises UsageError."""
         return self.flattens_otlp and otlp.is_otlp(self.start())
 
     def has_spans(self) -> bool:

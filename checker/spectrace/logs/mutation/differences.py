@@ -39,7 +39,10 @@ class DifferenceFinder:
         self.checks_clocks = order.binding.order.checks_clocks
 
     def find(self, mutant: Mutant) -> Difference:
-        """Raises UsageError if the changed log cannot be ordered."""
+        """Finds how a mutant changes the ordered events.
+
+        Raises UsageError if the changed log cannot be ordered.
+        """
         lines = self.files[mutant.file]
         old_line = lines[mutant.at]
         new_lines = mutant.new_lines(lines)

@@ -210,7 +210,7 @@ class Mutation:
         return self._running
 
     def _find_difference(self, mutant: Mutant) -> Difference | None:
-        """None if the changed log cannot even be ordered."""
+        """How a mutant changes the events; None if the changed log cannot even be ordered."""
         try:
             return self.differences.find(mutant)
         except UsageError:

@@ -50,7 +50,7 @@ class SpecPlanParser(PlanParser):
         return candidates
 
     def list_parameters(self, action: Action) -> Mapping[str, types.Type]:
-        """Not the fields of a message, which [receive] gives."""
+        """The parameters and choices of an action. [receive] gives the fields of a message."""
         parameters = {ir.base_name(name): t for name, t in action.origin.params}
         for s in statements(action.origin.body):
             if isinstance(s, ir.Choose):

@@ -64,7 +64,7 @@ class Decoder(PlainReader, FieldDecoder):
                     raise binding.error(what, str(text), super().suggest(t, error)) from None
 
     def read_as_keys(self, sort: str) -> None:
-        """With one instance for each key, every name of this sort is the only identity."""
+        """Reads every name of a sort as its only identity, since each key has an instance."""
         self.key_sort = sort
         self._converters.clear()
 

@@ -111,7 +111,7 @@ class TlaFootprints(Footprints):
 
     @cached_property
     def _uses(self) -> set[Use]:
-        """Those of all steps of the binding."""
+        """The uses of variables by all steps of the binding."""
         actions = {call.action for call in self.rules.calls()}
         return {
             x for action in actions for uses, _ in self._analysis.of_action(action) for x in uses

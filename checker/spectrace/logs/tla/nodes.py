@@ -17,7 +17,10 @@ from spectrace.core.interface.tla import Kind, NamedTlaMachine, Route, Term, lis
 def find_node_argument(
     machine: NamedTlaMachine, action: Action, nodes: Sequence[str | int]
 ) -> str | None:
-    """`nodes`: values of `node` in the log. Some may be wrong, and so in no set of the spec."""
+    """The argument of an action that an event's `node` stands for, if any.
+
+    `nodes`: values of `node` in the log. Some may be wrong, and so in no set of the spec.
+    """
     actions = list(chain.from_iterable(machine.named_actions.values()))
     if action.parameters:
         first = action.parameters[0]

@@ -220,7 +220,7 @@ class DefaultRules(TlaRules):
         return self._rules[key]
 
     def _find_node_argument(self, name: str, node: str | int | None) -> str | None:
-        """`node` is None if it is compound."""
+        """The argument of the named action that `node` gives. A compound node is None."""
         for action in self._added.get(name, ()):
             return next(iter(action.parameters), None)
         for action in self.machine.named_actions.get(name, ()):

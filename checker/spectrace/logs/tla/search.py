@@ -80,7 +80,7 @@ class TlaSearch(LogSearch):
 
     @property
     def readings(self) -> list[VariableReading]:
-        """Those of the variables whose fields could be read in two ways."""
+        """The readings of the variables whose fields could be read in two ways."""
         found = dict.fromkeys(x.reading for kind in self.rules.kinds for x in kind.after)
         return [reading for reading in found if reading and reading.used]
 
@@ -145,7 +145,7 @@ class TlaSearch(LogSearch):
     def _leave_out(
         self, attempt: Attempt, progress: EventProgress, item: PlanItem
     ) -> Iterable[EventProgress]:
-        """Also notes if no state could allow the step, as for a misspelt node."""
+        """Skips a step, and notes if no state could allow it, as for a misspelt node."""
         if not attempt.is_hidden:
             foreign = [self._find_foreign(attempt.decoded, call) for call in item.calls]
             if all(foreign):
@@ -281,7 +281,7 @@ class TlaReasons(Reasons):
     def steps(
         self, config: Config, e: LogEvent, actions: Iterable[Action]
     ) -> Iterator[EnabledStep]:
-        """Those whose first argument is the event's node come first."""
+        """The enabled steps, beginning with those whose first argument is the event's node."""
         machine = self.search.machine
         if len(machine.actions) == 1:  # as in `Next == (A \/ B) /\ history' = ...`
             actions = [action for (action,) in machine.named_actions.values()]

@@ -119,7 +119,7 @@ class Footprints:
         return refusals != self.refusals and self._find_unread(refusals) != self.unread
 
     def list_flows(self) -> Iterator[Flow]:
-        """Those of all steps and expressions of the binding."""
+        """The flows of all steps and expressions of the binding."""
         return map(Flow, self.rules.machine.variables)
 
     def list_observed(self, names: Iterable[Refusal]) -> set[Any]:
@@ -127,7 +127,7 @@ class Footprints:
         return set()
 
     def list_expressions(self) -> Iterator[Expression]:
-        """Those of the binding that are over the state."""
+        """The expressions of the binding that read the state."""
         for kind in self.rules.kinds:
             yield from (comparison.expr for comparison in (*kind.before, *kind.after))
             yield from (x for setting in kind.sets for x in (setting.path, setting.value) if x)

@@ -59,7 +59,7 @@ class Reasons(ABC):
         """Some enabled steps of the event's process."""
 
     def faults(self, config: Config, e: LogEvent) -> Iterator[EnabledStep]:
-        """Likewise the faults that the binding could declare."""
+        """The enabled steps of the faults that the binding could declare."""
         return iter(())
 
     def list_related(self) -> list[str]:

@@ -112,7 +112,10 @@ class LogSearch(PlanRunner):
         self.all_orders = DeferredOrders(self, self.lookahead, checked_from)
 
     def make_footprints(self, exact: bool) -> Footprints:
-        """Unless `exact`, they may leave out what only properties and faults notice."""
+        """Makes the footprints of the events.
+
+        Unless `exact`, they may leave out what only properties and faults notice.
+        """
         return Footprints(self.rules, self.refusals)
 
     def is_past_lookahead(self) -> bool:
@@ -232,7 +235,7 @@ class LogSearch(PlanRunner):
         return values, config.in_flight, config.waiting, killed
 
     def list_read_variables(self) -> Iterable[str]:
-        """Those that keep candidates apart.
+        """The variables that keep candidates apart.
 
         The cheap search goes by the rules that it has met so far. If that was too few, it fails.
         """

@@ -316,7 +316,10 @@ class Validation(ABC):
     def _search(
         self, thorough: bool, lookahead: Lookahead | None = None, deferred: int | None = None
     ) -> LogResult:
-        """With `deferred`, events are deferred, and properties checked from this position on."""
+        """Runs one search for an explanation of the log.
+
+        With `deferred`, events are deferred, and properties checked from this position on.
+        """
         search = self.search(thorough)
         search.can_start_again = True
         search.kept_from = self.kept_from

@@ -122,7 +122,10 @@ class Translator:
         return any(name not in given for name, _, _ in self._sources[step])
 
     def read_call(self, step: str, fields: Fields) -> Call:
-        """Raises UnreadableValue if there is no key."""
+        """Reads the fields of an event as a call of a step.
+
+        Raises UnreadableValue if there is no key.
+        """
         named = {
             name: fields[field]
             for name, field, is_optional in self._sources[step]

@@ -103,5 +103,5 @@ class WatchedModel(ABC):
         return
 
     def check_state(self, state: State) -> None:
-        """Raises LimitReached if they do so in this state."""
+        """Raises LimitReached if keys affect each other in this state."""
         return

@@ -154,7 +154,10 @@ class Watcher:
                 self._deliver(findings)
 
     def _deliver(self, findings: list[Finding]) -> None:
-        """Raises or calls back. The lock is not held, so a callback may block or report."""
+        """Passes findings to the user, as warnings, an exception or calls of the callback.
+
+        The lock is not held, so a callback may block or report.
+        """
         __tracebackhide__ = True
         errors = []
         for finding in findings:

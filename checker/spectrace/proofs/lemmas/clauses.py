@@ -26,7 +26,7 @@ class Clause:
         )
 
     def normalise(self) -> Clause:
-        """The same clause, in a form that does not depend on the order of variables or literals."""
+        """The clause in a form that does not depend on the order of variables or literals."""
         used = sorted({v for _, variables, _ in self.literals for v in variables})
         types = tuple(sorted(self.types[v] for v in used))
         groups = [[v for v in used if self.types[v] == kind] for kind in dict.fromkeys(types)]

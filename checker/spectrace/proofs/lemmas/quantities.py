@@ -183,7 +183,7 @@ def _of_conditions(model: Model) -> Iterator[Quantity]:
 
 
 def _role(operand: ir.Expr) -> Role | None:
-    """None for what other quantities express, with an offset if need be."""
+    """The role of an operand; None if other quantities express it, perhaps with an offset."""
     match operand:
         case ir.Apply(op="add" | "sub", args=(_, ir.Const())):
             return None

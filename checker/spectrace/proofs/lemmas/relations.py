@@ -405,7 +405,10 @@ class _Relations:
 
 
 def _concatenations(equation: Pattern) -> Iterator[Pattern]:
-    """If `len(a) == len(b) + len(c)`, then perhaps `a == b + c` or `a == c + b`."""
+    """Guesses equations of sequences from an equation of their lengths.
+
+    If `len(a) == len(b) + len(c)`, then perhaps `a == b + c` or `a == c + b`.
+    """
     sides = sorted((side.split(" + ") for side in equation.text.split(" == ")), key=len)
     if equation.cost == EQUATION_COST and all(map(LENGTH.fullmatch, chain(*sides))):
         (whole, *others), parts = ([LENGTH.sub(r"\1", x) for x in side] for side in sides)

@@ -346,7 +346,7 @@ class ClauseSearch:
         return self._want(equations)
 
     def add_constants(self) -> bool:
-        """Likewise for the conditions on variables that never change, which instances know."""
+        """Adds the conditions on variables that never change, which instances know."""
         assert self._backward is not None
         constants, self._constants = self._constants, []
         if added := self._read(constants):

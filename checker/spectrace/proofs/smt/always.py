@@ -35,7 +35,7 @@ from spectrace.proofs.smt.terms import (
 
 
 def list_builtin_invariants(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
-    """These invariants, as conditions on a state."""
+    """The invariants of unwritten variables, channels and fault budgets, for a state."""
     yield from _unwritten(program, state)
     yield from _channels(program.instance, state)
     yield from _budgets(program.instance, state)

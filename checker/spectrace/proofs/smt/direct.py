@@ -22,7 +22,7 @@ def operator(application: z3.Ast) -> int:
 
 
 def arguments(application: z3.Ast) -> list[z3.Ast]:
-    """They are valid as long as the application is."""
+    """The arguments of an application. They are valid as long as the application is."""
     count = z3.Z3_get_app_num_args(C_CONTEXT, application)
     return [z3.Z3_get_app_arg(C_CONTEXT, application, i) for i in range(count)]
 

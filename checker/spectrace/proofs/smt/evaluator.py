@@ -57,7 +57,10 @@ class SymbolicEvaluator:
         )
 
     def __call__(self, state: State, end: float | None = None) -> SymbolicEvaluation:
-        """Raises NotAState, and TimeLimitExceeded if there is no answer by `end`."""
+        """Evaluates the encoded predicates and actions in a state.
+
+        Raises NotAState, and TimeLimitExceeded if there is no answer by `end`.
+        """
         bits = zip(self.template.pre.bits, self.negated, self._encode(state), strict=True)
         if not is_satisfiable(self.solver, end, [b if on else off for b, off, on in bits]):
             raise NotAState

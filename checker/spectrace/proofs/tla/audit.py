@@ -90,7 +90,7 @@ class RealFailure(Exception):
 def audit_translation(
     bridge: Bridge, model: Model, witnesses: Witnesses, budget: Budget, end: float | None
 ) -> TranslationAudit:
-    """Raises AuditError and RealFailure."""
+    """Compares the translation with the module. Raises AuditError or RealFailure."""
     audit = TranslationAudit()
     units = budget.units() * BUDGET_FACTOR
     all_actions = {action.name for action in bridge.constants.model.actions}

@@ -229,7 +229,7 @@ class Constants:
         return {name for name, members in self.sorts.items() if not atoms.isdisjoint(members)}
 
     def list_model_values(self) -> list[str]:
-        """Those that the spec names."""
+        """The names of the model values that the spec mentions."""
         return sorted(x.name for x in list_atoms(self._list_roots()) if isinstance(x, ModelValue))
 
     def make_problem(self, lemmas: Collection[str]) -> Problem:

@@ -35,7 +35,7 @@ class Sample(NamedTuple):
 
 
 def find_type(bridge: Bridge, variable: Term) -> Type:
-    """Its type in the module, where an abstracted bag has counts."""
+    """The type of a variable in the module, where an abstracted bag has counts."""
     translation = bridge.translation
     type = translation.types.type_of(variable)
     if variable not in translation.bags:

@@ -236,7 +236,10 @@ class _CheckWriter:
         return {x.name: show(expand(tla.evaluator.evaluate(x.term))) for x in constants}
 
     def _list_entries(self, arbitrary: Mapping[str, str]) -> Iterator[str]:
-        """They come from the text of the theorem, so that a wrong one shows."""
+        """The constant entries of the configuration.
+
+        They come from the text of the theorem, so that a wrong one shows.
+        """
         values = {**arbitrary, **self.theorem.fixed}
         for name, text in values.items():
             is_plain = PLAIN_VALUE.fullmatch(text)
@@ -279,7 +282,7 @@ def _count_nested_accesses(term: Term) -> int:
 
 
 def _strip(term: Term) -> Term:
-    """Without the names of actions."""
+    """Removes the names of actions from a term."""
     return forms.rewrite(term, lambda x: x.operands[0] if x.kind is Kind.ACTION else x)
 
 

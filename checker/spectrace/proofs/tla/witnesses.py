@@ -41,7 +41,10 @@ class Witnesses:
         return self.constants.select_claims(self.module, ())
 
     def load_stated(self, terms: Mapping[str, Term]) -> Model:
-        """Raises SpecErrors if a value cannot be read back."""
+        """Loads the model with the constants that the theorem states.
+
+        Raises SpecErrors if a value cannot be read back.
+        """
         theorem = self.theorem
         model = self.module.model
         unused = {name: show(self.constants.values[name]) for name in theorem.arbitrary}

@@ -75,7 +75,7 @@ class Engine(Protocol):
         """
 
     def evaluate(self, rows: Rows, wanted: int) -> int:
-        """Those of the wanted flags that are set in any of these states."""
+        """The flags among `wanted` that are set in at least one of the rows."""
 
     def predict(self, path: Path) -> int | None:
         """The flags of the last state by the reference; None if they need not agree."""

@@ -46,7 +46,9 @@ class InstanceSwarm:
         self._widenings = 0
 
     def run(self, on_draft: Callable[[Result], None] | None = None) -> Result:
-        """Raises UnsupportedError, and the errors of limits that are hit before the first walk.
+        """Walks until a property fails or a limit is hit.
+
+        Raises UnsupportedError, and the errors of limits that are hit before the first walk.
 
         on_draft: gets the result before its counterexample is fully minimised.
         """

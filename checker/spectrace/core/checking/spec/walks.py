@@ -26,7 +26,10 @@ Attempt = Callable[[Instance, WalkOptions, float | None], tuple[Result, Sequence
 
 
 def walk_natively(instance: Instance, options: WalkOptions, end: float | None) -> Walked | None:
-    """Raises UnsupportedError for a swarm that machine code cannot represent."""
+    """Takes random walks in machine code; None if that cannot represent the instance.
+
+    A swarm has no other engine, so for one it raises UnsupportedError instead.
+    """
     if options.swarm:
         return _run_swarm(instance, options, end)
     with suppress(UnsupportedError):
@@ -39,7 +42,7 @@ def walk_with_reference(instance: Instance, options: WalkOptions, end: float | N
 
 
 def _run_swarm(instance: Instance, options: WalkOptions, end: float | None) -> Walked:
-    """Its only trace is a long one among the walks."""
+    """Runs a swarm of walks, and keeps a long one as the only sample trace."""
     from spectrace.core.checking.spec.swarm import InstanceSwarm
     from spectrace.core.engines.native.swarm.crew import Pace
 

@@ -23,7 +23,7 @@ TRIAL_WORK = 50_000  # units of the reference evaluator: about what compiling co
 
 
 def check_assumptions(opened: OpenModel, limits: Limits, may_compile: bool) -> None:
-    """Raises AssumptionFails."""
+    """Checks the model's assumptions, and raises AssumptionFails unless they hold."""
     opened.check_assumptions(partial(_decide, opened.evaluator, limits) if may_compile else None)
 
 

@@ -141,7 +141,10 @@ class SymmetryAudit:
     def _locate(
         self, terms: Iterable[Term | None], state: State, after: State | None, by: Permutation
     ) -> Location | None:
-        """It has a budget of its own, and the finding stands even if that runs out."""
+        """Finds the place in the terms that a permutation does not preserve.
+
+        This has a budget of its own, and the finding stands even if that runs out.
+        """
         values = self._evaluator.make_environment(state, after, None)
         with suppress(WorkLimitExceeded, TimeLimitExceeded), Meter(self._meter.limit).running():
             for term in filter(None, terms):

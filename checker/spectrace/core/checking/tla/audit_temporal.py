@@ -51,7 +51,7 @@ class BehaviourSearch:
         return False
 
     def evaluate_everywhere(self, atoms: set[Atom]) -> None:
-        """Raises what `truth` does on any edge."""
+        """Evaluates the atoms on the whole graph, so that any evaluation error is raised."""
         for atom in atoms:
             for edges in self._edges:
                 for edge in edges if atom.is_action else edges[:1]:

@@ -44,7 +44,10 @@ class Translator:
         return (self.action_terms if atom.is_action else self.state_terms)[atom.number]
 
     def translate(self, term: Term, location: Location, bindings: Bindings = ()) -> Formula:
-        """`location` is that of the nearest term that has one."""
+        """Translates a term into a temporal formula over numbered atoms.
+
+        `location` is that of the nearest term that has one.
+        """
         location = term.location or location
         if term.level is Level.CONSTANT:
             return formulas.TRUE if self.evaluator.holds(term) else formulas.FALSE

@@ -72,7 +72,10 @@ class TlaLoader(ModelLoader):
         return present_module(self.options)
 
     def load_outline(self) -> dict[str, Any]:
-        """Without a configuration, it is unknown what the actions and the properties are."""
+        """The outline of the module, with its definitions.
+
+        Without a configuration, it is unknown what the actions and the properties are.
+        """
         resolved = resolve_files(self.options)
         root, source = resolved.require_root(), resolved.loader.root
         definitions = [

@@ -122,7 +122,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
         return TlaModel(opened, self.watched, dropped)
 
     def report(self, conclusion: TlaConclusion, options: SearchOptions) -> Result:
-        """Raises BindError for an unsupported operator."""
+        """Makes the result of a search. Raises BindError for an unsupported operator."""
         model = self.opened.model
         evaluator = silence(self.opened.evaluator)
         reporter = partial(
@@ -196,7 +196,11 @@ class TlaModel(CheckedModel[TlaConclusion]):
     # ── the walks beside a search ──
 
     def pack(self) -> Callable[[], TlaModel] | None:
-        """None if its steps write files, or depend on chance or registers."""
+        """A function that loads the model again, for walks beside the search.
+
+        None if the steps write files or depend on chance or registers, or if a property reads the
+        level.
+        """
         if self.opened.options.allow_writes or not self._inspector.is_repeatable():
             return None
         model = self.opened.model

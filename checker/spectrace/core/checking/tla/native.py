@@ -52,7 +52,10 @@ class NativeModelSearch:
         checkpoints: SearchFolder | None,
         spill: Callable[[], SearchFolder] | None,
     ) -> TlaConclusion:
-        """Raises UsageError, AuditError, and NotCompilable if it needs the reference search."""
+        """Searches the model in machine code.
+
+        Raises UsageError, AuditError, and NotCompilable if it needs the reference search.
+        """
         options = self.options
         exploration.on_actions = options.on_actions
         exploration.depth_first = options.depth_first

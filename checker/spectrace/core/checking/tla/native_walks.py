@@ -71,7 +71,10 @@ class PlainWalks:
 
     @with_deep_stack
     def run(self) -> None:
-        """Raises NotCompilable; and what `Replay` does, if a walk fails."""
+        """Takes the walks in machine code, and records them in `result`.
+
+        Raises NotCompilable; and what `Replay` does, if a walk fails.
+        """
         started = time.process_time()
         with self._evaluator.session():
             try:

@@ -17,7 +17,9 @@ class RecordedStates:
         self._sorted_parents = sorted(searched.parents)
 
     def state(self, number: int) -> State:
-        """Also sets the level and the queue to what they are when TLC has just expanded the state.
+        """The state with this number.
+
+        The evaluator's level and queue become what they are when TLC has just expanded it.
 
         Trace specs ask for the length of the queue in a temporal property.
         """

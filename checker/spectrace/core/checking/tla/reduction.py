@@ -36,7 +36,7 @@ class ReducedSearch:
         self._inspector = Inspector(opened.model, opened.evaluator)
 
     def run(self) -> TlaConclusion:
-        """Raises UsageError, AuditError."""
+        """Searches the model with `--reduce`. Raises UsageError or AuditError."""
         if self._options.ray or self._options.depth_first:
             raise UsageError("--reduce cannot be combined with --ray or --depth-first")
         conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0))
@@ -90,7 +90,7 @@ class ReducedSearch:
         return conclusion
 
     def _reproduce_error(self, failure: Failure, error: EvaluationError) -> Failure | None:
-        """The same error at the same point without the guards, if it happens there too."""
+        """The failure with this error at the same point without the guards, if there is one."""
         states = failure.behaviour.states if failure.behaviour else []
         for prefix in (states, states[:-1]):  # it is in the last state, or in the step to it
             with suppress(ReplayError), rehearse(self._opened.evaluator):

@@ -104,7 +104,10 @@ class ModelSearch:
         self._overflowed: SearchFolder | None = None
 
     def run(self) -> TlaConclusion:
-        """Raises UsageError, AuditError."""
+        """Searches the model, again in files if memory runs out.
+
+        Raises UsageError or AuditError.
+        """
         context = self.evaluator.context
         context.first_registers = registers = dict(context.registers)
 

@@ -106,7 +106,10 @@ def _walk_plainly(inspector: Inspector, options: WalkOptions, end: float | None)
 def _shorten(
     inspector: Inspector, failure: Failure, options: WalkOptions, end: float | None
 ) -> Failure:
-    """That evaluates all steps of many states, so it is left out where these are too many."""
+    """Shortens the counterexample of a walk.
+
+    That evaluates all steps of many states, so it is left out where these are too many.
+    """
     from spectrace.core.checking.tla.swarm import ModelSwarm
     from spectrace.core.engines.native.swarm.crew import Pace
     from spectrace.core.engines.native.tla.heap import NotCompilable

@@ -36,7 +36,7 @@ class PreviousSearch:
     def carry_over(
         self, program: Program, layout: StateLayout
     ) -> CarriedLevels | ConvertedLevels | None:
-        """These levels, converted for larger capacities; None if it is better to start over."""
+        """The finished levels, converted for larger capacities; None to start over instead."""
         levels = self.levels
         has_same_actions = [a.name for a in program.actions] == [
             a.name for a in self.program.actions

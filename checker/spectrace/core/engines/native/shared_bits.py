@@ -56,7 +56,7 @@ class SharedBits:
         return self._compiled[key]
 
     def true_predicates(self, indices: Sequence[int], row: Rows) -> Iterator[int]:
-        """Those of the predicates that are true in a state."""
+        """The indices of the given predicates that are true in a state."""
         for word in split_into_words(indices):
             check = wrap_function(self.compile_predicates(word).addresses["check"], 3)
             hits = check(row.ctypes.data, 0, (1 << len(word)) - 1)

@@ -131,7 +131,7 @@ class NativeSuccessors:
         return self._labelled.read_label(read)
 
     def pack(self, state: State) -> bytes | None:
-        """None if a value exceeds a capacity."""
+        """The packed row of a state; None if a value exceeds a capacity."""
         # The network comes last, and is the most likely to exceed one.
         if not all(is_member(state[name], t) for name, t in reversed(self.layout.types.items())):
             return None

@@ -257,7 +257,7 @@ class CompiledInstance:
         return sorted(messages, key=self._render) if len(messages) > 1 else messages
 
     def deliverable_messages(self, kind: MessageType, state: State, me: Value) -> list[Rec]:
-        """The same as the interpreter's `deliverable_messages`, in any order."""
+        """The messages of a kind that `me` can receive, as in the interpreter, in any order."""
         if self.instance.network == "fifo":
             return deliverable_messages(EvaluationScope(self.instance, state), kind, me)
         name = kind.name

@@ -75,7 +75,7 @@ class LocalGraph:
         return self.add_copies(frozenset(m for edges in self.edges for e in edges for m in e.sent))
 
     def add_copies(self, messages: frozenset[Rec]) -> frozenset[Rec]:
-        """These messages of the process, and the corresponding ones of its symmetric copies."""
+        """Adds to messages of the process the corresponding ones of its symmetric copies."""
         return messages.union(*(map(exchange(self.me, x), messages) for x in self.identities[1:]))
 
 

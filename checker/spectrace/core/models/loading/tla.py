@@ -77,11 +77,14 @@ class OpenModel:
         return self.module.expression(expression, names, definitions)
 
     def parse_condition(self, text: str) -> Formula:
-        """As `parse`, but it may name the model values of the configuration."""
+        """Parses a condition, which may name the model values of the configuration."""
         return self.module.condition(text)
 
     def check_assumptions(self, decide: Callable[[Formula], bool | None] | None = None) -> None:
-        """Raises AssumptionFails. `decide` may find in a faster way whether one of them is true."""
+        """Checks the model's assumptions, and raises AssumptionFails unless they hold.
+
+        decide: may find in a faster way whether one of them is true.
+        """
         for assumption in self.model.assumptions:
             holds = decide(assumption) if decide else None
             if holds is None:
@@ -90,7 +93,10 @@ class OpenModel:
                 raise _describe_false(self.model, self.evaluator, assumption, Meter(REASON_WORK))
 
     def check_constant_conditions(self) -> None:
-        """Raises BindError for a false one, with which a search finds no violation or no state."""
+        """Raises BindError for a condition that is false whatever the state.
+
+        With such a condition, a search finds no violation or no state.
+        """
         for condition in self.model.constant_conditions:
             try:
                 value = self.evaluator.evaluate(condition.term)
@@ -114,7 +120,10 @@ def resolve_files(options: TlaOptions) -> ResolvedModule:
 
 
 def check_periodic(evaluator: Evaluator) -> None:
-    """Raises AssumptionFails. As in TLC, every value but FALSE passes."""
+    """Raises AssumptionFails if `_PERIODIC` is FALSE or has no value.
+
+    As in TLC, every other value passes.
+    """
     formula = evaluator.model.periodic
     assert formula
     name = f"the _PERIODIC formula {formula.name}"

@@ -44,7 +44,7 @@ class ConversionError(Exception):
         self.path = ""
 
     def within(self, part: str) -> ConversionError:
-        """The same error, one level further out."""
+        """Prefixes the error's path with the enclosing part, and returns the error."""
         self.path = part + self.path
         return self
 
@@ -155,7 +155,7 @@ def _with_tuples(value: Any) -> Any:
 
 
 def normalize(given: Any) -> Any:
-    """The same JSON value for all forms of one value. An object without a text stays as it is."""
+    """Maps all forms of a value to one JSON value. An object without a text stays as it is."""
     kind = type(given)
     if kind is int or given is None or given is ...:
         return given

@@ -67,7 +67,10 @@ class SpecMachine(StateMachine):
             self._successors = CompiledInstance(instance).successors
 
     def initial_states(self, random: Random | None = None) -> Iterator[State]:
-        """Raises BindError at an evaluation error."""
+        """The initial states, or with `random` one of them.
+
+        Raises BindError at an evaluation error.
+        """
 
         def pick_one(_variable: object, _process: object, values: list[Value]) -> list[Value]:
             return [random.choice(values)] if random and values else []
@@ -98,7 +101,10 @@ class SpecMachine(StateMachine):
         return all(arguments.get(name, value) == value for name, value in values)
 
     def is_within_bound(self, before: State | None, state: State, level: int = 1) -> bool:
-        """Also where the bound has no value, so that the trace of that error can be followed."""
+        """Is a state within the bound?
+
+        It is where the bound has no value, so that the trace of that error can be followed.
+        """
         return is_within_bound(self.instance, state)
 
     def compile(self, text: str, names: Mapping[str, Type] = EMPTY) -> Expression:

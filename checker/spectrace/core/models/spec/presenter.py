@@ -77,7 +77,7 @@ class SpecPresenter(Presenter):
         )
 
     def _label(self, step: results.Step, before: State) -> str:
-        """It is cached, since most steps occur in many states."""
+        """The label of a step. Labels are cached, since most steps occur in many states."""
         if step.kind in MESSAGE_FAULTS:  # their labels depend on the state
             return self.display.label(step, before)
         key = (step.action, step.process, step.kind, step.binders, step.received, step.sent)

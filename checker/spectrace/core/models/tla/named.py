@@ -145,7 +145,7 @@ class NamedTlaMachine(TlaMachine):
     def initial_states(
         self, random: Random | None = None, *, expected: Expected = ()
     ) -> Iterator[State]:
-        """`expected`: as for `steps`."""
+        """The initial states that have the `expected` values, which are given as for `steps`."""
         init = self.model.init
         if not expected or init is None:
             return super().initial_states(random)

@@ -147,7 +147,10 @@ class TlaPresenter(Presenter):
     def explain_disabled(
         self, state: State, action: Action, arguments: Mapping[str, Value], **query: Any
     ) -> list[str]:
-        """`query`: the keywords of `NamedTlaMachine.steps`."""
+        """Explains why an action has no step with these arguments.
+
+        `query`: the keywords of `NamedTlaMachine.steps`.
+        """
         nearest = NearestMisses(self._evaluator)
         with rehearse(self._evaluator):
             self.machine.steps(state, action, arguments, nearest=nearest, **query)

@@ -308,7 +308,7 @@ class TlaReport(SearchReport):
         return self.shown.lines() if self.shown else []
 
     def summarise_behaviour(self) -> text.Lines:
-        """That of a trace spec only repeats the log."""
+        """The steps to print. Those of a trace spec are left out, as they repeat the log."""
         if self.shown and self._dead_end and reads_file(find_entries(self.model)):
             return [Text("--verbose shows the steps")]
         return self.behaviour()

@@ -105,7 +105,10 @@ class TlaExplainer:
         return Reason(quote(location), truth, location.span.line, file=file)
 
     def _explain(self, term: Term, truth: bool, scope: Scope, written: Location | None) -> Reason:
-        """`written`: where the term is used, if it may be the body of a definition."""
+        """Explains why a term has this truth value.
+
+        `written`: where the term is used, if it may be the body of a definition.
+        """
         reason = self._start(term.location, term, truth)
         self._fill(reason, term, scope)
         outer = self._start(written, term, truth)

@@ -105,7 +105,7 @@ def itf_document(
     description: str = "",
     loop: int | None = None,
 ) -> dict[str, Any]:
-    """As `make_document`, with the types of the variables."""
+    """The ITF document of some states, with the types of the variables."""
     model = instance.model
     meta = {
         "description": description or f"{model.name}, instance {instance.name}",

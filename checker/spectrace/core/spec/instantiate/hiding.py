@@ -87,7 +87,7 @@ def with_toggle(model: Model, actions: Collection[int]) -> Model:
 
 
 def with_dependencies(model: Model, names: Iterable[str]) -> set[str]:
-    """These ghosts, and the ghosts from which their values are computed."""
+    """The named ghosts, and the ghosts from which their values are computed."""
     bodies = [a.body for a in model.actions] + [p.on_restart for p in model.processes.values()]
     assignments = [s for body in bodies for s in statements(body) if isinstance(s, ir.Assign)]
 

@@ -127,7 +127,7 @@ def _check_range(binder: Binder, name: str, given: ir.Expr | None) -> None:
 
 
 def check_assumptions(binder: Binder) -> None:
-    """Raises AssumptionFails."""
+    """Checks each `assume`, and that quorums meet as declared. Raises AssumptionFails."""
     for a in binder.model.assumes:
         if not binder.evaluate_constant(a.expr):
             raise AssumptionFails(f"the assumption does not hold here: {a.text}", a.span)

@@ -207,7 +207,10 @@ class Prover:
         return Facts(frozenset(rows)) if rows else self._atom(e, truth)
 
     def _assumed_if(self, e: If, truth: bool, facts: Facts) -> Facts:
-        """If one branch is the constant `not truth`, the other is taken and is `truth`."""
+        """The facts that follow if a conditional has the value `truth`.
+
+        If one branch is the constant `not truth`, the other is taken and is `truth`.
+        """
         for side, other, holds in ((e.then, e.orelse, False), (e.orelse, e.then, True)):
             if side == Const(BOOL, not truth):
                 from_condition = self.assume(e.cond, holds, facts)

@@ -36,7 +36,10 @@ def describes_cut(variable: str) -> bool:
 
 
 def make_uncut_values(instance: Instance) -> State:
-    """Those variables within the bound. An instance with smaller capacities may lack them."""
+    """The values that the variables which describe a cut have within the bound.
+
+    An instance with smaller capacities may lack these variables.
+    """
     return {name: evaluate(v.init, {}) for name, v in instance.vars.items() if describes_cut(name)}
 
 

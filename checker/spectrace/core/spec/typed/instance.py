@@ -246,7 +246,7 @@ class Instance:
         return any(a.fair for r in self.refinements for a in r.abstract.actions)
 
     def without(self, name: str) -> Instance:
-        """The same instance without the property, refinement or scenario of this name."""
+        """A copy of the instance without the property, refinement or scenario of this name."""
         return replace(
             self,
             properties=tuple(p for p in self.properties if p.name != name),

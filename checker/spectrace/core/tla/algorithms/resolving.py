@@ -48,7 +48,7 @@ class ResolvedModule:
     """None after a syntax error."""
 
     def require_root(self) -> syntax.Module:
-        """Raises SpecErrors."""
+        """The root module. Raises SpecErrors if resolving has found any error."""
         if self.errors or self.root is None:
             raise SpecErrors(self.errors)
         return self.root
@@ -78,7 +78,9 @@ def resolve_module(
     translates: tuple[str, ...] | None = None,
     texts: Mapping[str, str] | None = None,
 ) -> ResolvedModule:
-    """Raises UsageError if a file is empty or cannot be read.
+    """Parses a module and those that it uses, and resolves their names.
+
+    Raises UsageError if a file is empty or cannot be read.
 
     translates: as for `AlgorithmReader`; by default an algorithm without a translation gets one.
     texts: those that an editor has in place of some files, by their absolute paths.

@@ -84,7 +84,7 @@ def find_embedded_config(source: Source, name: str) -> tuple[int, int] | None:
 
 
 def parse_config(source: Source, part: tuple[int, int] | None = None) -> Config:
-    """Raises SpecErrors."""
+    """Parses a TLC configuration, which may be a part of a file. Raises SpecErrors."""
     config = Config(source)
     _Parser(config, source, part).parse_sections()
     return config

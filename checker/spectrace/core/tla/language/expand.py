@@ -524,7 +524,7 @@ def _product(factors: list[_Factor], location: Location) -> Term:
 
 
 def _require_tuples(domain: Term, names: list[syntax.Parameter], location: Location) -> Term:
-    """The same set, in a form that fails for an element that does not match a tuple of names."""
+    """Wraps a set so that it fails for an element that does not match a tuple of names."""
     whole = domain
     while whole.kind in (Kind.FILTER, Kind.DIFFERENCE):
         whole = whole.operands[0]

@@ -67,7 +67,10 @@ def _boxed_step(term: Term) -> Term | None:
 
 
 def split_specification(specification: Formula) -> Specification:
-    """Raises SpecErrors."""
+    """Splits a specification into initial predicate, next-state relation and the rest.
+
+    Raises SpecErrors if it does not have that form.
+    """
     spec = Specification()
     name = specification.name
     for term, location in _conjuncts(specification.term, specification.location):

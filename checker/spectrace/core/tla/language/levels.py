@@ -63,7 +63,7 @@ _UNRESTRICTED = frozenset(
 
 
 def _operator_of(expression: Expression) -> Kind | str | None:
-    """None unless it is a part of the language or of a basic module."""
+    """The operator of an expression, if it belongs to the language or to a basic module."""
     if isinstance(expression, syntax.Construct | syntax.Binding):
         return expression.kind
     if not isinstance(expression, Reference):
@@ -160,7 +160,10 @@ class LevelChecker:
     def check_operands(
         self, operator: Kind | str | None, operands: list[Expression], estimates: list[Estimate]
     ) -> None:
-        """Only logical operators take temporal formulas, and never together with an action."""
+        """Checks the levels of an operator's operands.
+
+        Only logical operators take temporal formulas, and never together with an action.
+        """
         has_temporal = any(estimate.base is Level.TEMPORAL for estimate in estimates)
         for operand, estimate in zip(operands, estimates, strict=True):
             if operator in _CONNECTIVES:

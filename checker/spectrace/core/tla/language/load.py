@@ -143,7 +143,10 @@ def _read_library() -> str:
 
 
 def _load_library(name: str) -> LoadedSpec:
-    """Only what a definition uses, since all of them take a tenth of a second."""
+    """Loads one definition of the library, with those that it uses.
+
+    Loading all of them would take a tenth of a second.
+    """
     head, *parts = _LIBRARY_PART.split(_read_library().removesuffix("====\n"))
     needed = {name}
     kept = ""
@@ -261,12 +264,12 @@ class LoadedSpec:
 
     @property
     def names(self) -> Collection[str]:
-        """Those that an expression may use."""
+        """The names that an expression may use."""
         return self._scope.symbols.keys()
 
     @property
     def public_names(self) -> Collection[str]:
-        """Likewise, without those that are LOCAL to the root module."""
+        """The names that an expression may use, except those LOCAL to the root module."""
         return self._public.keys()
 
     @property
@@ -279,9 +282,12 @@ class LoadedSpec:
 
     @with_deep_stack
     def reconfigure(self, assignments: list[Assignment]) -> LoadedSpec:
-        """The same files with other constants. Random definitions are not replaced by one draw.
+        """Loads the same files with other constants.
 
-        Raises SpecErrors."""
+        Random definitions are not replaced by one draw.
+
+        Raises SpecErrors.
+        """
         config = replace(self._config, assignments=assignments)
         other = LoadedSpec(self._root, config, self._loader, folds=False)
         other.model = replace(other.model, algorithms=self.model.algorithms)
@@ -317,7 +323,7 @@ class LoadedSpec:
 
     @with_deep_stack
     def list_omissions(self, evaluates_assumptions: bool = False) -> tuple[NotChecked, ...]:
-        """Those of the model, without the entries that expressions have read since.
+        """The model's omissions, without the entries that expressions have read since.
 
         evaluates_assumptions: also without the assumptions of instances that are true for the
             configured constants. That is not enough for a proof, which is about others too.
@@ -329,7 +335,7 @@ class LoadedSpec:
         return tuple(decide_assumptions(entries, self._root, self._decide_assumption))
 
     def check_expression(self, text: str) -> None:
-        """Raises SpecErrors unless it is valid in a module that extends the root module."""
+        """Raises SpecErrors unless a text is valid in a module that extends the root module."""
         resolver = Resolver(replace(self._root, symbols=self._public), self._loader.find)
         resolver.resolve_within([], parse_expression(make_source("<expression>", text)))
 

@@ -66,7 +66,7 @@ class ModuleLoader:
         self.warnings.append(entry.warning)
 
     def load_root(self) -> Module:
-        """Raises SpecErrors or UsageError."""
+        """Loads the root module and all that it uses. Raises SpecErrors or UsageError."""
         return self._load(self.root, text.find_first_module(self.root), None)
 
     def find(self, reference: Reference) -> Module:

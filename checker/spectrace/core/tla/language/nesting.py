@@ -42,7 +42,7 @@ _MOST_DIGITS = 9  # of a level that the scanner reads correctly
 
 
 def check_nesting(code: Code) -> bytes | None:
-    """Raises SpecErrors.
+    """Raises SpecErrors if the code is nested too deeply for the parser.
 
     After a syntax error, any bullet may open a list. If that could be too many, this returns the
     text with other operators for the bullets, which must be parsed first.

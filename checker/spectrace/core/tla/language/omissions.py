@@ -68,7 +68,10 @@ def _list_instantiated(module: syntax.Module) -> Iterator[tuple[str, syntax.Symb
 
 
 def _changes_constants(instance: syntax.Instance, module: syntax.Module) -> bool:
-    """If it does, the assumptions of the module say something else in the instance."""
+    """Does an INSTANCE substitute something else for a constant of its module?
+
+    If it does, the assumptions of the module say something else in the instance.
+    """
     return any(
         not (isinstance(value, syntax.Reference) and value.symbol is declaration)
         for declaration, value in instance.substitutions.items()

@@ -50,7 +50,7 @@ def find_replaced(entry: Assignment, root: Module, loader: ModuleLoader) -> Symb
 
 
 def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Overrides:
-    """Raises SpecErrors."""
+    """Matches the configuration's `=` and `<-` entries with symbols. Raises SpecErrors."""
     overrides = Overrides()
     # `<-` wins over `=`, wherever it stands.
     for assignment in sorted(config.assignments, key=lambda entry: isinstance(entry.value, Word)):

@@ -40,7 +40,10 @@ _CONSTRUCTS = {
 
 
 def parse_module(code: Code, *, any_numbers: bool = False) -> syntax.Module:
-    """Raises SpecErrors; unless `any_numbers`, also for a number that TLC cannot represent."""
+    """Parses one module into a syntax tree.
+
+    Raises SpecErrors; unless `any_numbers`, also for a number that TLC cannot represent.
+    """
     node = parse_tree(code)
     try:
         return _Reader(code, any_numbers).read_module(node)
@@ -51,7 +54,7 @@ def parse_module(code: Code, *, any_numbers: bool = False) -> syntax.Module:
 
 
 def parse_expression(source: Source) -> Expression:
-    """Raises SpecErrors."""
+    """Parses a text that must be exactly one expression. Raises SpecErrors."""
     code = Code(source, blank_comments(source), "---- MODULE Expression ----\nValue ==\n", "\n====")
     tree = parse_tree(code)
     units = _Reader(code).read_module(tree).units
@@ -93,7 +96,7 @@ class _Reader:
         return Location(self.code.source, span, self.definition)
 
     def text_of(self, node: Node) -> str:
-        """As it is written. The parser has seen some words in disguise."""
+        """The text of a node as it is written. The parser has seen some words in disguise."""
         return self.code.data[node.start_byte : node.end_byte].decode()
 
     def name_of(self, node: Node) -> str:

@@ -35,7 +35,7 @@ class StateView:
         return view
 
     def translate(self, term: Term) -> Term:
-        """Raises SpecErrors."""
+        """The term as this view reads it, which is cached. Raises SpecErrors."""
         result = self._terms.get(term)
         if result is None:
             result = self._terms[term] = self._translate(term)

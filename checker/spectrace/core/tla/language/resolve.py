@@ -322,7 +322,7 @@ class Resolver:
             raise _not_an_operator(argument, arity)
 
     def resolve_reference(self, reference: Reference, arity: int) -> None:
-        """`arity` is 0 where a value is expected."""
+        """Finds the symbol that a reference names. `arity` is 0 where a value is expected."""
         if reference.name == "-" and arity == 1:
             reference.name = "-."
         symbol = self.scope.get(reference.name)
@@ -396,7 +396,7 @@ def _precedes_arrow(location: Location) -> bool:
 
 
 def _check_recursive_sections(units: list[syntax.Unit]) -> None:
-    """Only definitions may stand between a RECURSIVE and the definitions that it announces."""
+    """Checks that only definitions stand between a RECURSIVE and those that it announces."""
     pending: set[str] = set()
     for unit in units:
         if isinstance(unit, syntax.Recursive):

@@ -68,7 +68,7 @@ def _find_line_starts(text: str) -> list[int]:
 
 
 def parse_number(digits: str, base: int, location: Location) -> Term:
-    """Raises SpecErrors for a number that does not fit into 32 bits."""
+    """The term for a numeral. Raises SpecErrors if it does not fit into 32 bits."""
     if len(digits) > _MOST_DIGITS or not MIN_INT <= int(digits, base) <= MAX_INT:
         hint = f"as in TLC, numbers lie between {MIN_INT} and {MAX_INT}"
         raise errors.error(errors.UNSUPPORTED, "this number is too large", location, hint)
@@ -171,7 +171,10 @@ class Code:
         self.data = f"{before}{text}{after}\n".encode(errors="replace")
 
     def _align(self, row: int, line: str, written: str) -> str:
-        """`written` is the line in the source, which still has its comments."""
+        """Pads a line so that tabs and wide characters keep their columns.
+
+        `written` is the line in the source, which still has its comments.
+        """
         if "\t" not in line and written.isascii():
             return line
         strings = _STRING.finditer(line)

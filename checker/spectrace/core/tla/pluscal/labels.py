@@ -61,7 +61,9 @@ class _Labeller:
             self.missing.append(place.diagnose(LABELS, message, hint))
 
     def label_block(self, block: Block, before: set[str], in_with: bool) -> tuple[set[str], bool]:
-        """`before`: the variables that the step has assigned so far.
+        """Finds the statements of a block that need a label.
+
+        `before`: the variables that the step has assigned so far.
 
         Returns those after the block, and whether a step can end inside the block.
         """

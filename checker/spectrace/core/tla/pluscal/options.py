@@ -53,7 +53,7 @@ def read_options(source: Source, flags: Sequence[str]) -> Options:
 
 
 def parse_flags(flags: Sequence[str], options: Options, needs_dash: bool = True) -> Options:
-    """Raises UsageError."""
+    """Applies flags of `pcal.trans` to the options. Raises UsageError."""
     switches = ("termination", "noDoneDisjunct", "label", "reportLabels")
     has_fairness = False
     words = iter(flags)

@@ -43,7 +43,7 @@ _SIMPLE = {
 
 
 def parse_algorithm(source: Source, start: int, options: Options) -> Algorithm:
-    """`start`: the offset of its `--`. Raises SpecErrors."""
+    """Parses the algorithm whose `--` is at the offset `start`. Raises SpecErrors."""
     return _Parser(source, start + len("--"), options).parse_algorithm()
 
 
@@ -200,7 +200,7 @@ class _Parser(_Reader):
         self.expect(*(["}"] if self.has_braces else ["end", keyword]))
 
     def read_in_parentheses(self, read: Callable[[], T]) -> T:
-        """Only the syntax with braces has them."""
+        """Calls `read`, between parentheses if the algorithm is in the syntax with braces."""
         if not self.has_braces:
             return read()
         self.expect("(")

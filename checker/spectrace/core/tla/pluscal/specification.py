@@ -185,7 +185,7 @@ class SpecificationWriter:
 
 
 def _needs_pc(algorithm: Algorithm) -> bool:
-    """It is left out if each process repeats one step forever."""
+    """Does the translation need `pc`? Not if each process repeats one step forever."""
     if algorithm.procedures or algorithm.goto_targets:
         return True
     return any(

@@ -48,7 +48,7 @@ class Token(NamedTuple):
 
     @property
     def column(self) -> int:
-        """Its column as in SANY: from 1, with tab stops."""
+        """The token's column as in SANY: from 1, with tab stops."""
         return len(self.source.line(self.line)[: self.indent].expandtabs(TAB_WIDTH)) + 1
 
     def diagnose(self, code: str, message: str, hint: str | None = None) -> Diagnostic:

@@ -50,7 +50,9 @@ class Translation:
 
 
 def translate(source: Source, flags: Sequence[str] = ()) -> Translation | None:
-    """None if the file has no algorithm. `flags` are those of `pcal.trans`.
+    """Translates the PlusCal algorithm of a file.
+
+    None if the file has no algorithm. `flags` are those of `pcal.trans`.
 
     Raises SpecErrors, and UsageError for flags.
     """

@@ -68,7 +68,7 @@ class Actions:
     # Formulas with at most one way: a step changes the environment, and says if there is a way
 
     def _step(self, term: Term) -> Test | None:
-        """None if the formula may have several ways."""
+        """The code of a formula that holds in at most one way; None if it may have several."""
         if term not in self._steps:
             self._steps[term] = self._translate_step(term)
         return self._steps[term]

@@ -519,7 +519,7 @@ class Expressions:
         return call
 
     def _function_body(self, body: Term, is_applied: bool) -> Code:
-        """With a memo, so that each point of a recursive function is computed once."""
+        """The code of a function's body, with a memo so that each point is computed once."""
         is_applied = is_applied and _may_build_function(body)
         if (body, is_applied) not in self._bodies:
             code = self.applied(body) if is_applied else self.value(body)

@@ -16,7 +16,7 @@ MAX_INSTANCES = 10_000  # of one condition, whose values are kept
 
 
 def make_incremental(expressions: Expressions, term: Term) -> Test:
-    """The same as `expressions.test(term)`."""
+    """A test that agrees with `expressions.test(term)`, but skips unchanged parts."""
     if term.has_effects:
         return expressions.test(term)
     if term.kind in (Kind.IN, Kind.SUBSETEQ) and not term.operands[1].free:

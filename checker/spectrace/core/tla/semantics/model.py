@@ -180,7 +180,7 @@ class Model:
 
     @property
     def texts(self) -> list[str]:
-        """Those of the files, and the translations that were made in memory."""
+        """The texts of the files, and the translations that were made in memory."""
         translations = [algorithm.text for algorithm in self.algorithms if algorithm.text]
         return [*(source.text for source in self.sources), *translations]
 

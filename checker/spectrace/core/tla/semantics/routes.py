@@ -56,7 +56,7 @@ class Route(NamedTuple):
 
 
 def _keep_binders(term: Term, binders: set[Term]) -> Term | None:
-    """None if no step of the formula binds one of them."""
+    """Restricts a formula to the steps that bind one of `binders`; None if there are none."""
     if term.kind is Kind.EXISTS and term.data in binders:
         return term
     kept = {n: x for n, part in list_subactions(term) if (x := _keep_binders(part, binders))}

@@ -153,7 +153,7 @@ class OrderedSet(LazySet):
     _ordered: tuple[Value, ...] | None = None
 
     def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
-        """Its elements: in order, if `listing` gives those of its parts in order."""
+        """The set's elements: in order, if `listing` gives those of its parts in order."""
         raise NotImplementedError
 
     def members(self) -> Iterable[Value]:

@@ -289,7 +289,7 @@ def new_bound(text: str) -> Term:
 
 
 def with_operands(term: Term, operands: Iterable[Term]) -> Term:
-    """The same operator at the same location, with other operands."""
+    """A copy of a term with other operands, at the same location."""
     new = tuple(operands)
     if new == term.operands:
         return term

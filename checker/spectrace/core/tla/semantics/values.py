@@ -143,7 +143,7 @@ class LazySet:
         return self.size()
 
     def describe(self, show: Callable[[Value], str]) -> str:
-        """Its form in TLA+ syntax."""
+        """The set in TLA+ syntax."""
         raise NotImplementedError
 
     def require_finite(self) -> None:
@@ -175,7 +175,10 @@ class LazySet:
         return 0
 
     def __eq__(self, other: object) -> bool:
-        """Raises EvaluationError where the forms do not decide it."""
+        """Compares two sets, if possible without listing them.
+
+        Raises EvaluationError where the forms do not decide it.
+        """
         if isinstance(other, frozenset):
             if self.is_infinite():
                 return False
@@ -249,7 +252,7 @@ def is_record(value: Value) -> bool:
 
 
 def collect_model_values(value: Value) -> frozenset[ModelValue]:
-    """Those that occur anywhere in a value. Raises NotComputable if a part of it is lazy."""
+    """The model values anywhere in a value. Raises NotComputable if a part of it is lazy."""
     found = set()
     pending = [value]
     while pending:

@@ -92,7 +92,7 @@ class Parts(ABC):
 
     @abstractmethod
     def list_positions(self, term: Term) -> Sequence[int]:
-        """Those of the operands that may be parts, or contain some."""
+        """The positions of the operands that may be parts, or contain some."""
 
     @abstractmethod
     def _locate(self, term: Term, position: int) -> Location | None:

@@ -53,7 +53,7 @@ class Iterations:
     env: Callable[[Env], Env]  # all local names in an iteration
 
     def where(self, condition: Callable[[Env], Formula]) -> Iterations:
-        """Only the iterations whose local names also satisfy `condition`."""
+        """Restricts the iterations to those whose local names satisfy `condition`."""
         return replace(
             self, when=lambda values: both(self.when(values), condition(self.env(values)))
         )

@@ -137,7 +137,7 @@ class _Bag:
         return forms.rewrite(whole, read)
 
     def _list_keys(self, bag: Term) -> Term:
-        """Its domain, for some values of the new choices."""
+        """The domain of a bag, for some values of the new choices."""
         operands = bag.operands
         if _is_empty(bag):
             return EMPTY_SET

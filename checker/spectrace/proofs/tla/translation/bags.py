@@ -36,7 +36,7 @@ def list_table_facts(writer: Writer, place: str, type: t.Type) -> Iterator[str]:
 
 
 def find_count_fact(model: Model, variable: Term) -> Term | None:
-    """That all counts are positive, if only the operators of Bags give them to a variable."""
+    """The fact that a variable's counts are positive, if only operators of Bags set them."""
     equations = (x for x in walk(filter(None, [model.init, model.next])) if x.kind is Kind.EQUAL)
     values = [x.operands[1] for x in equations if x.operands[0].data is variable.data]
     if not any(forms.operator(part) in BAG_MAKERS for part in walk(values)):

@@ -36,7 +36,7 @@ class Linear:
         return self.offset + sum(factor * values[name] for name, factor in self.factors)
 
     def show(self, rename: Callable[[str], str] = str) -> str:
-        """Its text, in both languages."""
+        """The text of the linear expression, which is valid in both languages."""
         parts = [rename(x) if n == 1 else f"{n} * {rename(x)}" for x, n in self.factors]
         if self.offset or not parts:
             parts.append(str(self.offset))
@@ -90,7 +90,7 @@ class Bounds:
         return term
 
     def minimum(self, bound: Linear) -> int | None:
-        """Its least value, if it has one."""
+        """The least value of a bound, if it has one."""
         if all(factor > 0 and name in self.least for name, factor in bound.factors):
             return bound.evaluate(self.least)
         return None

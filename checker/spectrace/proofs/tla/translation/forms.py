@@ -147,7 +147,7 @@ def rewrite(root: Term, rule: Callable[[Term], Term], skipped: Kind | None = Non
 
 
 def replace_part(root: Term, old: Term, new: Term) -> Term:
-    """Not inside `A \\cdot B`, where the same text may read another state."""
+    """Replaces a subterm, except in `A \\cdot B`, where it may read another state."""
     return rewrite(root, lambda term: new if is_same(term, old) else term, Kind.COMPOSE)
 
 
@@ -164,7 +164,7 @@ def select(term: Term) -> Term:
 
 
 def split_clauses(formula: Term) -> list[Term]:
-    """Its conjuncts, also those under `\\A` and `=>`. Small formulas make small queries."""
+    """The conjuncts of a formula, also under `\\A` and `=>`, which make smaller queries."""
     if formula.kind is Kind.AND:
         return [clause for operand in formula.operands for clause in split_clauses(operand)]
     if formula.kind in (Kind.FORALL, Kind.IMPLIES):

@@ -212,7 +212,10 @@ class Inference(t.Lattice):
         return numbers - {t.MINUS_ONE} if is_above else numbers
 
     def list_limits(self, interval: Term) -> list[tuple[Term, bool]]:
-        """Both ends, and whether they are excluded: `(a + 1)..b` needs no arithmetic."""
+        """The ends of an interval, and whether each is excluded.
+
+        With an excluded end, `(a + 1)..b` needs no arithmetic.
+        """
         limits = []
         for limit, sign in zip(interval.operands, "+-", strict=True):
             is_strict = operator(limit) == sign and limit.operands[1] is number(1) and limit.free

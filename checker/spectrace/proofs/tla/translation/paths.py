@@ -117,7 +117,10 @@ class _Splitter:
             yield path.then(FALSE).then(forms.UNDEFINED)  # an earlier Assert must still hold
 
     def _end(self, path: Path) -> Path:
-        """If a conjunct still waits, the prover must show that no state leads along the path."""
+        """Completes a path.
+
+        If a conjunct still waits, the prover must show that no state leads along the path.
+        """
         for term in path.waiting:
             if not self.loosen or term.kind in (Kind.FORALL, Kind.CALL):
                 raise Untranslatable("it reads a variable that has no value yet", term.location)

@@ -231,7 +231,10 @@ class Translation:
         return init + conditions
 
     def _constrain(self, paths: list[Path]) -> list[Path]:
-        """As in TLC, a state that a constraint cuts off is checked, but has no steps."""
+        """Adds the model's constraints to the paths.
+
+        As in TLC, a state that a constraint cuts off is checked, but has no steps.
+        """
         model = self.problem.model
         guards: list[Term] = []
         on_steps: list[Term] = []
@@ -323,7 +326,7 @@ class Translation:
 
     @property
     def has_bags(self) -> bool:
-        """As sets, or with their counts."""
+        """Does the translation have bags, either as sets or with their counts?"""
         types = [x for x in self.declared.meanings.values() if isinstance(x, frozenset)]
         return bool(self.bags) or any(is_table(only_case(type)) for type in types)
 

@@ -207,7 +207,10 @@ def _expand_choices(
 
 
 def _write_assignments(writer: Writer, values: Mapping[Term, Term]) -> list[str]:
-    """They are simultaneous in TLA+. So each comes after those that read its variable."""
+    """Writes the assignments of a step.
+
+    They are simultaneous in TLA+. So each comes after those that read its variable.
+    """
     names = {x: writer.declared.name(x, x) for x in values}
     pending = {
         x: _assign(writer, x, names[x], writer.type_of(x), value)

@@ -167,7 +167,7 @@ def name_kinds(type: Type) -> set[str]:
 
 
 def describe(case: Case) -> str:
-    """Its values as a set in TLA+, for messages."""
+    """The values of a case as a set in TLA+, for messages."""
     parts = [" \\cup ".join(sorted(map(describe, part - {ABSENT}))) for part in list_parts(case)]
     match case:
         case Literal(value):

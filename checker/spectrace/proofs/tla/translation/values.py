@@ -83,7 +83,7 @@ class ValueWriter(Accessor):
             return self.require(condition, first)
 
     def require(self, condition: str, text: str) -> str:
-        """The same value, with an error unless a condition holds."""
+        """Wraps the text of a value so that it is an error unless a condition holds."""
         if self.is_checked(condition, text):
             return text
         return code.choose(code.any_of([condition, code.ERROR]), text, text)

@@ -28,7 +28,10 @@ SiteNumbers = dict[ErrorSite, int]
 def emit_runtime_check(
     gen: ExpressionEmitter, sites: SiteNumbers, check: ir.Check, env: Env, fail: str
 ) -> None:
-    """If the check fails, records its site and jumps to `fail`. A new site is added to `sites`."""
+    """Emits the code of a run-time check.
+
+    If the check fails, records its site and jumps to `fail`. A new site is added to `sites`.
+    """
     fn = gen.fn
     error, go = fn.fresh_labels("fault", "go")
     gen.branch(check.cond, go, error, env)

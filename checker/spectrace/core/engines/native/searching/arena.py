@@ -94,7 +94,7 @@ class Arena(Region):
         return out
 
     def read_pieces(self, states: range, size: int = 0) -> Iterator[NDArray[np.uint64]]:
-        """As `read`, but compressed rows come in pieces of about `size` bytes."""
+        """Yields the rows of some states, compressed ones in pieces of about `size` bytes."""
         step = max(1, (size or READ_BYTES) // (8 * self.words))
         while len(states) > step and states.start < self.compressed:
             yield self.read(states[:step])

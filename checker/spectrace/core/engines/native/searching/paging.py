@@ -142,7 +142,10 @@ class Pager:
 
 
 def _find_allocator_setter() -> Callable[[object], object]:
-    """It returns the previous allocator. NumPy offers this only to C."""
+    """NumPy's function that sets its allocator and returns the previous one.
+
+    NumPy offers it only to C.
+    """
     package = "numpy._core" if "numpy._core._multiarray_umath" in sys.modules else "numpy.core"
     api = getattr(sys.modules.get(f"{package}._multiarray_umath"), "_ARRAY_API", None)
     if api is None or not np.__version__.startswith(NUMPY_VERSIONS):

@@ -61,7 +61,7 @@ class Rounds:
         self._r[s.PAGE_BITS] = self._page_bits
 
     def take_workers(self, kernel: Kernel, threads: int) -> list[Worker]:
-        """So many workers, which are made if need be."""
+        """One worker for each thread. Missing workers are created."""
         while len(self.workers) < threads:
             worker = Worker(kernel, self.store.halt)
             worker.recent[:] = self.store.recent  # stored rows only
@@ -105,7 +105,10 @@ class Rounds:
         return k.LEVEL_DONE if expanded == end else k.BUDGET_SPENT
 
     def append(self, workers: list[Worker], rows: Rows, parents: NDArray[np.uint32]) -> int:
-        """As `Partition.absorb`, for distinct new states in which nothing has to be evaluated."""
+        """Stores distinct new states in which nothing has to be evaluated, in parallel.
+
+        Returns a status, as `Partition.absorb` does.
+        """
         store = self.store
         if not store.grow(len(rows)):
             return k.ARENA_FULL
@@ -128,7 +131,7 @@ class Rounds:
         self._r[s.NEXT_CHUNK] = 0
 
     def _run_phase(self, kernel: str, workers: list[Worker]) -> list[int]:
-        """As `Worker.call`, for all at once."""
+        """Calls a kernel on all workers at once, as `Worker.call` does on one."""
         shared = address_of(self._r)
         calls = [(worker.p, shared) for worker in workers]
         before = [worker.copy_events() for worker in workers]

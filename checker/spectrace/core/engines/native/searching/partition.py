@@ -60,7 +60,7 @@ class Partition(Worker):
     # -- memory
 
     def enlarge(self) -> bool:
-        """As `enlarge_within`, with half of the memory."""
+        """Calls `enlarge_within` with half of the memory. Returns whether that was enough."""
         fits = self.enlarge_within(self.memory // 2)
         self._resize()
         return fits

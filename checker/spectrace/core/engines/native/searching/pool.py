@@ -56,7 +56,10 @@ class Pool:
         return results
 
     def map(self, function: Callable[..., T], *arguments: Iterable[Any]) -> list[T]:
-        """As `map`. All calls have ended when it returns or raises, also after Ctrl-C."""
+        """Maps a function over its arguments on the pool's threads.
+
+        All calls have ended when it returns or raises, also after Ctrl-C.
+        """
         items = list(zip(*arguments, strict=False))
         if min(self.threads, len(items)) < 2:
             return [function(*item) for item in items]

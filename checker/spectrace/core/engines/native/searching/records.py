@@ -88,7 +88,7 @@ class RecordFile:
 
     @staticmethod
     def reopen(folder: SearchFolder) -> RecordFile:
-        """With all that the folder has."""
+        """Opens the file of a folder with all the records that it already holds."""
         paths = folder.path / "links", folder.path / "records"
         links, size = (path.stat().st_size if path.exists() else 0 for path in paths)
         return RecordFile(folder, links // LINK_BYTES, size)

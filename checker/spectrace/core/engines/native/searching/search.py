@@ -383,13 +383,15 @@ class MemorySearch(MemoryLevels):
 
     @property
     def _may_use_threads(self) -> bool:
-        """Not under a small max_states: a round might find an overflow beyond it, and so change the
+        """May the search use several threads?
+
+        Not under a small max_states: a round might find an overflow beyond it, and so change the
         capacities of the next search.
         """
         return self.threads > 1 and self._quota > SERIAL_LEVELS * PARALLEL_LEVEL
 
     def _run_round(self) -> int | None:
-        """None if one thread is better."""
+        """Expands a part of the frontier in parallel; None if one thread is better."""
         spent = time.process_time() - self._cpu
         frontier = self._frontier
         if frontier < PARALLEL_LEVEL and len(self._workers) == 1 and spent < NARROW_SECONDS:

@@ -126,7 +126,7 @@ class StateStore:
         return reduce(or_, hits)
 
     def sweep_rows(self, check_address: int, want: int, rows: Rows) -> int:
-        """As `sweep`, but for any contiguous rows. Call it in a block that can be halted."""
+        """Runs `sweep` over any contiguous rows. Call it in a block that can be halted."""
         return KERNELS.sweep(self.describe_rows(rows), check_address, want, 0, len(rows))
 
     def describe_rows(self, rows: Rows) -> Cells:
@@ -202,7 +202,7 @@ class StateStore:
 
     @contextmanager
     def halting_at(self, end: float | None) -> Iterator[None]:
-        """As `halting`, but with a time limit that is only for this block."""
+        """A block that Ctrl-C can halt, with a time limit that is only for this block."""
         try:
             with self._halt(end):
                 yield

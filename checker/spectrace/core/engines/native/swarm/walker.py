@@ -161,7 +161,7 @@ class Walker(KernelArguments):
         )
 
     def begin_run(self, first: int) -> None:
-        """`first` is the number of its first walk."""
+        """Starts a run of walks with a fresh tally. `first` is the number of its first walk."""
         self._first = first
         self._clear_tally()
         KERNELS.begin_run(self.q, first)

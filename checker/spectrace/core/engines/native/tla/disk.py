@@ -361,7 +361,7 @@ class TlaDiskSearch(SpilledSearch):
         return Batch(first, last, self._write_keys(self._read_rows(first, last, context), context))
 
     def _list_successors(self, part: Partition, first: int, last: int) -> tuple[Rows, Cells]:
-        """Those that the partition has not seen, and their parents."""
+        """The successors of some states that the partition has not seen, and their parents."""
         context = self._machine.context_of(part)
         if part.count * 8 * (part.words + 3) > EMPTIED_FROM * part.memory:
             self._clear(part)

@@ -251,12 +251,12 @@ class Emitter(Writer):
         return self.value(term)
 
     def list_entries(self, function: Term) -> tuple[Operand, Operand]:
-        """The same for the values of a function, and their number."""
+        """Emits code that lists the values of a function. Returns the list and its length."""
         values = self.value(function)
         return values, self.call("count_values", values)
 
     def list_items(self, term: Term) -> tuple[Operand, Operand]:
-        """The same for a set, and its size."""
+        """Emits code that lists the elements of a set. Returns the list and its length."""
         elements = self.list_elements(term)
         return elements, self.call("count_elements", elements)
 

@@ -126,7 +126,10 @@ class AtomTable:
         return self._fields[h.ATOM_TOP] - self._first_entry + 8 * self.count
 
     def add(self, words: bytes) -> int:
-        """Its rank. In a full table that is too great for an id, but still orders it."""
+        """Adds an atom, and returns its rank.
+
+        In a full table the rank is too great for an id, but still orders the atom.
+        """
         rank: int = self._find_rank(self.address, words + bytes(32), len(words) // 4)
         if rank < 0:
             return self._surplus.setdefault(words, h.MAX_RANK + 1 + len(self._surplus))

@@ -31,7 +31,7 @@ class Layout:
         return self.places[index] + offset if index < len(self.places) else self.size
 
     def list_places(self, index: int) -> range:
-        """Those of all ids of a variable."""
+        """The positions in a state of all ids of a variable."""
         return range(self.places[index], self.places[index] + self.widths[index])
 
     def arrange(self, ids: Sequence[Sequence[int]]) -> list[int]:

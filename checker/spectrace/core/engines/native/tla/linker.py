@@ -186,7 +186,7 @@ class Linker:
         return tier.level > 0 and lost > MIN_RETRIES + (runs - tier.runs) // RUNS_PER_RETRY
 
     def _count_doubts(self, unit: Unit) -> int:
-        """Those in steps show only at the first unit."""
+        """The number of a unit's doubts. Doubts in steps are counted at the first unit only."""
         number = self._heap.words[h.STEPS] if unit.emits_steps else unit.number
         return self._fallback.doubts[number]
 

@@ -105,7 +105,7 @@ class Tuning:
 
 
 def limit_threads(threads: int) -> int:
-    """As many of them as can have a context in half of the address space."""
+    """Limits a number of threads so that their contexts fit in half of the address space."""
     return max(1, min(threads, address_space_left() // (2 * CONTEXT_BYTES) - 1))
 
 
@@ -295,7 +295,7 @@ class Machine:
         return is_pure and self.may_flatten and not self._names_actions
 
     def _prime_constraint(self) -> Term | None:
-        """None if each step needs the kernel `emit`."""
+        """The state constraint over primed variables; None if each step needs `emit`."""
         has_checks = h.STEP_PROPERTY in self._roots or not self._can_skip_stuttering()
         if has_checks or self.labels_steps or not self._may_defer_keys():
             return None

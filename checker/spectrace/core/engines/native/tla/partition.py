@@ -54,7 +54,7 @@ class Partition:
 
     @staticmethod
     def from_json(saved: list[Any]) -> Partition:
-        """Raises ValueError, TypeError or LookupError if it is damaged."""
+        """Reads a saved partition. Raises ValueError, TypeError or LookupError if damaged."""
         variable, pivots, by_prefix = saved
         return Partition(int(variable), frozenset(_read_value(pivots)), bool(by_prefix))
 
@@ -92,7 +92,7 @@ class Partitions:
         self.pivot_ids = {own: self._heap.encode(own.pivots, context) for own in self.listed}
 
     def of_name(self, term: Term) -> Partition | None:
-        """That of a term which is a variable, in either state."""
+        """The partition of a term that is a split variable, primed or not; else None."""
         is_variable = term.kind in (Kind.VARIABLE, Kind.NEXT)
         return self._by_variable.get(term.data) if is_variable else None
 
@@ -103,7 +103,7 @@ class Partitions:
         return [make(term.kind, data=column) for column in self._columns[term.data]]
 
     def _find(self, term: Term) -> Partition | None:
-        """That of a split variable, or of a term whose value differs little from that of one."""
+        """The partition of a split variable, or of a term whose value is close to one."""
         if self.of_name(term) or not any(map(self.of_name, term.free)) or term.has_effects:
             return self.of_name(term)
         operator = operator_of(term)

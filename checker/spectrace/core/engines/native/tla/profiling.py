@@ -56,7 +56,10 @@ def measure_profile(exploration: TlaExploration, result: Result) -> Profile | No
 
 
 def _mask_variables(machine: Machine) -> dict[str, list[int]]:
-    """Without a view, the key of a row is its canonical state."""
+    """For each variable, the mask of its bits in a row.
+
+    Without a view, the key of a row is its canonical state.
+    """
     first = machine.key_words if machine.model.view else 0
     masks = {}
     for index, variable in enumerate(machine.model.variables):

@@ -91,7 +91,10 @@ class Bank(MutableMapping[Value, Value]):
         return np.asarray(self.words)[fields.FIRST_REGISTER : self.words[fields.LAST_USED] + 1]
 
     def save(self) -> SavedBank:
-        """This is quick for thousands of counters, since only collections are converted."""
+        """Copies the registers, so that they survive when the heap is emptied.
+
+        This is quick for thousands of counters, since only collections are converted.
+        """
         ids = self._view_ids().copy()
         in_heap = np.flatnonzero((ids != 0) & (ids % 4 == 0)).tolist()
         return ids, {index: decode_register(self._heap, int(ids[index])) for index in in_heap}

@@ -181,7 +181,7 @@ def _has_register(term: Term, operator: str, register: Term) -> bool:
 
 
 def _as_formula(term: Term) -> Term:
-    """The same formula, in a form that fails if its value is no Boolean."""
+    """Wraps a formula so that it fails if its value is not a Boolean."""
     return term if term.kind is Kind.AND else make(Kind.AND, term)
 
 

@@ -351,7 +351,10 @@ class TlaExploration(SearchRunner):
         return self._serialised
 
     def _run_from_disk(self, search: SpilledSearch) -> SearchOutcome:
-        """If the heap fills up beside sorted levels, they are serialised."""
+        """Continues the search on disk.
+
+        If the heap fills up beside sorted levels, they are serialised.
+        """
         from spectrace.core.engines.native.searching.external import DiskSearch
 
         self.disk_folder = folder = search.levels.folder

@@ -111,7 +111,10 @@ def read_released_texts(path: Path) -> list[str] | None:
 
 
 def read_partitions(folder: SearchFolder, variables: int) -> list[Partition]:
-    """Those of a saved search. If they are damaged, `read` finds that the layout has changed."""
+    """The partitions of a saved search.
+
+    If they are damaged, `read` finds that the layout has changed.
+    """
     with suppress(OSError, ValueError, LookupError, TypeError, AttributeError):
         saved = json.loads(folder.file.read_bytes())["search"][FILE].get("partitions", [])
         partitions = list(map(Partition.from_json, saved))

@@ -188,7 +188,10 @@ class ActionTally:
         return ActionCounts(initial, tuple(search.count_steps()), (*self._distinct[1:].tolist(),))
 
     def finish(self, search: StateStore | None) -> ActionCounts:
-        """Also removes the actions from all rows, since the audit compares whole rows."""
+        """Returns the final counts of the actions.
+
+        Also removes the actions from all rows, since the audit compares whole rows.
+        """
         assert search
         counts = self.update(search)
         for rows in search.states():

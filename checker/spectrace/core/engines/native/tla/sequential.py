@@ -153,7 +153,7 @@ class SequentialSearch(TlaMemorySearch):
 
     @property
     def _frontier(self) -> int:
-        """As in TLC, a state enters the queue only after its checks."""
+        """The length of the queue. As in TLC, a state enters the queue only after its checks."""
         has_failed = self._own[fields.ENDING] == fields.PREDICATE
         return int(self._distinct - self._own[fields.TAKEN] - has_failed)
 

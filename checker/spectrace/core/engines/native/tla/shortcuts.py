@@ -107,7 +107,7 @@ class ShapeWriter(SpeculatingWriter):
         return self.compare("eq", self.compute(f"and i64 {value}, {mask}"), bits)
 
     def has_class(self, value: Operand, wanted: int) -> Operand:
-        """This is false for a big number."""
+        """Emits a test of a value's class. A big number does not count as a NUMBER."""
         if value in self.classes:
             return int(self.classes[value] == wanted)
         if wanted == h.NUMBER:

@@ -217,7 +217,7 @@ class Walker(KernelArguments):
         self.set({fields.WALK: saved.walk, fields.LEVEL: 0, fields.GENERATED: saved.generated})
 
     def set_duration(self, seconds: int) -> None:
-        """It may be running."""
+        """Tells the walker how many seconds have passed. This is safe while it runs."""
         self._duration.value = encode_number(seconds)
 
     # for the reference evaluator

@@ -105,11 +105,11 @@ class Writer:
         self.known = outer
 
     def region(self) -> AbstractContextManager[None]:
-        """The same for a block that may not run."""
+        """A scope for a block of code that may not run."""
         return self.scope()
 
     def repetition(self) -> AbstractContextManager[None]:
-        """The same for one of several copies of some code."""
+        """A scope for one of several copies of some code."""
         return self.scope()
 
     @contextmanager

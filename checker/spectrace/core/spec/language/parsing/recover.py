@@ -127,7 +127,7 @@ class Chunk:
         self.unparsed_names: set[str] = set()
 
     def read(self) -> list[s.Decl]:
-        """Its declarations, after repairs; none if MAX_REPAIRS attempts are not enough."""
+        """The chunk's declarations, after repairs; none if MAX_REPAIRS attempts are too few."""
         for attempt in range(MAX_REPAIRS):
             try:
                 tree, builder = run(self._text())

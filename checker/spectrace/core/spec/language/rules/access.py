@@ -118,7 +118,10 @@ def _check_own_cell(checker: TypeChecker, v: Variable, at: Span, d: Definition) 
 
 
 def check_byzantine_use(checker: TypeChecker, at: Span, what: str) -> None:
-    """Only properties and assignments to ghosts may read which processes are Byzantine."""
+    """Reports a use of who is Byzantine where that cannot be known.
+
+    Only properties and assignments to ghosts may read which processes are Byzantine.
+    """
     if checker.scope.where == "constant":
         report_not_local(checker, at, f"{what}: who is Byzantine")
     elif checker.scope.where in ("action", "process") and not checker.scope.ghosts:

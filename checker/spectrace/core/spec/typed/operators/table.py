@@ -54,7 +54,7 @@ class OperatorRow:
 
     @property
     def reference(self) -> str:
-        """Its syntax and documentation."""
+        """The operator's syntax and documentation."""
         return f"`{self.call}`: {self.doc}" if self.call else self.doc
 
     @property
@@ -124,7 +124,7 @@ def fresh_name(base: str) -> str:
 
 
 def advance_name_counter(at_least: int = 0) -> int:
-    """Raises the counter of fresh names to `at_least`, and returns it.
+    """Advances the counter of fresh names to `at_least`, and returns it.
 
     Pass the counter of another process before using its expressions here, so that new names differ
     from those in them.

@@ -27,7 +27,7 @@ def _counts(bag: Value) -> dict[Value, int]:
 
 
 def _positive_counts(bag: Value) -> dict[Value, int]:
-    """As in TLC, only some operators insist on them."""
+    """The counts of a bag, which must be positive. As in TLC, only some operators insist."""
     counts = _counts(bag)
     if any(count <= 0 for count in counts.values()):
         raise wrong_operand("a bag", bag)

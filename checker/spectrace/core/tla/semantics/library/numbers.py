@@ -25,7 +25,7 @@ define("Bitwise!^^")(lambda a, b: as_number(a) ^ as_number(b))
 
 @define("Bitwise!Not")
 def invert_bits(number: Value) -> int:
-    """Only the bits up to the highest one that is set."""
+    """Inverts the bits of a number, up to the highest one that is set."""
     bits = max(as_number(number), 0)
     return bits ^ ((1 << bits.bit_length()) - 1)
 

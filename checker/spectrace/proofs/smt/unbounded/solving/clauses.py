@@ -207,7 +207,7 @@ def _limit_of(x: Any, literal: Any) -> Any:
 
 
 def _shift(clause: Clause) -> Iterator[Clause]:
-    """The same clause with x - c for a variable x, if it reads a sequence at x + c.
+    """Yields a clause with x - c for a variable x, if it reads a sequence at x + c.
 
     There the index is a variable, which a trigger can match.
     """

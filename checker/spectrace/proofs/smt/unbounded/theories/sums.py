@@ -52,7 +52,10 @@ class Summands:
         self.sum = z3.Function(f"{name} sum", self.sort, z3.IntSort())
 
     def axioms(self, constants: list[Any]) -> Iterator[Any]:
-        """`constants`: those of the query, at which the solver should look at the summands."""
+        """The axioms about sums.
+
+        `constants`: those of the query, at which the solver should look at the summands.
+        """
         a, b = (fresh_const(self.sort, name) for name in "ab")
         zero = z3.Const(f"{self.name} zero", self.sort)
         x = fresh_const(self.domain)
