@@ -436,3 +436,15 @@ def test_exit_codes_and_json(capsys: Any, write: Any) -> None:
     assert "no shipped object has `juggle`" in capsys.readouterr().err
     assert run(["linearizable", write(STALE_READ), "--object", "paxos"]) == 1
     assert run(["linearizable", "nowhere"]) == 1
+
+
+def test_a_pending_pop_may_take_an_item_below_later_ones(write: Any) -> None:
+    def complete(name: str, item: int) -> list[Any]:
+        given = item if name == "push" else None
+        return [event(0, "invoke", name, given), event(0, "ok", name, item)]
+
+    before = [*complete("push", 1), *complete("push", 2), event(1, "invoke", "pop", None)]
+    others = [*complete("push", 3), *complete("pop", 3), *complete("pop", 2)]
+    answer = event(1, "ok", "pop", 1)
+    assert linearizable(write([*before, *others, answer]), "lifo_stack").verdict == "accept"
+    assert linearizable(write([*before, answer, *others]), "lifo_stack").verdict == "reject"
