@@ -47,7 +47,7 @@ GROUPS = {  # what a user wants: the commands for it, each with a summary
         "tlc": "Check a TLA+ module with TLC's flags and output.",
     },
     "Test code": {
-        "drive": "Test code by taking the steps of a spec in it.",
+        "drive": "Test code with the steps of a spec, also for races.",
         "validate": "Check an implementation's log against a spec.",
         "extract": "Convert text logs into input for `validate`.",
         "linearizable": "Check a history for linearizability or an isolation level.",
@@ -55,7 +55,7 @@ GROUPS = {  # what a user wants: the commands for it, each with a summary
     },
     "Run and measure": {
         "run": "Run a spec as a cluster, over TCP or simulated.",
-        "client": "Use the replicated store of a running cluster.",
+        "client": "Send requests to a running cluster or its store.",
         "compare": "Compare protocols under the same simulated load.",
         "sweep": "Run commands over ranges of sizes, faults and seeds.",
     },
