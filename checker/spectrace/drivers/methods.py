@@ -1,4 +1,9 @@
-"""Finds the driver's method for each step of the spec, and checks that the two fit."""
+"""Finds the driver's method for each step of the spec, and checks that the two fit.
+
+Decorators such as `@action` mark the methods. Parameters are matched by name, and the rest by
+position: for a worker's `Write(value)`, `def Write(self, w, value)` gets the worker as `w`. This is
+checked before the first step, so that a mistake in the driver is not blamed on the code.
+"""
 
 from __future__ import annotations
 

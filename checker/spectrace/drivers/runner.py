@@ -1,4 +1,9 @@
-"""Runs the strategies in order, until the code fails, and makes the result."""
+"""Runs the strategies in order, until the code fails, and makes the result.
+
+Saved failures come first, since they are the likeliest to fail again. Random walks follow, and then
+a tour of all transitions, or guided walks if the graph is too large. A failure is saved and shrunk.
+Without one, `Judge` notes what the run has left untested.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""A trace whose steps the user chooses: the model behind `spectrace explore` and notebooks."""
+"""A trace whose steps the user chooses: the model behind `spectrace explore` and notebooks.
+
+A list of choices determines the trace: `[0, 2]` is the first initial state and its third enabled
+step. Going back only shortens that list. Work on a state has limits, so that the explorer still
+answers where a state has millions of steps.
+"""
 
 from __future__ import annotations
 

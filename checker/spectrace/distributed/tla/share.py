@@ -1,4 +1,9 @@
-"""What one machine has of a TLA+ search: some states of each level, and the keys that it owns."""
+"""What one machine has of a TLA+ search: some states of each level, and the keys that it owns.
+
+A level has three phases. In `expand`, each share spools the successors of its part of the level. In
+`exchange`, the owner of each key, which its hash determines, decides whether it is new. In
+`end_level`, each share stores its new successors. So only keys travel to remove duplicates.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Does one instance notice a change, that is, would `spectrace test` fail on it?"""
+"""Does one instance notice a change, that is, would `spectrace test` fail on it?
+
+Compiling each changed spec would be slow. So `screen` merges many changes into one schema, in which
+a selector picks the variant and 0 is the original. A change with no effect in the original's states
+needs no search. What the schema cannot judge, such as liveness, is postponed to `check`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Turns a sweep file into runs and plots. All errors are found before the first run."""
+"""Turns a sweep file into runs and plots. All errors are found before the first run.
+
+Each setting of a [[run]] table is an axis, and the runs are their product: two instances with
+`sizes = { N = "1..3" }` make six. A run is identified by a hash that includes the spec's text, so
+equal runs are made once, and a changed spec makes new ones.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,11 @@
-"""Which messages a step can receive, and which are in flight after it."""
+"""Which messages a step can receive, and which are in flight after it.
+
+A candidate explanation maps the log's message ids to messages of the spec. A line that receives the
+id 7 must get the message that was sent under it. That map may replace the network in the state
+(`network_outside`), but a receive without an id needs the network there.
+
+A received id is removed, unless a set network or duplication can deliver it again.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The footprints of events, from the statements of the actions that they may stand for."""
+"""The footprints of events, from the statements of the actions that they may stand for.
+
+A footprint is a set of accesses, each with a target, a key and a mode. `term[self] += 1` touches
+only one key of `term`, so such events of two nodes commute, and one order of them suffices. An
+unknown key is ANY, since a missing access could prune the order that explains the log.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Describes a rejection by a `.spec` file: false guards, messages, and faults that would help."""
+"""Describes a rejection by a `.spec` file: false guards, messages, and faults that would help.
+
+The search leaves a short note where an attempt fails, such as "blocked". Only after a rejection is
+the action interpreted again to find its false guard, so accepted logs do not pay for that.
+Undeclared crashes and losses are tried too, since the binding may just lack a fault.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Checks the steps of all keys of a watcher. The caller holds `lock` and delivers the findings."""
+"""Checks the steps of all keys of a watcher. The caller holds `lock` and delivers the findings.
+
+Each key is at a node of an automaton, which stands for its candidate states. A reported step
+advances it, or is rejected. Overlapping spans have no known order, so they wait in the key's
+timeline until the others have ended. Steps beyond a limit are counted as unchecked.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""A small instance as the lemma search sees it: its terms, its sampled states, and its atoms."""
+"""A small instance as the lemma search sees it: its terms, its sampled states, and its atoms.
+
+An atom such as `voted[$0]` becomes one Boolean term over the bits of a state for each value of its
+slots. The same terms serve the solver, and a circuit that evaluates them in many states at once.
+Testing a clause on the samples thus needs no solver.
+"""
 
 from __future__ import annotations
 

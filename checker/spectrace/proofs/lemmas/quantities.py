@@ -1,4 +1,9 @@
-"""The numbers that a lemma may relate: variables, lengths, counts, sums and parameters."""
+"""The numbers that a lemma may relate: variables, lengths, counts, sums and parameters.
+
+A semaphore may need the lemma `free + len(holders) == limit`. This module proposes such summands
+from the types and statements of a spec, and relations.py finds how they relate in sampled states. A
+quantity is a text with slots for bound names, such as `load[$0]`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Sets up the small instances, their samples and the atoms, and searches ever larger languages."""
+"""Sets up the small instances, their samples and the atoms, and searches ever larger languages.
+
+A language limits the cost, variables and literals of a clause. A candidate must hold in all sampled
+states, and `Backward` picks those that exclude counterexamples to induction. If no candidate does,
+the caller enlarges the language. If there are too many counterexamples, the search starts again
+with a focus on fewer atoms.
+"""
 
 from __future__ import annotations
 

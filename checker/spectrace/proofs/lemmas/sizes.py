@@ -1,4 +1,9 @@
-"""The sizes of the instances in which lemmas are searched for."""
+"""The sizes of the instances in which lemmas are searched for.
+
+Small instances are quick to solve, but clauses hold in them by accident: with two clients, no three
+ever hold a lock. So the main instance usually has sizes of 2 or 3, and its neighbours vary them to
+refute such clauses. Sizes that break an assumption move to the nearest that do not.
+"""
 
 from __future__ import annotations
 

@@ -90,10 +90,7 @@ class Request:
 
 
 def open_request(tla: TlaOptions, invariants: Sequence[str], options: ProveArguments) -> Request:
-    """Loads a module and the claims to prove about it.
-
-    Raises UnsupportedError if there is nothing to prove, and the errors of loading.
-    """
+    """Raises UnsupportedError if there is nothing to prove, and the errors of loading."""
     if options.show:
         raise UsageError("--show does not work for TLA+")
     opened = OpenModel(tla, deadlock=options.deadlock)
@@ -163,10 +160,7 @@ class Attempt:
         """The proof that did without some guesses, if one did."""
 
     def run(self, prover: Prover) -> TlaProof:
-        """Runs the prover on the translation.
-
-        Raises Untranslatable if the prover refuses the translation.
-        """
+        """Raises Untranslatable if the prover refuses the translation."""
         request = self.request
         restore = self.translation.restore_names
         options = replace(
@@ -479,10 +473,7 @@ class Attempt:
 
 
 def translate(request: Request) -> Attempt:
-    """Translates the module for the prover.
-
-    If the first choice of arbitrary constants fails, fixes those that are not just sizes.
-    """
+    """If the first choice of arbitrary constants fails, fixes those that are not just sizes."""
     unbounded = request.options.unbounded
     claims = [*request.invariants, *request.lemmas]
     with encoding_in_time(Settings(end=request.options.end)):
@@ -501,10 +492,7 @@ def translate(request: Request) -> Attempt:
 
 
 def _prove(request: Request, prover: Prover) -> tuple[Attempt, TlaProof]:
-    """Translates and proves a request.
-
-    If an abstracted bag may be what fails, tries again with its counts.
-    """
+    """If an abstracted bag may be what fails, tries again with its counts."""
     attempt, result = _prove_with_guesses(translate(request), prover)
     if attempt.translation.bags and result.doubt and result.exit != Exit.INTERRUPTED:
         with suppress(Untranslatable, UnsupportedError):
@@ -515,7 +503,7 @@ def _prove(request: Request, prover: Prover) -> tuple[Attempt, TlaProof]:
 
 
 def _prove_with_guesses(attempt: Attempt, prover: Prover) -> tuple[Attempt, TlaProof]:
-    """Runs the prover on an attempt. If a guessed range may be what fails, tries again without."""
+    """If a guessed range may be what fails, tries again without."""
     if not attempt.translation.types.has_guessed:
         return attempt, attempt.run(prover)
     first = None

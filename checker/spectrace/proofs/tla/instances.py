@@ -174,7 +174,7 @@ class TlaInstance:
         )
 
     def satisfies_assumptions(self) -> bool:
-        """Do all assumptions hold, including those that the proof has left out?"""
+        """Also those that the proof has left out."""
         with suppress(EvaluationError):
             return all(self.evaluator.holds(self.limit(x.term)) for x in self.model.assumptions)
         return False

@@ -98,7 +98,7 @@ def run_search(instance: Instance, options: SearchOptions, end: float | None) ->
 def _search_once(
     instance: Instance, options: SearchOptions, end: float | None
 ) -> tuple[SpecConclusion, SearchFolder | None]:
-    """Searches an instance. Returns the conclusion, and the search's folder if it has one."""
+    """Also returns the folder of the search, if it has one."""
     _reject_conflicts(instance, options)
     doubts = []
     if instance.view:
@@ -137,7 +137,7 @@ def _search_once(
 def search_for_lasso(
     instance: Instance, options: SearchOptions, end: float
 ) -> tuple[Instance, Result]:
-    """Searches within the limits, and checks liveness on the states that were expanded."""
+    """As `run_search`, but it checks liveness on the states that it expands within the limits."""
     from spectrace.core.engines.native.liveness.properties import check_liveness
     from spectrace.core.engines.native.run import Exploration
 

@@ -49,7 +49,7 @@ LIMITS = Limits(time_limit=MAX_SECONDS, max_memory=1 << 27)
 def search_small(
     instance: Instance, options: SearchOptions, end: float | None
 ) -> SpecConclusion | None:
-    """Decides a small instance without machine code; None if the native search is needed."""
+    """None if the native search is needed."""
     if instance.view or instance.unhidden or instance.refinements or not _is_plain(options):
         return None
     note = f"not small {get_cache_key(instance)} {options.symmetry} {options.deadlock}"

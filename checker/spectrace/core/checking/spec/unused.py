@@ -1,4 +1,9 @@
-"""`spectrace unused`: finds the declarations that no instance of a spec needs."""
+"""`spectrace unused`: finds the declarations that no instance of a spec needs.
+
+Variables and fields are judged statically: they are needed if a guard or property depends on them,
+so a counter that only feeds itself is unused. Actions and enum members are judged by exploring the
+instances, so the report names those that were explored only in part.
+"""
 
 from __future__ import annotations
 

@@ -143,7 +143,7 @@ class StepChooser:
         self._random = random.Random(0)
 
     def choose(self, steps: list[Step], stored: State) -> Step:
-        """Picks a step: at random, or else preferably one to the state that was stored."""
+        """Unless it is random, it prefers a step to the state that the search has stored."""
         self.had_choice |= len({step.state for step in steps}) > 1
         if self.is_random:
             return self._random.choice(steps)
@@ -300,7 +300,7 @@ class TemporalCheck:
     def _check(
         self, graph: PartialGraph, finder: FormulaSearch, fairness: Formula, formula: Formula
     ) -> TemporalOutcome | None:
-        """Looks for a confirmed counterexample to a formula; None if the property holds."""
+        """None if the property holds."""
         from spectrace.core.checking.tla.graphs import UndefinedAtom
 
         try:

@@ -85,7 +85,7 @@ def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusio
 
 @contextmanager
 def _keeping_verdict(conclusion: TlaConclusion, *obstacles: type[Exception]) -> Iterator[None]:
-    """A block for work after the search, in which only Ctrl-C changes the verdict."""
+    """Only Ctrl-C in the block changes the verdict."""
     limits: tuple[type[BaseException], ...]
     limits = (TimeLimitExceeded, MemoryLimitExceeded, MemoryError, *obstacles)
     with conclusion.catch_limits(), recording_bugs(conclusion.result.internal_errors, "warnings"):

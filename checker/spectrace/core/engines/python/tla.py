@@ -1,4 +1,9 @@
-"""Searches a TLA+ model with the reference evaluator, in TLC's order."""
+"""Searches a TLA+ model with the reference evaluator, in TLC's order.
+
+This is the plain search that machine code must agree with. `_expand` takes a state of the queue,
+and `_visit` checks each successor. As in TLC, a state that a constraint cuts is not stored, but its
+invariants are checked. The order matters because a spec can observe it with `TLCGet`.
+"""
 
 from __future__ import annotations
 

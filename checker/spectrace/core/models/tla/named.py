@@ -1,4 +1,11 @@
-"""A TLA+ machine that follows a log: it solves named actions, and reads plain values."""
+"""A TLA+ machine that follows a log: it solves named actions, and reads plain values.
+
+A log says which step was taken, such as `Send(n1)`, so listing all successors would be wasteful.
+Only the routes from `Next` to that definition are solved, with the logged arguments.
+
+A logged value stays a `Pattern` until it meets a value of the spec, because without types `7` may
+mean a number or a string.
+"""
 
 from __future__ import annotations
 

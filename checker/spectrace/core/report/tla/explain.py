@@ -1,4 +1,9 @@
-"""Explains why a TLA+ formula is false, and why an action is disabled."""
+"""Explains why a TLA+ formula is false, and why an action is disabled.
+
+An explanation descends to the parts that decide the value: the first false conjunct, or the element
+that refutes a universal quantifier. At a comparison such as `x < limit`, it shows the operands. The
+search records none of this, so the parts are evaluated again.
+"""
 
 from __future__ import annotations
 

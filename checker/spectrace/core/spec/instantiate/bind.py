@@ -1,4 +1,9 @@
-"""Builds an Instance from a Model and sizes."""
+"""Builds an Instance from a Model and sizes.
+
+With `Node = 3`, `set[Node]` becomes a finite type. The network and the faults become further
+variables and actions. All variables are declared before actions are bound, since these need their
+types. If a constant exceeds an inferred capacity, binding starts again with a larger one.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Faults as variables and actions: crashes, stops, Byzantine processes, loss, duplication."""
+"""Faults as variables and actions: crashes, stops, Byzantine processes, loss, duplication.
+
+`fault crash(Server) <= 2` adds a hidden counter in `0..2`, and an action that increments it and
+restarts one server. Engines thus explore faults like any other step. The set of Byzantine processes
+is chosen in the initial state, and never changes.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,11 @@
-"""Runs the passes from text to Model: parsing, name resolution, typing and whole-spec checks."""
+"""Runs the passes from text to Model: parsing, name resolution, typing and whole-spec checks.
+
+Imports are expanded, and `await` and `steps` are desugared, before names are resolved. Messages are
+declared last, since one stores its sender only if some expression asks for it.
+
+Each pass reports its errors and goes on. So a user sees all of them at once, and an editor gets a
+partial model.
+"""
 
 from __future__ import annotations
 

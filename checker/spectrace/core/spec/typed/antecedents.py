@@ -56,7 +56,7 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
 
 
 def _as_formula(prop: Temporal) -> TemporalExpr:
-    """The structure of a property, without `always` and `eventually`, which do not matter."""
+    """Its structure, without `always` and `eventually`, which do not matter here."""
     formula = prop.formula or prop.first
     if prop.then is not None:
         formula = TemporalOp("leads_to", (prop.first, prop.then), span=prop.span)
@@ -110,10 +110,7 @@ def _extract_from_each(*claims: TemporalExpr) -> Iterator[Antecedent]:
 
 
 def _require(premise: Expr, rest: Expr) -> Expr:
-    """The conjunction of a premise and the rest.
-
-    Only states are stored, so conjuncts about a step are left out.
-    """
+    """Their conjunction. Only states are stored, so conjuncts about a step are left out."""
     if not _is_primed(premise):
         return premise if rest == TRUE else If(BOOL, premise, rest, FALSE)
     for conjunct in reversed([part for part in conjuncts(premise) if not _is_primed(part)]):

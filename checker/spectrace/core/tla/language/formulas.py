@@ -1,4 +1,11 @@
-"""Takes specifications and properties apart as TLC does. All terms still have their primes."""
+"""Takes specifications and properties apart as TLC does. All terms still have their primes.
+
+A conjunct is classified by its form. In a property, `P` is about initial states, `[]P` is an
+invariant, and `[][A]_v` is checked on each step. Only the rest needs a search for cycles.
+
+The next-state relation is split along disjunctions and existential quantifiers into actions, which
+name the steps of a trace.
+"""
 
 from __future__ import annotations
 

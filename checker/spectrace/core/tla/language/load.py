@@ -1,4 +1,12 @@
-"""Loads a TLA+ module with its configuration."""
+"""Loads a TLA+ module with its configuration.
+
+The modules are parsed and resolved first. Each name in the configuration, such as the `Safe` of
+`INVARIANT Safe`, is then expanded to a term under the configured constants, and its level is
+checked. Together these terms make a `Model`.
+
+`LoadedSpec` keeps the scope as well, because bindings and lemmas bring further expressions later.
+Entries that nothing has read are listed as omissions.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Turns tree-sitter's tree of a module into our syntax tree. Proofs are skipped."""
+"""Turns tree-sitter's tree of a module into our syntax tree. Proofs are skipped.
+
+`_READERS` has a method for each type of node. Names stay unresolved until resolve.py. The grammar's
+nesting of operators is not used: `a + b * c` is flattened and grouped again by precedence. A real
+number becomes `Unevaluable`, so that a module which only mentions one loads.
+"""
 
 from __future__ import annotations
 

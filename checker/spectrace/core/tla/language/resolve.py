@@ -1,4 +1,12 @@
-"""Finds the symbol of every name in a module, and checks the numbers of arguments."""
+"""Finds the symbol of every name in a module, and checks the numbers of arguments.
+
+TLA+ defines a name before its use, so one pass with a growing scope suffices. RECURSIVE enters a
+definition early.
+
+Defining a name twice is an error, with two exceptions. Of two imports with the same form, the first
+stays, as in SANY. And a spec may define a name of a community module, which may have gained it
+after the spec was written.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Parses an algorithm in either syntax: with `begin` and `end`, or with braces."""
+"""Parses an algorithm in either syntax: with `begin` and `end`, or with braces.
+
+One recursive-descent parser reads both, and `has_braces` selects the delimiters. Expressions are
+not parsed: in `x := y + 1;`, the tokens up to the semicolon are kept as text, since the TLA+ parser
+reads them in the translation.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,11 @@
-"""The lazy sets, and the operators on sets."""
+"""The lazy sets, and the operators on sets.
+
+A set is either a frozenset or a `LazySet`, which keeps its form. A type invariant can thus test a
+function against `[S -> Nat]` entry by entry, without listing that set.
+
+`is_finite` and `is_infinite` are both false where the form does not decide, as for a filter of
+`Nat`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,11 @@
-"""Writes formulas. What the types decide is not left to the solver: most of a TypeOK is `true`."""
+"""Writes formulas. What the types decide is not left to the solver: most of a TypeOK is `true`.
+
+A formula is split by the branches of its operands and the cases of their types. If `x` has the type
+`0..3`, then `x < 5` becomes `true`.
+
+Such a shortcut must not hide an error: the type of `f[k]` does not say that `k` is a key. So
+`_is_defined` keeps the evaluation of a term whose value no longer matters.
+"""
 
 from __future__ import annotations
 

@@ -231,10 +231,7 @@ class Translation:
         return init + conditions
 
     def _constrain(self, paths: list[Path]) -> list[Path]:
-        """Adds the model's constraints to the paths.
-
-        As in TLC, a state that a constraint cuts off is checked, but has no steps.
-        """
+        """As in TLC, a state that a constraint cuts off is checked, but has no steps."""
         model = self.problem.model
         guards: list[Term] = []
         on_steps: list[Term] = []
@@ -326,7 +323,7 @@ class Translation:
 
     @property
     def has_bags(self) -> bool:
-        """Does the translation have bags, either as sets or with their counts?"""
+        """As sets, or with their counts."""
         types = [x for x in self.declared.meanings.values() if isinstance(x, frozenset)]
         return bool(self.bags) or any(is_table(only_case(type)) for type in types)
 

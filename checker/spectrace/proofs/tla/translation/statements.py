@@ -1,4 +1,9 @@
-"""Writes the initial values of variables, and the paths of actions."""
+"""Writes the initial values of variables, and the paths of actions.
+
+A path's guards become `require`, and its choices become parameters or `choose`. An update such as
+`f' = [f EXCEPT ![k] = v]` becomes `f[k] := v`. Statements run in order, unlike the conjuncts of an
+action, so a swap of two variables needs a `let`.
+"""
 
 from __future__ import annotations
 

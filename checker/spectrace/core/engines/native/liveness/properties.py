@@ -1,4 +1,11 @@
-"""Checks liveness and `recoverable` properties on the graph of the stored states."""
+"""Checks liveness and `recoverable` properties on the graph of the stored states.
+
+A counterexample to liveness is a lasso: a path into a fair cycle. For `P leads_to Q`, it passes a
+state with P, and from there on Q is false. Such simple forms need only marks on the states, while
+nested formulas need a tableau. A case is one choice of values for the outer `forall`.
+
+`recoverable` needs only a backward search from its condition, without the steps of faults.
+"""
 
 from __future__ import annotations
 

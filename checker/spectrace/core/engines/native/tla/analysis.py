@@ -1,4 +1,9 @@
-"""What a term costs, what its value depends on, and which sets are better not listed."""
+"""What a term costs, what its value depends on, and which sets are better not listed.
+
+These answers decide which terms get a memo, and under which keys. `Len(log[i])` reads only the path
+`log[i]`, so its memo still hits when another entry of `log` changes. A wrong cost only loses time,
+but the keys must determine the value.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,11 @@
-"""The calls from machine code to the reference evaluator, for whatever the code leaves open."""
+"""The calls from machine code to the reference evaluator, for whatever the code leaves open.
+
+When code doubts a unit, as in `f[k]` with a missing key, its inputs are decoded and the evaluator
+computes it. If that fails too, the doubt passes outwards, up to a whole formula or all steps of the
+state. Only a failure there is an error of the spec.
+
+Exceptions cannot cross machine code, so `halt` stores them for `Machine.raise_error`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,11 @@
-"""The heap of interned values, the context of a thread, and conversions between values and ids."""
+"""The heap of interned values, the context of a thread, and conversions between values and ids.
+
+Equal values have the same 32-bit id, so comparing them is comparing ids. An odd id is a small
+number: 3 has the id 7. The id of a string or model value holds its rank, and that of a set or
+function gives its offset in the heap. The id 0 is no value.
+
+The heap's memory never moves, since machine code holds its address.
+"""
 
 from __future__ import annotations
 

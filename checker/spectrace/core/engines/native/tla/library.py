@@ -1,4 +1,9 @@
-"""The code for the built-in operators that the definitions of the others are made of."""
+"""The code for the built-in operators that the definitions of the others are made of.
+
+TESTS has the rules that emit a condition, and VALUES those that emit an id. Many are one call of a
+kernel, as for `Append`. One with an operator argument, such as `SelectSeq`, emits a loop with that
+argument inlined: it pushes items on the stack, and interns them once at the end.
+"""
 
 from __future__ import annotations
 

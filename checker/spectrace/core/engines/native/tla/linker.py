@@ -1,4 +1,11 @@
-"""Turns units into machine code: all of them quickly, and the busy ones again with optimisation."""
+"""Turns units into machine code: all of them quickly, and the busy ones again with optimisation.
+
+Most units run too rarely to repay LLVM's optimiser. So each starts with general code, and counts
+its runs. A busy one gets flat code for the shapes seen so far, and a very busy one gets all of
+LLVM's passes. After MAX_FAILURES wrong guesses of shapes it keeps general code.
+
+Units are called through a table, so their code can be replaced while threads run.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""A TLA+ model as machine code, with the heap of its values and the contexts of its threads."""
+"""A TLA+ model as machine code, with the heap of its values and the contexts of its threads.
+
+A `Machine` joins the parts of this package, whose docstring defines the terms. Creating one
+rewrites the model's formulas and plans the rows. `compile` makes a unit of each formula, and puts
+what the kernels need into the heap's shared fields. `make_kernel` gives the search its entry
+points, and `optimise` recompiles busy units meanwhile.
+
+Machine code holds raw addresses and ids. So several attributes exist only to keep an array or a
+callback alive, and whatever holds an id must be kept or reset by `forget_values`.
+"""
 
 from __future__ import annotations
 
@@ -151,17 +160,21 @@ class Machine:
         """An initial state that violates a property, though a constraint may exclude it."""
         analysis = Analysis(evaluator.order.rank)
         level = make(Kind.VARIABLE, data=Variable("level", len(model.variables)))
+        # The formulas: `_roots` has a rewritten term for each entry point, such as h.INIT.
         self._rewriter = self.make_rewriter(analysis, level)
         for_init = self.make_rewriter(analysis, number(0))
         self._roots = self._rewrite_model(for_init)
+        # What they need: TLCGet("level") in the state, registers, an early exit, other effects.
         self.has_level = self._rewriter.uses_level
         self.sets_registers = self._rewriter.sets_registers or for_init.sets_registers
         self.may_exit = self._rewriter.may_exit or for_init.may_exit
         self._rewriters = for_init, self._rewriter
         self.has_effects = any(term.has_effects for term in self._roots.values())
+        # `_group` has the permutations of SYMMETRY.
         self.canonicalizer = Canonicalizer(evaluator)
         self._group = self.canonicalizer.permutations
         expand = cache(partial(expand_builtin, model, Rewriter(analysis, level)))
+        # A row is a key, if a view or symmetry needs one, and then the ids of the state.
         self.partitions = Partitions(partitions, model.variables, self.heap, expand)
         widths = self.partitions.widths
         if view := self._roots.get(h.VIEW):
@@ -177,6 +190,7 @@ class Machine:
         if not self.key_words:
             self._roots.pop(h.VIEW, None)
         states = model.variables, self.layout, self.partitions
+        # The units to compile, and the evaluator for what their code leaves open.
         self.units = Units(analysis, self._encode_constant, expand, tuning.memos, *states)
         self.fallback = Fallback(
             evaluator, self.heap, self.units, level if self.has_level else None
@@ -185,14 +199,16 @@ class Machine:
         in_background = 1 < threads <= count_cores()
         self.units.is_stateful = self._rewriter.is_stateful or for_init.is_stateful
         self.units.has_effects = self.has_effects
+        # Registers and the random generator are in `bank`, which only stateful code has.
         self._first_registers = dict(evaluator.context.registers)
         self.saved_registers: dict[Value, Value] = {}
-        """Those of the search that is resumed."""
+        """The registers of the search that is resumed."""
         self.bank = bank = Bank(self.heap) if self.units.is_stateful else None
         if bank is not None:
             bank.words[RANDOM] = evaluator.context.options.seed % 2**64
             self.fallback.prepare = lambda _: bank.lend(evaluator)
         rules = STATEFUL_RULES if self.units.is_stateful else RULES
+        # The id of each constant unit by its number, or 0 until it is computed.
         self._constants = np.zeros(h.MAX_UNITS, np.int64)
         self._shapes = Shapes(self.heap, self.units, self._constants.data.__getitem__, self._fold)
         self.is_flat = tuning.flat and self.may_flatten and not self.units.is_stateful
@@ -209,14 +225,18 @@ class Machine:
         )
         # the states in the middle of compositions, and then the steps of each action
         self._counters = 1 + len(model.actions)
+        # The ids of the terms that were evaluated at compile time.
         self._known_constants: dict[Term, int] = {}
+        # The kernels read these two arrays to make the key of a state.
         self._variable_order = np.array(self._rank_variables(), np.int64)
         self._key_places = self._list_key_places()
+        # Each context has its own memos. Many threads also share one table.
         self._memo_bytes = min(MAX_MEMO_BYTES, memory // (MEMO_SHARE * threads))
         is_shared = threads > GENEROUS_CONTEXTS
         self._shared_bytes = is_shared * threads * min(SHARED_MEMO_BYTES, self._memo_bytes // 2)
         self._shared_memo = reserve(self._shared_bytes)
         self._expected_initial = min(MANY_INITIAL_STATES, memory // (64 * self.words))
+        # A context is idle, borrowed for a block, or leased to a worker of the search.
         self._idle: list[Context] = []
         self._leases: weakref.WeakKeyDictionary[Worker, Context] = weakref.WeakKeyDictionary()
         self._returns: list[Callable[[], object]] = []  # each ends a lease, once
@@ -316,7 +336,7 @@ class Machine:
         return hashlib.sha256(repr(layout).encode()).hexdigest()
 
     def compile(self) -> None:
-        """The heap must already have the values of a saved search."""
+        """Compiles the model. The heap must already have the values of a saved search."""
         variables = self.model.variables
         goals = {
             field: Goal(

@@ -1,4 +1,9 @@
-"""A TLA+ model compiled for simulation, and the state of each thread that walks through it."""
+"""A TLA+ model compiled for simulation, and the state of each thread that walks through it.
+
+A walk needs only one successor. So code runs for one instance at a time, which is an action with
+values for its bound names, such as `Send(n1)`. Walks store no states, but their values fill the
+heap until `collect_garbage` empties it.
+"""
 
 from __future__ import annotations
 

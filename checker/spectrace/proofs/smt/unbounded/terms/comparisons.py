@@ -1,4 +1,9 @@
-"""Equality, order and membership of symbolic values, and quantifiers over all values of a type."""
+"""Equality, order and membership of symbolic values, and quantifiers over all values of a type.
+
+Values are compared by structure: two sets are equal if every value is in both or in neither. A
+`Formula` has one form for each polarity. Where a comparison of scalars needs a quantifier, the
+forms are chosen so that it is universal in both.
+"""
 
 from __future__ import annotations
 
