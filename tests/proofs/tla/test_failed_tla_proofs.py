@@ -115,6 +115,14 @@ def test_a_hypothesis_is_about_all_numbers(prove, monkeypatch, hypothesis, verdi
     assert "ASSUME" not in str(result)
 
 
+def test_a_guarded_claim_follows_from_a_hypothesis_without_a_guarding_set(prove):
+    module = r"""VARIABLES free, sold, paid Init == free = 0 /\ sold = {} /\ paid = {}
+        Next == paid' = sold /\ sold' = sold \cup {free} /\ free' = free + 1
+        Safe == /\ \A n \in Nat : n >= free => n \notin sold
+                /\ \A n \in Nat : n \in paid => n < free"""
+    assert prove(module).verdict == "holds"
+
+
 @pytest.mark.parametrize("seed", chunks(40, always=5))
 def test_a_state_is_shown_exactly_if_brute_force_finds_one(prove, seed):
     """The steps are random edges on a grid. None leaves the initial state, so the claim is true."""

@@ -7,12 +7,14 @@ import re
 from itertools import product
 from pathlib import Path
 from random import Random
+from unittest.mock import Mock
 
 import pytest
 from exports import tlc
 
 import spectrace
 from spectrace.core.base.errors import UnsupportedError, UsageError
+from spectrace.core.interface.runtime import TimeLimitExceeded
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.proofs.options import ProveArguments
 from spectrace.proofs.tla import api
@@ -190,6 +192,31 @@ def test_nothing_is_written_unless_the_text_repeats_the_proof(prove, monkeypatch
     assert (result.verdict, result.exit) == ("holds", 20)
     assert result.data()["not_written"] == "not inductive: Safe"
     assert not list(Path().glob("M_*"))
+
+
+@slow
+@pytest.mark.parametrize(
+    ("stage", "stop", "code"),
+    [
+        ("encode", TimeLimitExceeded, 0),
+        ("solve", TimeLimitExceeded, 0),
+        ("solve", KeyboardInterrupt, 130),
+    ],
+)
+def test_lemmas_are_written_if_the_second_proof_is_stopped(prove, monkeypatch, stage, stop, code):
+    def stop_second_proof(*_):
+        if stage == "encode":
+            patch.setattr(api, "SEARCH_SECONDS", -1.0)
+        else:
+            patch.setattr(api.UnboundedAttempt, "solve", Mock(side_effect=stop))
+            patch.setattr(api.UnboundedAttempt, "explain", Mock(side_effect=stop))
+
+    with monkeypatch.context() as patch:
+        patch.setattr(api.Attempt, "complete", stop_second_proof)
+        result = prove(LOCK, CLIENTS, find_lemmas=True, write=True, audit=False)
+    assert (result.verdict, result.exit) == ("holds", code)
+    assert "lemmas" in [entry.subject for entry in result.not_checked]
+    assert prove(LOCK, CLIENTS, audit=False).verdict == "holds"
 
 
 def test_a_determined_variable_is_removed_and_the_meaning_is_kept(prove):

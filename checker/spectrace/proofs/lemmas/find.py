@@ -171,6 +171,8 @@ def prove_with_search(
     proof = None
     if search.lemmas or not (has_state and search.is_out_of_time):
         proof = finder.explain_failure(end)
+    # The lemmas stay proved even if the first attempt is shown, for the sake of its state.
+    are_proved = proof is not None and _are_proved(proof, finder.names)
     is_silent = proof and proof.verdict is Verdict.UNKNOWN and not proof.is_inductive_as_configured
     if proof is None or (has_state and is_silent and not proof.interrupted):
         if has_state:
@@ -188,7 +190,7 @@ def prove_with_search(
     elif proof.counterexample is not None:
         search.lemmas = []
     else:
-        search.are_proved = search.are_assumed and _are_proved(proof, finder.names)
+        search.are_proved = are_proved
         search.open = [_describe_obligation(proof, x.query) for x in proof.status("refuted")]
         add_suspects(proof)
         search.suspects = proof.suspects

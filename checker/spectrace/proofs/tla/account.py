@@ -20,6 +20,13 @@ from spectrace.proofs.tla.instances import Bridge
 from spectrace.proofs.tla.theorem import OWN_NAME, Theorem
 
 AUDIT_OFF = intend(Unchecked.AUDIT, "audit", "switched off", "switch it on")
+NOT_REPEATED = NotChecked(
+    Unchecked.AUDIT,
+    "lemmas",
+    "the proof from their text was stopped",
+    "run `prove` again",
+    warning="the second proof, from the text of the lemmas, was stopped; run `prove` again",
+)
 
 
 def list_omissions(opened: OpenModel, bridge: Bridge, theorem: Theorem) -> list[NotChecked]:

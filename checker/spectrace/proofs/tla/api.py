@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from spectrace.core.interface.errors import (
+    STOPS,
     BindError,
     Exit,
     SpecErrors,
@@ -17,7 +18,14 @@ from spectrace.core.interface.errors import (
 )
 from spectrace.core.interface.loading import OpenModel, TlaOptions
 from spectrace.core.interface.reports import NotChecked
-from spectrace.core.interface.runtime import Meter, Progress, WorkLimitExceeded, perf_counter
+from spectrace.core.interface.runtime import (
+    Meter,
+    Progress,
+    TimeLimitExceeded,
+    WorkLimitExceeded,
+    perf_counter,
+    seconds_left,
+)
 from spectrace.core.interface.search import Budget, Result, Trace, Verdict
 from spectrace.core.interface.spec import Instance, bind
 from spectrace.core.interface.tla import (
@@ -396,7 +404,10 @@ class Attempt:
         result.found_lemmas = lemma_module.name_lemmas(module, formulas)
 
     def keep_lemmas(self, result: TlaProof, prover: Prover) -> None:
-        """With --write, stores the found lemmas. Those of a proof must prove it from their text."""
+        """With --write, stores the found lemmas, unless their text fails to repeat the proof.
+
+        A repetition that is stopped says nothing against them, and the search may have taken hours.
+        So they are stored then, which is safe because every later `prove` proves them."""
         search = result.lemma_search
         if result.counterexample or not (search and search.lemmas):
             result.found_lemmas = {}
@@ -404,20 +415,32 @@ class Attempt:
         usable = {}
         for name, formula in result.found_lemmas.items():
             if OVER_INFINITE_SET.search(formula):
-                warning = f"to check or store {name}, give its quantifiers finite sets"
+                warning = f"to check or store {name}, give its quantifiers finite sets: {formula}"
                 result.warnings.append(warning)
             else:
                 usable[name] = formula
         if not (self.request.options.write and search.are_proved):
             return
         if search.proof:
-            result.not_written = self._repeat_proof(result, list(usable.values()), prover)
-        if usable and not result.not_written:
-            result.found_lemmas = usable
+            try:
+                if result.exit == Exit.INTERRUPTED:
+                    raise KeyboardInterrupt
+                result.not_written = self._repeat_proof(list(usable.values()), prover)
+            except STOPS as stop:
+                if isinstance(stop, KeyboardInterrupt):
+                    result.translated.mark_interrupted()
+                result.omissions.append(account.NOT_REPEATED)
+                result.warnings.append(account.NOT_REPEATED.warning)
+        if result.not_written:
+            return
+        result.found_lemmas = usable
+        if usable:
             result.written_to = str(lemma_module.write_lemmas(self.request.module, usable))
 
-    def _repeat_proof(self, result: TlaProof, lemmas: list[str], prover: Prover) -> str:
-        """Proves the module as a later `prove` will with these lemmas. Returns why that fails."""
+    def _repeat_proof(self, lemmas: list[str], prover: Prover) -> str:
+        """Proves the module as a later `prove` will with these lemmas. Returns why that fails.
+
+        Raises one of STOPS if a limit or Ctrl-C leaves that open."""
         request = self.request
         now = perf_counter()
         seconds = request.options.end - now if request.options.end else SEARCH_SECONDS
@@ -426,13 +449,15 @@ class Attempt:
         repeated = replace(request, module=module, lemmas=request.lemmas + lemmas, options=options)
         try:
             _, again = _prove(repeated, partial(prover, budget=None))
-            if again.exit == Exit.INTERRUPTED:
-                raise KeyboardInterrupt
         except (Untranslatable, UnsupportedError) as error:
+            seconds_left(now + PROVER_SHARE * seconds)  # a lack of time to encode is a refusal too
             return str(error)
-        except KeyboardInterrupt:
-            result.translated.mark_interrupted()
-            return "interrupted"
+        if again.exit == Exit.INTERRUPTED:
+            raise KeyboardInterrupt
+        assert isinstance(again.translated, Inductive)
+        proof = again.translated.proof
+        if proof.stopped and proof.verdict is Verdict.UNKNOWN:
+            raise TimeLimitExceeded
         return "" if again.verdict is Verdict.HOLDS else again.lines()[1]
 
     def word_queries(self, missing: Sequence[str] = ()) -> Wording:
@@ -543,16 +568,13 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
         attempt.retry_as_configured(result, translated.proof)
     attempt.complete(result, budget)
     result.omissions += attempt.list_audit_gaps(result, budget)
-    attempt.keep_lemmas(result, prover)
-    if isinstance(translated, Inductive) and result.verdict_exit == Exit.OK:
-        if request.options.write:
-            attempt.write_tlc_check(result)
-        if request.options.cvc5:
-            proof = attempt.weakest or translated.proof
-            confirm_proof(translated, proof, attempt.word_queries())
-            result.omissions += (
-                translated.confirmation.list_gaps() if translated.confirmation else ()
-            )
+    options = request.options
+    if options.cvc5 and isinstance(translated, Inductive) and result.verdict_exit == Exit.OK:
+        confirm_proof(translated, attempt.weakest or translated.proof, attempt.word_queries())
+        result.omissions += translated.confirmation.list_gaps() if translated.confirmation else ()
+    attempt.keep_lemmas(result, prover)  # after cvc5, as its second proof may use all the time
+    if options.write and isinstance(translated, Inductive) and result.verdict_exit == Exit.OK:
+        attempt.write_tlc_check(result)
     return result
 
 

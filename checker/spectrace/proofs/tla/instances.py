@@ -132,6 +132,7 @@ class TlaInstance:
         constants = bridge.constants
         self.symbols = symbols
         self.load = load
+        self.has_exact_ranges = bridge.translation.has_exact_ranges
         self.forget_counts = bridge.translation.forget_counts
         quoting = Evaluator(constants.module.model)
         self._terms = {forms.symbol(x): quote_value(v, quoting, None) for x, v in symbols.items()}
@@ -150,9 +151,9 @@ class TlaInstance:
 
     def limit(self, term: Term, target: Kind | None = None) -> Term:
         """The evaluator cannot list `Nat`."""
-        return (
-            limit_numbers(term, number(self.symbols[TOP]), target) if TOP in self.symbols else term
-        )
+        if TOP not in self.symbols:
+            return term
+        return limit_numbers(term, number(self.symbols[TOP]), self.has_exact_ranges, target)
 
     def _restrict(self, model: Model, bridge: Bridge) -> Model:
         def limit_all(formulas: Sequence[Formula]) -> tuple[Formula, ...]:

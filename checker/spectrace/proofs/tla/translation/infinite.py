@@ -8,12 +8,14 @@ That is refused. In the same way, `top` limits the length of the sequences in `S
 
 As a hypothesis of the induction, `\\A n \\in 0..top : n \\in used => P` would say nothing of the
 larger numbers in `used`. So these are added to the range, which makes the formula exact.
+That is done for all quantifiers or for none, as an exact claim need not follow from limited ones.
 
 Tests such as `x \\in Nat` keep their meaning. Any other use of an infinite set is refused later.
 """
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from functools import cache
 from typing import NamedTuple
 
@@ -32,15 +34,18 @@ ASSIGNING = {Kind.AND: ALL, Kind.OR: ALL, Kind.COMPOSE: ALL, Kind.ACTION: FIRST}
 ASSIGNING |= dict.fromkeys([Kind.IF, Kind.IMPLIES, Kind.EXISTS], LATER)
 
 
-def limit_numbers(formula: Term, top: Term, target: Kind | None = None) -> Term:
-    """target: the kind of the variables to which the formula gives values, as in `x' \\in Nat`."""
+def limit_numbers(formula: Term, top: Term, is_exact: bool, target: Kind | None = None) -> Term:
+    """The formula with finite ranges.
+
+    is_exact: add the guarding sets to the ranges; see `can_be_exact`.
+    target: the kind of the variables to which the formula gives values, as in `x' \\in Nat`."""
 
     def limit_quantifier(term: Term) -> Term:
         if term.kind not in QUANTIFIERS:
             return term
         whole, body = term.operands
         limited = _limit_set(whole, top)
-        if operator(whole) in ("Nat", "Int") and (stored := _find_guarding_set(term)):
+        if is_exact and (stored := _find_guarding_set(term)):
             members = forms.binder(Kind.FILTER, stored, lambda x: forms.is_in(x, whole))
             limited = make(Kind.CUP, limited, members)
         return with_operands(term, [limited, body])
@@ -56,8 +61,16 @@ def limit_numbers(formula: Term, top: Term, target: Kind | None = None) -> Term:
     return limit_assignments(forms.rewrite(formula, limit_quantifier))
 
 
+def can_be_exact(hypotheses: Iterable[Term]) -> bool:
+    """Whether each universal quantifier over an infinite set has a guarding set."""
+    quantifiers = (x for term in hypotheses for x in list_quantifiers(term, True))
+    return all(_find_guarding_set(x.term) for x in quantifiers if x.is_universal)
+
+
 def _find_guarding_set(quantifier: Term) -> Term | None:
     """The variable, or part of one, that is S in `\\A n \\in Nat : n \\in S => …`."""
+    if operator(quantifier.operands[0]) not in ("Nat", "Int"):
+        return None
     body = quantifier
     while body.kind is Kind.FORALL:
         body = body.operands[1]

@@ -35,7 +35,7 @@ from spectrace.proofs.tla.translation.declarations import Declarations, Variant
 from spectrace.proofs.tla.translation.forms import Untranslatable, locating, symbol
 from spectrace.proofs.tla.translation.formulas import Writer
 from spectrace.proofs.tla.translation.inference import Inference
-from spectrace.proofs.tla.translation.infinite import check_nesting, limit_numbers
+from spectrace.proofs.tla.translation.infinite import can_be_exact, check_nesting, limit_numbers
 from spectrace.proofs.tla.translation.paths import Path, split_paths
 from spectrace.proofs.tla.translation.rewriting import Rewriter
 from spectrace.proofs.tla.translation.statements import (
@@ -122,6 +122,8 @@ class Translation:
         self.cut_off = ""
         """The name of CUT_OFF, if there is an ACTION_CONSTRAINT."""
 
+        hypotheses = [model.init, model.next, *(x.term for x in model.invariants)]
+        self.has_exact_ranges = problem.unbounded and can_be_exact(hypotheses)
         init = self._prepare(model.init, True, Kind.VARIABLE)
         action = self._prepare(model.next, True, Kind.NEXT)
         formulas = (*model.invariants, *model.action_properties)
@@ -174,7 +176,7 @@ class Translation:
         if not self.problem.unbounded:
             return formula
         check_nesting(formula, truth)
-        return limit_numbers(formula, symbol(TOP), target)
+        return limit_numbers(formula, symbol(TOP), self.has_exact_ranges, target)
 
     def _rewrite_optional(self, formulas: Sequence[Formula]) -> dict[Formula, Term]:
         """Leaves out those that would add a variable."""
