@@ -205,3 +205,21 @@ def test_the_object_decides_whether_a_result_is_unwrapped(returned, age, code):
 def test_a_stale_value_in_another_form_is_no_initial_value():
     result = check(WRITE, WRITE | {"value": 5}, READ | {"result": "4"})
     assert result.verdict == "reject" and "--initial" not in str(result)
+
+
+@pytest.mark.parametrize(
+    "reply",
+    [{"error": "cannot connect: host not found"}, {"status": "timeout", "err": "leader not found"}],
+)
+def test_a_network_error_that_says_not_found_is_only_listed(reply):
+    result = check(WRITE, {"op": "read", "key": "a"} | reply, READ)
+    assert result.verdict == "accept" and list_open(result)
+
+
+def test_a_missing_key_with_a_value_is_listed():
+    assert list_open(check(READ | {"status": 404}, WRITE, READ)) == ["result read 404"]
+
+
+def test_a_null_reply_is_found_in_the_error_beside_a_status():
+    lost = {"op": "read", "key": "a", "status": 400, "error": "unknown key a"}
+    assert check(WRITE, READ, lost, null_reply=["unknown key"]).verdict == "reject"

@@ -182,7 +182,7 @@ def _judge_absent_replies(
             reply = shlex.quote(replies[0])
             result.verdict = "inconclusive"
             result.reason = (
-                f"the history is ambiguous: it is rejected if a reply such as {reply} means null "
+                "the history is ambiguous: it is rejected if a reply means null "
                 f"(--null-reply {reply}), and accepted if it means an unknown outcome "
                 f"(--not-checked {shlex.quote(subjects[replies[0]])})"
             )

@@ -61,8 +61,9 @@ class ReplyMeanings:
         reply = _find_dropped_reply(operation, False) if _may_return_null(operation) else None
         if reply is None or reply in self.null_reply:
             return reply
-        parts = [x for x in self.null_reply if x in reply]
-        return next((x for x in parts if re.search(rf"\b{re.escape(x)}\b", reply)), None)
+        text = "\n".join([reply, *map(str, _list_errors(operation))])
+        parts = [x for x in self.null_reply if x in text]
+        return next((x for x in parts if re.search(rf"\b{re.escape(x)}\b", text)), None)
 
 
 def _may_return_null(operation: ClientOperation) -> bool:
@@ -97,11 +98,23 @@ def list_dropped(history: History) -> list[ClientOperation]:
 def find_absent_replies(history: History) -> dict[str, str]:
     """The dropped replies of reads that say "not found", each with the subject of its entry."""
     subjects = {}
+    doubtful = set()  # these are only listed
     for operation in filter(_may_return_null, list_dropped(history)):
         reply = _find_dropped_reply(operation, False)
         if reply and ABSENT.search(reply):
             subjects[reply] = _name_reply(operation, reply)
-    return subjects
+            if _contradicts_absence(operation, reply):
+                doubtful.add(reply)
+    return {reply: subject for reply, subject in subjects.items() if reply not in doubtful}
+
+
+def _contradicts_absence(operation: ClientOperation, reply: str) -> bool:
+    """Does a "not found" come with a value, or from the transport ("connect: host not found")?"""
+    if _has_value(operation) and type(operation.answer) is not str:  # a text may be an error page
+        return True
+    statuses = map(_read_reply(operation).get, fields.OUTCOMES)
+    words = re.findall(r"[^\W\d]+", reply)
+    return any(NO_REPLY.match(str(x)) for x in (*statuses, *words))
 
 
 def _name_reply(operation: ClientOperation, reply: str) -> str:
@@ -131,22 +144,34 @@ def is_query(operation: ClientOperation) -> bool:
     return not QUERIES.isdisjoint(possible_actions(operation.f))
 
 
+def _read_reply(operation: ClientOperation) -> dict[str, Any]:
+    """The fields of a reply, with those of its result."""
+    assert operation.done is not None
+    if operation.explicit and isinstance(operation.answer, dict):
+        return operation.done.data | fields.normalize_fields(operation.answer)
+    return operation.done.data
+
+
+def _list_errors(operation: ClientOperation) -> list[Any]:
+    """The error codes and error texts of a reply, its status first."""
+    data = _read_reply(operation)
+    statuses = map(data.get, fields.OUTCOMES)
+    codes = [x for x in statuses if type(x) is int and fields.parse_outcome(x) == "info"]
+    names = [*fields.ERRORS, *(EXPLANATIONS if is_query(operation) else ())]
+    return [*codes, *filter(fields.is_error, map(data.get, names))]
+
+
 def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | None:
     """What the reply says besides its outcome; None if that is nothing, or that it never came."""
     if operation.done is None:
         return None
-    data = operation.done.data
+    data = _read_reply(operation)
     answer = operation.answer
     is_word = type(answer) is str and fields.parse_outcome(answer) in ("fail", "info")
     if is_word and is_custom:  # the user's object may return it
         return str(answer)
-    if operation.explicit and isinstance(answer, dict):
-        data = data | fields.normalize_fields(answer)
     statuses = [data.get(name) for name in fields.OUTCOMES]
-    said: list[Any] = [x for x in statuses if type(x) is int and fields.parse_outcome(x) == "info"]
-    said += filter(fields.is_error, map(data.get, fields.ERRORS))
-    if is_query(operation):
-        said += filter(fields.is_error, map(data.get, EXPLANATIONS))
+    said = _list_errors(operation)
 
     # This comes first, as a text may quote a key: "connection_limit not found".
     if any(ABSENT.search(str(x)) for x in said):
