@@ -531,7 +531,7 @@ instance two_terms: Server = 2, Command = 1, max_term = 2, max_index = 3, compac
 instance single: Server = 1, Command = 2, max_term = 2, max_index = 4, starts = true, broken = true
     max_taken = 2
     fault crash(Server) <= 1
-    not_checked "action", not_checked "CommitsWhatMatches"
+    not_checked "action", not_checked "CommitsWhatMatches", not_checked "LaterTermFreesVote"
     expect holds
     states 739 by "TLC"
 

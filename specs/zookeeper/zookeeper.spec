@@ -731,7 +731,7 @@ terminal: exists s: Server. round[s] == max_round
 # `not_checked "action"`. Its declared count guards the others. `spectrace check -v` names the idle ones.
 
 instance once: servers = 2, oracle = true, max_epoch = 1, max_log = 1
-    not_checked "action", not_checked "SnapshotIsAtomic"
+    not_checked "action", not_checked "SnapshotIsAtomic", not_checked "TruncatesAll"
     expect holds
     states 571 by "TLC"
 
@@ -787,7 +787,7 @@ instance election: servers = 3, max_epoch = 1, max_log = 1
     states 77038 by "TLC"
 
 instance once_by_steps: servers = 2, oracle = true, max_epoch = 1, max_txns = 2, one_by_one = true
-    not_checked "action", not_checked "SnapshotIsAtomic"
+    not_checked "action", not_checked "SnapshotIsAtomic", not_checked "TruncatesAll"
     expect holds
     states 43903 by "TLC"
 

@@ -32,22 +32,27 @@ def spent() = x < spare implies broken
 invariant Called: x < 3 and spent()
 liveness Unspent: x < spare leads_to broken
 step Late: x == 6 and x' == 0 implies broken
+step Arrives: x == 2 and x' == 6 implies broken
+step Both: x == 5 and x' == 6 implies broken
+step Breaks: not broken and broken' implies x == 0
 liveness Untriggered: forall n in 5..6. x == n leads_to broken
 liveness Nested: always (x == 6 implies always broken)
 
 invariant Waived: x == 6 or spare == 0
 invariant Helper: small(1) and small(6)
 invariant Denial: x == 6 implies false
+step Moves: x == 1 and x' == 2 implies not broken
 step Wraps: x' < x implies x == 2
 liveness Triggered: forall n in 2..6. x == n leads_to x == 0
 liveness Later: x == 1 leads_to (x == 2 implies not broken)
 """
 
 
-def test_antecedents(tmp_path):
+@pytest.mark.parametrize("engine", ["native", "python"])
+def test_antecedents(tmp_path, engine):
     path = tmp_path / "dial.spec"
     path.write_text(DIAL + PROPERTIES)
-    result = spectrace.check(path)
+    result = spectrace.check(path, engine=engine)
     assert result.verdict.value == "holds"
     assert {x.subject: x.reason for x in result.not_checked if x.kind == "property"} == {
         "Partly": "holds vacuously in part: the left side of its `implies` is never true",
@@ -61,9 +66,25 @@ def test_antecedents(tmp_path):
         "Called": "the left side of its `implies` is switched off by spare",
         "Unspent": "the left side of its `leads_to` is switched off by spare",
         "Late": "holds vacuously: the left side of its `implies` is never true",
+        "Arrives": "holds vacuously: the left side of its `implies` is never true",
+        "Both": "holds vacuously: the left side of its `implies` is never true",
+        "Breaks": "the left side of its `implies` is switched off by spare",
         "Untriggered": "holds vacuously: the left side of its `leads_to` is never true",
         "Nested": "holds vacuously: the left side of its `implies` is never true",
     }
+
+
+def test_a_premise_that_only_a_cut_step_makes_true(tmp_path):
+    path = tmp_path / "dial.spec"
+    path.write_text(DIAL + "step Leaves: x' == 2 implies x == 1\ninstance low: bound x < 2\n")
+    assert spectrace.check(path, engine="python", strict=True).exit == 0
+
+
+def test_a_reduced_search_says_that_it_skips_premises(tmp_path):
+    path = tmp_path / "dial.spec"
+    path.write_text(DIAL + "invariant Late: x == 6 implies broken\n")
+    entries = spectrace.check(path, reduce=True).not_checked
+    assert [(x.subject, x.intended) for x in entries if x.kind == "property"] == [("vacuity", True)]
 
 
 @pytest.mark.parametrize("deadlock", [False, True])
@@ -72,3 +93,29 @@ def test_a_check_without_properties(tmp_path, deadlock):
     path.write_text(DIAL)
     entries = spectrace.check(path, deadlock=deadlock).not_checked
     assert [x.subject for x in entries if not x.intended] == ([] if deadlock else ["property"])
+
+
+MAIL = """protocol mail
+network set
+message Note(n: 0..1)
+single process Writer
+    var done: bool = false
+    action Write
+        send Note(0)
+        done := true
+single process Reader
+    var last: 0..1 = 1
+    on Note(n)
+        last := n
+step First: not sent Note(0) and (sent Note(0))' implies done'
+step Other: not done and (sent Note(1))' implies done'
+"""
+
+
+@pytest.mark.parametrize("engine", ["native", "python"])
+def test_premises_about_what_a_step_sends(tmp_path, engine):
+    path = tmp_path / "mail.spec"
+    path.write_text(MAIL)
+    result = spectrace.check(path, engine=engine)
+    assert [x.subject for x in result.not_checked] == ["Other"]
+    assert not result.internal_errors

@@ -11,6 +11,19 @@ NO_PROPERTY = NotChecked(
     "there is none, and deadlocks are allowed, so only an evaluation error could fail this check",
     "add a property, or check for deadlocks",
 )
+UNFINISHED = NotChecked(
+    Unchecked.PROPERTY,
+    "vacuity",
+    "a limit has ended the search for vacuous properties and for branches that never happen",
+    "allow more time or memory",
+)
+NOT_WITH_REDUCTION = NotChecked(
+    Unchecked.PROPERTY,
+    "vacuity",
+    "the reduced search does not look for vacuous properties",
+    "leave out --reduce",
+    intended=True,
+)
 
 
 def describe_vacuous(

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base import hooks
+from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.errors import Disagreement, UsageError
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.not_checked import describe_saved_search
@@ -23,16 +24,20 @@ from spectrace.core.checking.paging import repeat_with_paging
 from spectrace.core.checking.saving import SPEC_HASH, hash_text, join_settings, open_folders
 from spectrace.core.checking.spec.conclusion import SpecConclusion
 from spectrace.core.engines.results import Limits, Result, Verdict
+from spectrace.core.engines.vacuity import UNFINISHED
 from spectrace.core.report.text import format_faults
 from spectrace.core.sizing import widening
 from spectrace.core.sizing.exploring import reporting_unsupported
 from spectrace.core.sizing.masks import choose_masks
+from spectrace.core.spec.typed.antecedents import list_antecedents
 
 if TYPE_CHECKING:
     from spectrace.core.engines.native.carry import PreviousSearch
     from spectrace.core.engines.native.run import Exploration
     from spectrace.core.engines.native.searching.checkpoint import SearchFolder
+    from spectrace.core.engines.python.explore import ReferenceSearch
     from spectrace.core.spec.typed.instance import Instance
+    from spectrace.core.spec.typed.ir import Expr
     from spectrace.core.spec.typed.model import Model
 
 ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
@@ -124,7 +129,7 @@ def _search_once(
         attempt: widening.Explore = native.attempt
         if options.engine == "python":
             instance = widening.with_unlimited_capacities(instance)
-            attempt = PythonSearch(options).attempt
+            attempt = PythonSearch(options, end).attempt
         # Counts under a view depend on the layout.
         masks = None if instance.view or instance.model.capacities else choose_masks(instance)
         instance, result = widening.explore_with_widening(
@@ -214,8 +219,9 @@ def _interrupt(result: Result) -> Result:
 class PythonSearch:
     """A search by the reference interpreter, which needs no audit."""
 
-    def __init__(self, options: SearchOptions) -> None:
+    def __init__(self, options: SearchOptions, end: float | None = None) -> None:
         self.options = options
+        self.end = end
 
     def attempt(self, instance: Instance, limits: Limits, _is_trial: bool) -> Result:
         from spectrace.core.engines.python.explore import ReferenceSearch
@@ -223,9 +229,38 @@ class PythonSearch:
 
         explorer = ReferenceSearch(instance, limits, self.options.deadlock, viewed=True)
         result = check_graph(instance, explorer.run(), limits)
+        if result.verdict is Verdict.HOLDS:
+            try:
+                with recording_bugs(result.internal_errors, "warnings"), enforce_deadline(self.end):
+                    _add_vacuous(result, instance, explorer)
+            except TimeLimitExceeded:
+                result.omit(UNFINISHED)
+            except KeyboardInterrupt:
+                return _interrupt(result)
         if self.options.deepest and explorer.states and result.trace is None:
             return result.with_(trace=explorer.trace(next(reversed(explorer.states))))
         return result
+
+
+def _add_vacuous(result: Result, instance: Instance, explorer: ReferenceSearch) -> None:
+    """Lists the properties that hold vacuously in the states of the reference interpreter."""
+    antecedents = list_antecedents(instance)
+    false = [(name, each) for name, each in antecedents if not explorer.may_be_true(each.condition)]
+    if not false:
+        return
+    from spectrace.core.engines.native.vacuous import list_vacuous
+    from spectrace.core.spec.instantiate.switches import find_disabled_actions
+    from spectrace.core.spec.lower.lowering import Lowering
+
+    def sweep(conditions: list[Expr]) -> set[Expr]:
+        return set(filter(explorer.may_be_true, conditions))
+
+    # Machine code skips the premises that may fail, and one declaration must suit both engines.
+    lowering = Lowering(instance)
+    false = [(name, each) for name, each in false if not lowering.checks(each.condition)]
+    unused = [name for name, count in result.fired.items() if count == 0]
+    result.switched_off = find_disabled_actions(instance, unused)
+    result.omit(*list_vacuous(result, instance, false, sweep))
 
 
 class NativeSearch:

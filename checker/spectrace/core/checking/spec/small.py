@@ -23,16 +23,10 @@ from spectrace.core.engines.python.explore import Key, ReferenceSearch
 from spectrace.core.engines.replay import can_list_initial_values
 from spectrace.core.engines.results import AuditSummary, Limits, Result, Verdict
 from spectrace.core.sizing.widening import with_unlimited_capacities
-from spectrace.core.spec.semantics.interpreter import (
-    EvaluationError,
-    EvaluationScope,
-    State,
-    evaluate,
-)
+from spectrace.core.spec.semantics.interpreter import State
 from spectrace.core.spec.typed.antecedents import list_antecedents
 from spectrace.core.spec.typed.cache_keys import get_cache_key
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Expr
 from spectrace.core.spec.typed.renaming import close_under_renamings, find_orbits
 from spectrace.core.spec.typed.values import Id
 
@@ -183,11 +177,4 @@ class _SmallSearch(ReferenceSearch):
         if any(name not in result.switched_off for name in unused):
             return True
         antecedents = list_antecedents(self.instance)
-        return not all(self._is_ever_true(each.condition) for _, each in antecedents)
-
-    def _is_ever_true(self, condition: Expr) -> bool:
-        for _, _, state in reversed(self.states.values()):
-            with suppress(EvaluationError):
-                if evaluate(condition, {}, EvaluationScope(self.instance, state)):
-                    return True
-        return False
+        return not all(self.may_be_true(each.condition) for _, each in antecedents)

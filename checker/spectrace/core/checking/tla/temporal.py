@@ -45,7 +45,8 @@ from spectrace.core.checking.tla.formulas import Translator
 from spectrace.core.checking.tla.prefixes import find_decisive_prefix, measure_nesting
 from spectrace.core.checking.tla.recorded import RecordedStates
 from spectrace.core.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
-from spectrace.core.report.tla.vacuity import UNFINISHED, describe_unfair
+from spectrace.core.engines.vacuity import UNFINISHED
+from spectrace.core.report.tla.vacuity import describe_unfair
 from spectrace.core.tla.effects import DRAWS, EffectRule
 from spectrace.core.tla.replay import Behaviour, Failure, Inspector, ReplayError
 from spectrace.core.tla.semantics.errors import EvaluationError

@@ -19,7 +19,8 @@ from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.tla.conclusion import TlaConclusion
-from spectrace.core.report.tla.vacuity import UNFINISHED, VacuityReport
+from spectrace.core.engines.vacuity import UNFINISHED
+from spectrace.core.report.tla.vacuity import VacuityReport
 from spectrace.core.tla.replay import rehearse
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator

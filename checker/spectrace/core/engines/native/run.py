@@ -47,6 +47,7 @@ from spectrace.core.engines.native.searching.search import (
 from spectrace.core.engines.native.traces import pack_row, replay_rows, unpack_row
 from spectrace.core.engines.native.verdicts import EventReporter
 from spectrace.core.engines.results import Limits, Progress, Result, Trace, Verdict
+from spectrace.core.engines.vacuity import NOT_WITH_REDUCTION, UNFINISHED
 from spectrace.core.spec.lower.packing import StateLayout
 from spectrace.core.spec.lower.program import Program
 from spectrace.core.spec.semantics.bounds import undo_restore
@@ -242,13 +243,16 @@ class Exploration(NativeInstance):
             result.message = f"{self._graph_property} needs all states in memory"
         if outcome.events:
             return self._report_events(result, outcome.events)
-        # After a reduction the warnings could be false.
-        if outcome.exhausted and outcome.distinct and not self.forgetting:
+        if self.forgetting:  # a premise may be true only in states that were merged away
+            if outcome.exhausted and self.antecedents:
+                result.omit(NOT_WITH_REDUCTION)
+        elif outcome.exhausted and outcome.distinct:
             try:
                 with recording_bugs(result.internal_errors, "warnings"), enforce_deadline(self.end):
                     self._add_warnings(result)
             except TimeLimitExceeded:
-                pass
+                if self.antecedents:
+                    result.omit(UNFINISHED)
             except KeyboardInterrupt:
                 result = result.with_(stopped_by=StopCause.INTERRUPT, exhaustive=False)
         return result.concluded(p.name for p in predicates if p.kind == "reachable")

@@ -14,7 +14,7 @@ from contextlib import suppress
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.base.source import line_name
+from spectrace.core.base.source import Span, line_name
 from spectrace.core.engines.native.codegen.property_bits import split_into_words
 from spectrace.core.engines.native.programs import strip_program
 from spectrace.core.engines.native.searching.states import StateStore
@@ -74,11 +74,14 @@ def list_vacuous(
     def may_be_true(condition: Expr) -> bool:
         return bool(Lowering(instance).checks(condition) or sweep([condition]))
 
-    known = {(name, each.operator, each.span) for name, each in false}
+    # A step's premise may be false for both of its states, and is listed once.
+    known: dict[tuple[str, str, Span | None], Antecedent] = {}
+    for name, each in false:
+        known.setdefault((name, each.operator, each.span), each)
     model = instance.model
     spans = {prop.name: prop.span for group in (model.properties, model.temporal) for prop in group}
     invariants = {prop.name for prop in model.properties if prop.kind != "step"}
-    for name, each in false:
+    for (name, _, _), each in known.items():
         if name not in spans or any((name, *outer) in known for outer in each.outer):
             continue
         is_set = each.operator == "forall"

@@ -39,6 +39,7 @@ from spectrace.core.spec.semantics.interpreter import (
 )
 from spectrace.core.spec.typed import view
 from spectrace.core.spec.typed.instance import Instance, Transition
+from spectrace.core.spec.typed.ir import Expr
 from spectrace.core.spec.typed.ranks import STEP_RANK
 from spectrace.core.system.clocks import perf_counter
 
@@ -274,6 +275,14 @@ class ReferenceSearch:
         return result.with_error(
             LocatedError(finding.text, finding.place, finding.error_kind), trace
         )
+
+    def may_be_true(self, condition: Expr) -> bool:
+        """Is a condition true, or undefined, in some stored state?"""
+        states = (state for _, _, state in reversed(self.states.values()))
+        try:
+            return any(evaluate(condition, {}, EvaluationScope(self.instance, s)) for s in states)
+        except EvaluationError:
+            return True
 
     def trace(self, key: Key) -> Trace:
         """A shortest trace that leads to a state."""

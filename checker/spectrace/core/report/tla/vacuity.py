@@ -35,12 +35,6 @@ if TYPE_CHECKING:
     from spectrace.core.tla.pluscal.translate import ActionLabel
 
 MAX_QUOTE = 60  # characters
-UNFINISHED = NotChecked(
-    Unchecked.PROPERTY,
-    "vacuity",
-    "a limit has ended the search for vacuous properties and for branches that never happen",
-    "allow more time or memory",
-)
 _BRANCH = r"\bTHEN\b|\bELSE\b|\\/"
 
 

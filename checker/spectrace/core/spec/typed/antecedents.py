@@ -3,6 +3,9 @@
 `forall n in S. A implies B` says something only if `exists n in S. true` is true in some state, and
 so is `exists n in S. A`. Every `implies`, `leads_to` and `forall` has such an antecedent, unless it
 is negated or is a part of another antecedent.
+
+Only states are stored, so the premise `A and B'` of a step property has two antecedents, A and B.
+If either is true in no state, the premise is true in no step.
 """
 
 from __future__ import annotations
@@ -11,13 +14,14 @@ from collections.abc import Iterator
 from functools import reduce
 from typing import NamedTuple
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Expr, If, Let, Quant, Read
+from spectrace.core.spec.typed.ir import Expr, If, Let, Quant, Read, Sent
 from spectrace.core.spec.typed.model import Temporal
 from spectrace.core.spec.typed.operators.table import FALSE, TRUE
 from spectrace.core.spec.typed.temporal import TemporalExpr, TemporalOp, TemporalQuant
-from spectrace.core.spec.typed.traversal import conjuncts, free_names, parts, reads
+from spectrace.core.spec.typed.traversal import conjuncts, free_names, map_parts, parts, reads
 from spectrace.core.spec.typed.types import BOOL
 
 
@@ -42,7 +46,7 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
     lemmas = {prop.name for prop in instance.properties if prop.kind == "lemma"}
     # Only in these can a constant antecedent be traced to the parameter that switches it off.
     safety = {prop.name for prop in instance.properties if reads(prop.expr)}
-    for name, formula in formulas.items():
+    for name, formula in (*formulas.items(), *_reverse_steps(instance)):
         # An inlined definition need not say something for each of its callers.
         uses: dict[tuple[str, Span | None], list[Antecedent]] = {}
         for found in _extract(formula):
@@ -53,6 +57,19 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
             if is_examined and (same[0].is_whole or name not in lemmas):
                 either = reduce(lambda left, right: If(BOOL, left, TRUE, right), conditions)
                 yield name, same[0]._replace(condition=either)
+
+
+def _reverse_steps(instance: Instance) -> list[tuple[str, Expr]]:
+    """The step properties with their two states exchanged, if every next state is stored."""
+    if instance.bound is not None or instance.view:
+        return []
+    steps = [prop for prop in instance.properties if prop.kind == "step"]
+    return [(prop.name, _swap_primes(prop.expr)) for prop in steps]
+
+
+def _swap_primes(e: Expr) -> Expr:
+    e = map_parts(e, _swap_primes)
+    return replace(e, primed=not e.primed) if isinstance(e, Read | Sent) else e
 
 
 def _as_formula(prop: Temporal) -> TemporalExpr:
@@ -119,4 +136,4 @@ def _require(premise: Expr, rest: Expr) -> Expr:
 
 
 def _is_primed(e: Expr) -> bool:
-    return e.primed if isinstance(e, Read) else any(map(_is_primed, parts(e)))
+    return (isinstance(e, Read | Sent) and e.primed) or any(map(_is_primed, parts(e)))
