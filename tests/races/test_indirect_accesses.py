@@ -8,10 +8,14 @@ import functools
 import io
 import json
 import os
+import pickle
 import threading
 from concurrent.futures import Future
 from dataclasses import dataclass, field
+from itertools import chain
+from operator import attrgetter, itemgetter
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -122,6 +126,47 @@ def test_a_file_changes_with_its_folder(tmp_path):
         lambda _: os.access(file, os.R_OK) and file.read_text(),
         lambda _: os.rename(file.parent, tmp_path / "old"),
     )
+
+
+class Sheet:
+    def __init__(self):
+        self.rows = [[0]]
+        self.totals = Statistics()
+
+
+NESTED_READS = {
+    "in": lambda x: [1] in x.rows,
+    "count": lambda x: x.rows.count([1]),
+    "map": lambda x: list(map(itemgetter(0), x.rows)),
+    "loop": lambda x: [-total for total in map(sum, x.rows)],
+    "join": lambda x: "".join(map(str, x.rows)),
+    "chain": lambda x: list(chain.from_iterable(x.rows)),
+    "format": lambda x: "{rows}".format_map(vars(x)),
+    "namespace": lambda x: repr(SimpleNamespace(rows=x.rows)),
+    "pickle": lambda x: pickle.loads(pickle.dumps(x)).rows,
+    "getter": lambda x: sum(map(attrgetter("totals.hits"), [x])),
+}
+
+
+@pytest.mark.parametrize("name", NESTED_READS)
+def test_native_code_reads_nested_values(name):
+    def change(sheet):
+        sheet.rows[0][0] = sheet.totals.hits = 1
+        sheet.rows[0][0] = sheet.totals.hits = 0
+
+    assert_race(Sheet, change, NESTED_READS[name])
+
+
+@pytest.mark.parametrize("read", [lambda x: x.level, lambda x: vars(type(x))["level"]])
+def test_an_attribute_of_a_class_is_read_indirectly(read):
+    class Settings(threading.local):
+        level = 0
+
+    def change(_):
+        Settings.level = 1
+        Settings.level = 0
+
+    assert_race(Settings, change, read)
 
 
 def test_a_large_value_is_followed_or_listed(monkeypatch):

@@ -14,7 +14,8 @@ the exceptions. A name that they lack costs schedules, but hides no race.
 
 Native code also reaches things that no operand names. It may call a native method that it was
 given, as in `map(cache.pop, keys)`, or that it keeps, as a `csv.writer` does. And it reads the
-settings of the process, such as the working directory.
+settings of the process, such as the working directory. Unless it is known to do less, it
+reads everything that its arguments lead to, as `pickle.dumps(shop)` reads `shop.orders`.
 
 Nothing here may run code of the objects, so it goes by `type` and never by `isinstance`.
 """
@@ -39,9 +40,11 @@ from collections.abc import Sequence
 from contextlib import suppress
 from enum import Enum, auto
 from functools import cache, lru_cache, partial
+from operator import attrgetter
 from typing import Any
 
 from spectrace.races import clocks
+from spectrace.races.events import FRAMEWORKS
 from spectrace.races.native_code import PURE_EXTENSIONS, find_extension
 from spectrace.races.patching import Replacement
 
@@ -88,7 +91,10 @@ READING_METHODS = {
     *("difference", "issubset", "issuperset", "isdisjoint", "__contains__", "__len__"),
     *("__getitem__", "__iter__"),
 }
-KEYED_METHODS = {"get", "pop", "setdefault", "__contains__", "__getitem__", "__setitem__"}
+KEYED_METHODS = {"get", "pop", "setdefault", "__getitem__", "__setitem__"}
+SEARCHING_METHODS = {"index", "count", "remove", "__contains__"}
+# The methods of constants that look into the elements of their arguments.
+DEEP_METHODS = {"format", "format_map", "from_iterable"}
 ATTRIBUTE_READERS = {"getattr", "hasattr", "__getattribute__"}
 ATTRIBUTE_WRITERS = {"setattr", "delattr", "__setattr__", "__delattr__"}
 # They look into no argument, and depend on nothing that another thread can change.
@@ -202,9 +208,13 @@ def touch_attribute(owner: Any, name: str, writes: bool) -> list[Access]:
     nature = _find_nature(owner)
     if nature is not INSTANCE:
         if issubclass(kind, type):
-            return [(CLASSES, name, writes)]
-        if kind in SCALARS or kind in CONTAINERS or issubclass(kind, threading.local):
+            # A write is also seen by whoever reads `vars(owner)`.
+            dicts = gc.get_referents(vars(type)["__dict__"].__get__(owner)) if writes else []
+            return [(each, name, writes) for each in (CLASSES, *dicts)]
+        if kind in SCALARS or kind in CONTAINERS:
             return []
+        if issubclass(kind, threading.local):
+            return [(CLASSES, name, False)]
         if kind in weakref.ProxyTypes:
             with suppress(ReferenceError, AttributeError):
                 return [UNKNOWN, *touch_attribute(owner.__repr__.__self__, name, writes)]
@@ -242,8 +252,22 @@ def _has_identity(value: object) -> bool:
     return value is not None and type(value).__eq__ is object.__eq__
 
 
-def touch_contents(values: Sequence[Any], writes: bool = False, deep: bool = False) -> list[Access]:
-    """The accesses of native code that uses these values. deep: it also reads their elements."""
+def touch_by_search(container: Any, wanted: Any) -> list[Access]:
+    """What `wanted in container` reads of the elements. A constant is not compared in depth."""
+    if _find_nature(wanted) in (CONSTANT, INSTANCE) or issubclass(type(container), dict | set):
+        return []
+    own = touch_contents([wanted], deep=True)
+    return own + touch_contents([container], deep=True) if own else []
+
+
+def touch_contents(
+    values: Sequence[Any], writes: bool = False, deep: bool = False, fields: bool = False
+) -> list[Access]:
+    """The accesses of native code that uses these values.
+
+    deep: it also reads their elements, at any depth, and the attributes of the objects among them.
+    fields: it goes on into the values of those attributes.
+    """
     accesses: list[Access] = []
     todo = list(values)
     seen: set[int] = set()
@@ -272,11 +296,29 @@ def touch_contents(values: Sequence[Any], writes: bool = False, deep: bool = Fal
                 todo += [part for part in gc.get_referents(value) if type(part) in BOUND]
         if deep and (nature is INSTANCE or nature is NATIVE):
             accesses.append((_find_attributes(value), WHOLE, False))
+            if kind is types.SimpleNamespace or (fields and _is_data(value)):
+                todo += gc.get_referents(value)
         elif nature is VIEW or (nature is ITERATOR and kind is not types.GeneratorType):
-            todo += _list_sources(value)
+            sources = _list_sources(value)
+            todo += sources
+            if any(map(_is_native_function, sources)):  # as in `map(sum, rows)`
+                deep = fields = True
         elif deep and nature is not ITERATOR:
             todo += [part for part in gc.get_referents(value) if type(part) not in SCALARS]
     return accesses
+
+
+def _is_data(value: object) -> bool:
+    """Are its attributes followed? Those of a session or a logger lead to most of the process."""
+    package = str(type(value).__module__).partition(".")[0]
+    is_infrastructure = package in FRAMEWORKS or package in sys.stdlib_module_names
+    return _find_nature(value) is INSTANCE and not is_infrastructure and package != "spectrace"
+
+
+def _is_native_function(value: object) -> bool:
+    if type(value) is type:
+        return value.__module__ == "builtins"
+    return type(value) in BOUND or (callable(value) and _find_nature(value) is NATIVE)
 
 
 def _touch_by_callback(value: Any) -> list[Access]:
@@ -332,8 +374,14 @@ def _touch_by_method(owner: Any, name: str, arguments: Sequence[Any]) -> list[Ac
     if arguments and type(owner) is contextvars.Context and name == "run":
         return touch_by_call(arguments[0], arguments[1:])
     nature = _find_nature(owner)
+    if nature in (CONTAINER, TUPLE) and arguments and name in SEARCHING_METHODS:
+        return touch_item(owner, arguments[0], name == "remove") + touch_by_search(
+            owner, arguments[0]
+        )
     if nature is CONTAINER:
         writes = name not in READING_METHODS
+        if name == "sort":
+            return touch_contents([owner], writes, deep=True) + touch_contents(arguments)
         if arguments and name in KEYED_METHODS:
             return touch_item(owner, arguments[0], writes)
         return [(owner, WHOLE, writes), *touch_contents(arguments)]
@@ -341,9 +389,11 @@ def _touch_by_method(owner: Any, name: str, arguments: Sequence[Any]) -> list[Ac
     if issubclass(owner if type(owner) is type else type(owner), datetime.date):
         own.append((PROCESS, WHOLE, False))  # the time zone and the locale
     fills_argument = name.endswith("into")  # as `readinto` does
-    return own + touch_contents(
-        arguments, fills_argument, deep=nature is not CONSTANT or name == "format"
-    )
+    deep = nature is not CONSTANT or name in DEEP_METHODS
+    # These keep or pass on their arguments, as a future, a queue and `lru_cache` do.
+    is_carrier = type(owner).__module__ in ("builtins", "_asyncio", "_queue", "functools")
+    fields = nature is NATIVE and not is_carrier
+    return own + touch_contents(arguments, fills_argument, deep, fields)
 
 
 def _touch_by_function(function: Any, arguments: Sequence[Any]) -> list[Access]:
@@ -362,8 +412,9 @@ def _touch_by_function(function: Any, arguments: Sequence[Any]) -> list[Access]:
         captured = [sys.stdout] if issubclass(type(sys.stdout), io.StringIO) else []
         return [(vars(sys), "stdout", False), *touch_contents([*captured, *arguments], deep=True)]
     if module in PURE_MODULES:
-        return touch_contents(arguments, deep=function not in SHALLOW_FUNCTIONS)
-    accesses = touch_contents(arguments, writes=True, deep=True)
+        has_getter = any(type(each) is attrgetter for each in arguments)
+        return touch_contents(arguments, deep=function not in SHALLOW_FUNCTIONS, fields=has_getter)
+    accesses = touch_contents(arguments, True, deep=True, fields=module not in STATELESS_MODULES)
     if module not in STATELESS_MODULES:
         accesses.append((_find_library(module) or function.__self__, WHOLE, True))
         accesses.append((PROCESS, WHOLE, name in PROCESS_WRITERS))

@@ -20,6 +20,7 @@ from spectrace.races.memory.accesses import (
     Access,
     touch_attribute,
     touch_by_call,
+    touch_by_search,
     touch_contents,
     touch_item,
 )
@@ -72,7 +73,8 @@ def use_item(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
 
 
 def look_for_item(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
-    return touch_item(operands[1], operands[0], False)
+    wanted, container = operands
+    return touch_item(container, wanted, False) + touch_by_search(container, wanted)
 
 
 def use_contents(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
