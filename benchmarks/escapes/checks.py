@@ -123,7 +123,7 @@ def validate(
             return known[log_hash]
         result = spectrace.validate(spec, log, ROOT / subject.binding)
         if result.verdict == "reject":
-            return Outcome("reject", Path(str(result.place)).name, log_hash=log_hash)
+            return Outcome("reject", str(result), log_hash=log_hash)
         if crash:
             return Outcome("error", crash)
         titles = [entry.title for entry in result.not_checked]

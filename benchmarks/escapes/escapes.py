@@ -30,6 +30,7 @@ from mutants import HALVES, Mutant, draw_halves, list_mutants
 
 HERE = Path(__file__).resolve().parent
 CPU_SECONDS = 60  # for all runs of one command on one mutant
+ORIGINAL_SECONDS = 600  # it has to finish every run, even on a slow machine
 ORIGINAL = "original"
 REJECTED = ("drive: differs", "drive: raises", "validate")
 EXCUSED = ("equivalent", "switched off", "outside, named")
@@ -57,11 +58,12 @@ class Results:
         if not is_quick:
             runs += [("validate", flags) for flags in subject.longer_record]
             runs += [("drive", options) for options in subject.longer_drive]
+        limit = ORIGINAL_SECONDS if name == ORIGINAL else CPU_SECONDS
         outcomes: Outcomes = []
         for command, settings in runs:
             key = (subject.name, name, command, str(settings))
             if key not in self.outcomes:
-                left = CPU_SECONDS - sum(x.cpu_seconds for by, x in outcomes if by == command)
+                left = limit - sum(x.cpu_seconds for by, x in outcomes if by == command)
                 if command == "drive":
                     outcome = checks.drive(subject, make_source(), settings, left)
                 else:
