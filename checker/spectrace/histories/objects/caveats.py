@@ -88,7 +88,7 @@ def list_doubts(history: History) -> Iterator[NotChecked]:
     operations = history.operations
     is_empty = all(is_query(op) and not op.answer for op in operations if op.known)
     if is_empty and not all(map(is_query, [*operations, *history.aborted])):
-        reason = "no update is known to have succeeded, and no read shows one"
+        reason = "no update is known to have succeeded, and every read is empty or zero"
         yield NotChecked(Unchecked.EVENT, "updates", reason, f"let some succeed, or {DECLARE}")
     if _all_overlap(operations):
         reason = "all operations overlap in time, so their order was not checked"
