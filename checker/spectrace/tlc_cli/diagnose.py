@@ -16,7 +16,6 @@ from tree_sitter import Node
 from spectrace.core.base.errors import Diagnostic, SpecErrors
 from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import Source, Span
-from spectrace.core.tla.algorithms.resolving import list_unknown_names
 from spectrace.core.tla.language import errors, syntax, text
 from spectrace.core.tla.language.grammar import parse_tree
 from spectrace.core.tla.language.levels import Estimate, LevelChecker
@@ -86,6 +85,8 @@ class _SyntaxLoader(ModuleLoader):
 
 class _SemanticLoader(ModuleLoader):
     def resolve(self, module: syntax.Module) -> None:
+        from spectrace.core.tla.algorithms.resolving import list_unknown_names
+
         module.unknown = []
         found: list[Diagnostic] = []
         try:

@@ -13,7 +13,6 @@ from spectrace.core.base.stops import recording_bugs
 from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.conclusion import TlaConclusion
-from spectrace.core.checking.tla.periodic import PeriodicCheck
 from spectrace.core.checking.tla.search import ModelSearch, complete_search
 from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.models.loading.tla import OpenModel, reject_unsupported
@@ -68,6 +67,8 @@ class TlaModel(CheckedModel[TlaConclusion]):
 
         if self.opened.model.periodic is None:
             return run(options)
+        from spectrace.core.checking.tla.periodic import PeriodicCheck
+
         return PeriodicCheck(self.opened.evaluator).accompany(run, options)
 
     def _search_with_hint(self, options: SearchOptions, end: float | None) -> TlaConclusion:

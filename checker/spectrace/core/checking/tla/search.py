@@ -22,7 +22,6 @@ from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.paging import repeat_with_paging
-from spectrace.core.checking.saving import join_settings, open_folders
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.liveness import check_and_audit_liveness, check_liveness
 from spectrace.core.checking.tla.vacuity import check_vacuity
@@ -138,6 +137,8 @@ class ModelSearch:
         if self._may_try_reference() and (conclusion := self._try_reference()):
             return conclusion
         text = "\n".join(self.model.texts)
+        from spectrace.core.checking.saving import open_folders
+
         folders = open_folders(self.model.name, text, self._describe, options)
         if options.engine == "python":
             return self._search_with_reference(self.end)
@@ -190,6 +191,8 @@ class ModelSearch:
         return self.opened.options.allow_writes and self.inspector.writes_files()
 
     def _describe(self) -> dict[str, object]:
+        from spectrace.core.checking.saving import join_settings
+
         options = self.opened.options
         settings = join_settings({"spec": self.model.name}, options.constants, self.options)
         # What TLC's command line adds to the model. Other properties only tune the run.

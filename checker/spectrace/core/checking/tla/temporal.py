@@ -42,7 +42,6 @@ from spectrace.core.checking.auditing.interface import Refuted
 from spectrace.core.checking.options import find_end
 from spectrace.core.checking.tla.audit_temporal import BehaviourSearch, Edge
 from spectrace.core.checking.tla.formulas import Translator
-from spectrace.core.checking.tla.prefixes import find_decisive_prefix, measure_nesting
 from spectrace.core.checking.tla.recorded import RecordedStates
 from spectrace.core.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
 from spectrace.core.engines.vacuity import UNFINISHED
@@ -476,6 +475,8 @@ class _JudgedLasso:
 
     def find_prefix(self, formula: Formula) -> Behaviour | None:
         """The start of the behaviour after which the formula is true, whatever follows."""
+        from spectrace.core.checking.tla.prefixes import find_decisive_prefix, measure_nesting
+
         steps = self._behaviour.steps
         is_cycle = self.states[-1] == self.states[self.loop]  # with a VIEW it may not be
         if is_cycle:

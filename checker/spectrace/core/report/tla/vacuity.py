@@ -29,10 +29,10 @@ from spectrace.core.tla.vacuity.parts import (
     list_actions,
     locate_operands,
 )
-from spectrace.core.tla.vacuity.switches import Switches
 
 if TYPE_CHECKING:
     from spectrace.core.tla.pluscal.translate import ActionLabel
+    from spectrace.core.tla.vacuity.switches import Switches
 
 MAX_QUOTE = 60  # characters
 _BRANCH = r"\bTHEN\b|\bELSE\b|\\/"
@@ -62,6 +62,8 @@ class VacuityReport:
 
     @cached_property
     def _switches(self) -> Switches:
+        from spectrace.core.tla.vacuity.switches import Switches
+
         return Switches(self._evaluator, self._taken)
 
     def _divide(self, part: Part) -> list[Part]:
