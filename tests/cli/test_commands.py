@@ -44,6 +44,7 @@ def test_slow_instances_on_request(cli):
     assert rows(cli("test", "wrong.spec", "--slow", "--json"))["wrong", "costly"]["status"] == "ok"
 
 
+@pytest.mark.slow
 def test_a_folder_of_specs(cli):
     specs = {s for s, _ in rows(cli("test", ".", "--json"))}
     assert {"lock", "stuck", "counter"} <= specs

@@ -63,6 +63,7 @@ def wait_for_search(process):
         time.sleep(0.02)
 
 
+@pytest.mark.slow
 def test_a_spec_with_errors_and_a_module(follow):
     process = follow("p.spec", COUNTER.format(3))
     assert answer(process)["distinct_states"] == 3

@@ -84,6 +84,7 @@ def test_a_small_instance_is_audited_completely():
     ]
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_large_instance_is_audited_in_every_way():
     result = spectrace.check("two_phase_commit", sizes={"RM": 6})
     audit = result.audit
@@ -117,6 +118,7 @@ def test_a_divided_audit_covers_as_much_with_any_number_of_processes():
         assert getattr(divided, count) >= 0.9 * getattr(whole, count) > 0
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_budget_can_be_raised_or_switched_off():
     def audit(budget):
         return spectrace.check("two_phase_commit", audit=budget).audit
@@ -125,6 +127,7 @@ def test_the_budget_can_be_raised_or_switched_off():
     assert audit("10ms").states < audit(True).states < audit("full").states == 288
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_long_search_gets_a_longer_audit(monkeypatch):
     short = spectrace.check("two_phase_commit", sizes={"RM": 5}).audit
     monkeypatch.setattr(spec_audit, "SECONDS_PER_TRANSITION", 2e-3)
@@ -188,6 +191,7 @@ def test_a_view_that_hides_a_violation_gets_a_warning(write):
     assert "the view hides a violation: without it, Low is false" in result.warnings
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_sample_does_not_depend_on_the_order_of_the_rows():
     rows = np.unique(
         np.random.default_rng(1).integers(0, 50, (100_000, 3)).astype(np.uint64), axis=0
@@ -231,11 +235,13 @@ DIAL = """
         ),
     ],
 )
+@pytest.mark.slow(drafts=True)
 def test_a_lost_action(write, miscompile, more, finding):
     miscompile(without_action("Lost"))
     assert_stopped(write(DIAL.format(more=more)), finding)
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_lost_action_deep_in_a_large_instance(write, miscompile):
     """Neither the breadth-first search nor a walk comes this far: only the sample of stored states
     does.
@@ -286,12 +292,14 @@ LINE = """
         ),
     ],
 )
+@pytest.mark.slow(drafts=True)
 def test_code_that_differs_from_the_spec(write, miscompile, right, wrong, finding):
     changed = spectrace.bind(write(LINE.format(more=wrong).replace("line", "other")))
     miscompile(lambda instance: replace(changed, model=instance.model))
     assert_stopped(write(LINE.format(more=right)), finding)
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_property_that_the_search_skips_in_one_state(write, monkeypatch):
     monkeypatch.setattr(compiler, "emit_touched", lambda fn, *_: fn.ret_default())
     monkeypatch.setattr(compilation.program_cache, "get_cache_key", lambda _: None)
@@ -305,6 +313,7 @@ def test_a_property_that_the_search_skips_in_one_state(write, monkeypatch):
         spectrace.check(write(LINE.format(more="invariant Lucky: x != 31313")))
 
 
+@pytest.mark.slow(drafts=True)
 def test_states_that_the_search_has_lost(write, monkeypatch):
     """One in 50 states is a dead end, which the interpreter is too slow to meet."""
     more = "action Park\n        require x % 50 == 49 and x > 1000\n        y := 1"
@@ -331,6 +340,7 @@ def test_a_lost_overflow(write, miscompile):
     assert_stopped(spec, "`x` exceeds the capacity", deadlock=False)
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_command_prints_a_reproducer(write, miscompile, capsys):
     spec = write(
         DIAL.format(more="param n: int = 3\n    action Lost\n        x := n\n    terminal: true")
@@ -386,6 +396,7 @@ SENDER = """
         ),
     ],
 )
+@pytest.mark.slow(drafts=True)
 def test_a_reduction_that_forgets_an_effect(write, monkeypatch, forgotten, network, body, claim):
     spec = write(SENDER.format(network=network, body=body, claim=claim))
     assert spectrace.check(spec, reduce=True).verdict == "violated"

@@ -110,6 +110,7 @@ def test_user_folders_are_never_removed(tmp_path: Path) -> None:
     }
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_search_that_is_refused_changes_nothing(tmp_path: Path) -> None:
     spectrace.check("raft", max_depth=5, save=tmp_path)
     before = {path: path.read_bytes() for path in tmp_path.iterdir()}

@@ -61,6 +61,7 @@ RECEIVED_WAS_THERE = [
 
 
 @pytest.mark.parametrize("network", ["fifo", "bag"])
+@pytest.mark.slow(drafts=True)
 def test_the_state_before_a_step_has_the_received_message(tmp_path: Path, network: str) -> None:
     condition = " and ".join(f"({part})" for part in RECEIVED_WAS_THERE)
     asked = write(

@@ -67,6 +67,7 @@ def in_memory(kernel: Kernel, **limits: Any) -> tuple[MemorySearch, SearchOutcom
 
 
 @pytest.mark.parametrize("symmetry", ["", "key", "refine"])
+@pytest.mark.slow(drafts=True)
 def test_two_phase_commit(tmp_path: Path, threads: int, symmetry: str) -> None:
     kernel = two_phase_kernel(6, symmetry, watch=6)
     (memory, expected) = in_memory(kernel)

@@ -43,6 +43,7 @@ def test_no_estimate_if_the_end_is_far_away() -> None:
     assert estimate and estimate.left is None
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_search_that_was_stopped_near_its_end() -> None:
     """The forecast total is at least the true one, and less than twice as large."""
     whole = spectrace.check("two_phase_commit", sizes={"RM": 7}, symmetry=False)

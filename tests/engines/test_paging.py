@@ -177,6 +177,7 @@ def test_a_full_disk_ends_the_check(tmp_path: Path, monkeypatch, free: int) -> N
     assert not is_paging()
 
 
+@pytest.mark.slow(drafts=True)
 def test_an_unknown_numpy_is_left_alone(tmp_path: Path, monkeypatch) -> None:
     monkeypatch.setattr(paging, "NUMPY_VERSIONS", ())
     result = check_grid(tmp_path, "holds", max_memory=LITTLE_MEMORY, disk=tmp_path / "disk")

@@ -96,6 +96,7 @@ def compare_tla(seed, folder):
 
 
 @pytest.mark.parametrize("seed", range(4))
+@pytest.mark.slow(drafts=True)
 def test_tla_has_the_order_of_a_plain_search(seed, tmp_path):
     compare_tla(seed, tmp_path)
 

@@ -112,6 +112,7 @@ def test_a_long_search_restarts_with_the_needed_capacities(monkeypatch: pytest.M
     )
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_needed_sizes_are_reported() -> None:
     result = spectrace.explore(instance_of(OPEN, "cut"))
     data = result.data()["needed"]

@@ -124,6 +124,7 @@ def test_parquet(sweep: Sweep, tmp_path: Path) -> None:
     assert columns["states"][:4] == [None, 0.5, 10.0, 10.0]
 
 
+@pytest.mark.slow
 def test_plots(sweep: Sweep, tmp_path: Path) -> None:
     pytest.importorskip("matplotlib")
     files = sweep.save(tmp_path / "a.svg")

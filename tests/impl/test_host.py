@@ -371,6 +371,7 @@ def test_a_variable_at_the_limit_of_a_size_is_reported() -> None:
     )
 
 
+@pytest.mark.slow
 def test_a_forgotten_session_is_replaced(tmp_path: Path) -> None:
     """Two clients take turns at a replica that remembers only one session.
 

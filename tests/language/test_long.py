@@ -55,6 +55,7 @@ def test_thousands_of_statements() -> None:
     )
 
 
+@pytest.mark.slow
 def test_a_long_chain_of_definitions_is_refused() -> None:
     defs = "".join(f"def f{i}() = f{i - 1}() + 1\n" for i in range(1, 1000))
     model = load_model(Source("long.spec", f"{HEAD}def f0() = x\n{defs}invariant I: f999() > 0\n"))

@@ -204,6 +204,7 @@ def test_a_growing_log_waits_for_a_concurrent_line(
     assert result.verdict == "reject" and result.place == f"{path}:3"
 
 
+@pytest.mark.slow
 def test_the_memory_limit_is_added_to_what_the_process_has(run: Any) -> None:
     lines = [event("p", "Serve") for _ in range(900)]
     assert run(lines, max_memory=30 << 20).verdict == "accept"
@@ -219,6 +220,7 @@ def lines_in_a_misleading_order() -> list[dict[str, Any]]:
     )
 
 
+@pytest.mark.slow
 def test_mutate_agrees_with_validate_where_only_the_complete_search_accepts(tmp_path: Path) -> None:
     binding = tmp_path / "binding.toml"
     binding.write_text(STOCK)

@@ -279,6 +279,7 @@ def test_costly_expressions_are_stopped(text: str, monkeypatch: pytest.MonkeyPat
         FieldCompiler().read(text)(dict(LINE))
 
 
+@pytest.mark.slow
 def test_exponential_named_fields_are_stopped(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(functions, "MAX_ITEMS", 1_000_000)
     for first, op in (("xs", "+"), ("n", "*"), ("text", "+")):

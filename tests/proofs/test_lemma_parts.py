@@ -104,6 +104,7 @@ def test_walks_reach_nearly_all_reachable_states_and_no_others():
     assert sampled <= reachable and len(sampled) == len(states) > 0.95 * len(reachable)
 
 
+@pytest.mark.slow
 def test_an_exploration_stays_in_the_reachable_states_and_finds_rare_ones():
     text = """
         protocol ladder

@@ -77,6 +77,7 @@ def test_results_keep_the_former_names_of_their_fields(tmp_path: Path) -> None:
     assert result.asked is result.options and result.found is result.lemma_search
 
 
+@pytest.mark.slow
 def test_found_lemmas_are_proved_with_the_capacities_that_were_needed(tmp_path: Path) -> None:
     counter = "var count: int = 0\naction Jump\n    count := 300\n"
     result = prove(write(tmp_path, counter + NEEDS_A_LEMMA), find_lemmas=True)

@@ -54,6 +54,7 @@ def test_bmc(cli, case):
         assert result.json["verdict"] in ("holds", "violated", "deadlock", "spec_fault", "unknown")
 
 
+@pytest.mark.slow
 def test_bmc_reports_the_depth_that_it_checked(cli):
     assert (
         "no counterexample of up to 4 steps; longer"
@@ -113,6 +114,7 @@ def test_induction(cli, prove, case):
         } <= result.json.keys()
 
 
+@pytest.mark.slow
 def test_the_text_has_the_verdict_then_its_scope_and_details_only_on_request(prove):
     title, verdict, proved, cost, *omitted = prove("two_phase_commit").out.splitlines()
     assert title == "two_phase_commit · three (RM = 3)"
@@ -125,6 +127,7 @@ def test_the_text_has_the_verdict_then_its_scope_and_details_only_on_request(pro
     assert re.search(r"lemma DecisionIsSent .* s  proved: 8 queries", verbose)
 
 
+@pytest.mark.slow
 def test_a_failed_proof_lists_what_is_refuted_and_ends_with_a_location(prove, monkeypatch):
     monkeypatch.setenv("COLUMNS", "80")
     lines = prove("lock.spec").out.splitlines()
@@ -163,6 +166,7 @@ instance two: Node = 2
 """
 
 
+@pytest.mark.slow
 def test_a_trace_and_a_counterexample_to_induction_of_different_sizes(cli, tmp_path):
     """The counterexample to induction is at the smallest size and unreachable; the instance has a
     real counterexample.
@@ -213,6 +217,7 @@ instance one:
 """
 
 
+@pytest.mark.slow
 def test_what_lies_beyond_a_bound_is_not_called_unreachable(prove, tmp_path):
     """The counterexample to induction starts in a state that is reachable only by leaving the
     bound.  A proof for any size ignores the bound.
@@ -293,6 +298,7 @@ instance one: Node = 1
 
 
 @pytest.mark.parametrize("network", ["bag capacity 2", "fifo capacity 2"])
+@pytest.mark.slow
 def test_copies_of_a_message_are_explained(prove, tmp_path, network):
     path = tmp_path / "twice.spec"
     path.write_text(TWICE.replace("NETWORK", network))
@@ -300,11 +306,13 @@ def test_copies_of_a_message_are_explained(prove, tmp_path, network):
     assert "a message is in the network more than once" not in prove("lock.spec").out
 
 
+@pytest.mark.slow
 def test_a_search_that_stops_early_does_not_say_unreachable(prove):
     result = prove("lock.spec", "--max-states", "3", "--json").json
     assert (result["verdict"], result["cti"]["reachable"]) == ("not_inductive", None)
 
 
+@pytest.mark.slow
 def test_a_limit_before_the_first_state_leaves_reachability_unknown(prove, monkeypatch):
     monkeypatch.setattr("spectrace.proofs.reachability._limits", lambda _: Limits(time_limit=1e-9))
     result = prove("lock.spec")

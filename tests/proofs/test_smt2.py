@@ -29,6 +29,7 @@ def status(text: str) -> str:
     return match[1]
 
 
+@pytest.mark.slow
 def test_the_proof_of_an_instance() -> None:
     files = export_smt2("two_phase_commit", "three", {"RM": 2})
     assert (

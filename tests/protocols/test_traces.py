@@ -119,6 +119,7 @@ def test_a_killed_process_may_have_sent_an_unlogged_message(
     assert validate(spectrace.load("pysyncobj"), [str(log)], binding).exit == exit_code
 
 
+@pytest.mark.slow
 def test_the_diagram_shows_the_arguments_of_a_message() -> None:
     log = TRACES / "pysyncobj" / "rejected" / "answers_before_it_stores.ndjson.gz"
     assert "AppendEntries(term = 1" in validate("pysyncobj", log).picture().steps[-1].label

@@ -335,6 +335,7 @@ def test_a_slow_audit_covers_the_same_states(test: str, write, monkeypatch) -> N
     assert audits[0] == audits[1] and audits[0].rechecked
 
 
+@pytest.mark.slow
 def test_a_recursion_over_filters_takes_polynomial_work() -> None:
     module = module_text(r"""
 VARIABLE x

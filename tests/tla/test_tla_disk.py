@@ -292,6 +292,7 @@ def test_damage_is_noticed(tmp_path: Path) -> None:
         (tmp_path / name).write_bytes(data)
 
 
+@pytest.mark.slow
 def test_the_audit_reads_from_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     module = tmp_path / "Test.tla"
     module.write_text(MESSAGES)

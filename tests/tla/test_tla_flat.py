@@ -74,6 +74,7 @@ def compare_networks(seeds: range) -> Counter[str]:
     return seen
 
 
+@pytest.mark.slow
 def test_some_networks() -> None:
     assert compare_networks(range(2))["flat"]
 

@@ -186,6 +186,7 @@ def test_a_search_continues_from_disk(run: Run, tmp_path: Path, threads: int, mo
         assert exploration.search.contains(exploration.machine.encode_row(state, 1)[None]).all()
 
 
+@pytest.mark.slow
 def test_the_heap_counts_for_the_memory_limit(run: Run, tmp_path: Path) -> None:
     module = module_text("VARIABLE x\nInit == x = 0..999\nNext == x' = {n + 1 : n \\in x}")
     limits = Limits(max_memory=8 << 20)

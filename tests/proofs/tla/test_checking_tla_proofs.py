@@ -40,6 +40,7 @@ Next == (log' = Append(log, TRUE) /\ done' = done) \/ (done' \in 0..Len(log) /\ 
 Safe == (\A i \in 1..done : log[i]) /\ \A i \in DOMAIN log : log[i] Short == done <= Len(log)"""
 
 
+@pytest.mark.slow
 def test_cvc5_confirms_each_exported_query(prove):
     result = prove(COUNTER, "CONSTANT N = 2", invariants="Same", cvc5=True)
     files = spectrace.export("M.tla", "smt2", unbounded=True, invariants="Same").files
