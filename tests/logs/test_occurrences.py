@@ -317,3 +317,12 @@ def test_the_json_has_the_documented_keys():
         unfinished,
     ):
         assert {"verdict"} < common <= result.data().keys() <= set(re.findall(r"`(\w+)`", page))
+
+
+@both_languages
+@pytest.mark.parametrize("counts", [(1, 0), (0, 1), (1, 2)])
+def test_the_arguments_of_a_step_that_is_repeated_zero_times_are_unread(spec, counts):
+    binding = '[[event]]\nwhen = "n >= 0"\ndo = "Pay{n}(c = who, sum = 1)"\n'
+    result = validate([{"n": count, "who": "x"} for count in counts], binding, spec)
+    assert result.verdict == "accept"
+    assert ("field who" in list_open(result)) == (0 in counts)

@@ -253,6 +253,7 @@ class BindingRules:
         # Other texts are plain fields or constants, which need not be valid expressions.
         compiled = [x for x in texts if x in self.reader.codes]
         rule.branches = self.reader.read_branches(compiled)
+        rule.branches += [partial(_is_skipped, x) for plan in rule.plans for x in plan if x.count]
 
     def _setting(self, lhs: str, rhs: Any) -> InitialSetting:
         path = self.phrase_reader.expr(lhs)
@@ -459,6 +460,8 @@ class BindingRules:
         own = {call for call in calls_in(kind.plans) if call.action.kind != "handler"}
         taken = own.intersection(call for call, *_ in self.given)
         untaken = own - taken if taken else set()  # alternatives that no line stands for
+        skipped = [x for plan in kind.plans for x in plan if _is_skipped(x, e.data)]
+        untaken.update(call for item in skipped for call in item.calls)
         for call in calls_in(plans):
             if call in untaken or (call.only_received and not self.handles(call, decoded)):
                 continue
@@ -513,6 +516,13 @@ def _in_round(data: Fields, call: ActionCall, i: int) -> Fields:
 
 def _read_in_round(get: Getter, call: ActionCall, i: int, data: Fields) -> Any:
     return get(_in_round(data, call, i))
+
+
+def _is_skipped(item: PlanItem, data: Fields) -> bool:
+    """Is it `A{n}` in a line whose n is 0? Then nothing reads the arguments of A."""
+    with suppress(UsageError):
+        return item.count is not None and item.count(data) == 0
+    return False
 
 
 def _is_stated(comparison: StateComparison, data: Fields) -> bool:
