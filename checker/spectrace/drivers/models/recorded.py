@@ -27,11 +27,13 @@ class DrivenRecord(DrivenSpec):
             for name, size in self.instance.sorts.items()
             if size > types.MAX_DENSE_KEYS
         }
+        members: dict[str, list[object]] = {name: [] for name in huge}
         for identity in sorted(set(run.list_identities())):
             if self._display.data(identity) is None:
                 self._unlisted[identity.sort, self._display.identity(identity)] = identity
             if shape := huge.get(identity.sort):
-                self.sorts[identity.sort].append(shape.to_key(identity))
+                members[identity.sort].append(shape.to_key(identity))
+        self.sorts = {**self.sorts, **members}
 
     def list_unrecorded_steps(self) -> Iterator[NotChecked]:
         """A step with a spec fault ends the run, and is not in its record."""

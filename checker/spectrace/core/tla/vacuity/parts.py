@@ -275,7 +275,7 @@ def _does_nothing(action: Term) -> bool:
 def _is_failure(term: Term) -> bool:
     """`Assert(FALSE, …)`, `Print(…, FALSE)` and `~PrintT(…)` are meant never to be reached."""
     if term.kind is Kind.NOT:
-        return term.operands[0].data == "TLC!PrintT"
+        return bool(term.operands[0].data == "TLC!PrintT")
     if term.data == "TLC!Print":
         return term.operands[1] is FALSE
     return term.kind is Kind.FAIL or (term.data == "TLC!Assert" and term.operands[0] is FALSE)
