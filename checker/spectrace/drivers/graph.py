@@ -3,6 +3,9 @@
 The test chooses an *input*, such as a call of `Take(w1)`. That stands for several steps if the
 code decides the rest, such as which job it takes. So the test may know only a set of states in
 which the code can be, which is a *situation*.
+
+An *output* is a step that the code takes by itself, and a *label* is a step without its states. The
+package's docstring defines the other terms.
 """
 
 from __future__ import annotations
@@ -76,12 +79,13 @@ class Node:
     """The outcomes of each input; None until the state is expanded."""
     outputs: Sequence[Edge] = ()
     due: Sequence[Label] = ()
-    """The fair outputs."""
+    """The enabled outputs that are fair, so that the code must not stay idle here."""
     offered: tuple[AbstractInput, ...] = ()
     """The inputs that can stay within the bound."""
     situation: Situation | None = None
-    """That of this state alone."""
+    """The situation in which the code is known to be in this state."""
     taken: tuple[Label, ...] = ()
+    """The steps that the code has taken from this state, for coverage."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -106,7 +106,6 @@ def apply_edits(text: str, edits: list[TextChange]) -> str:
 
 
 def _span_after_edits(span: Span, edits: list[TextChange]) -> Span:
-    """The span of a name after the edits."""
     down = right = longer = 0
     for edit in edits:
         growth = len(edit.text) - (edit.span.end_column - edit.span.column)

@@ -372,7 +372,6 @@ class PlanReader:
     # ── values ──
 
     def _read_tables(self, key: str) -> list[dict[str, Any]]:
-        """The tables of this name."""
         given = self.data.get(key, [])
         tables = _as_tables(given)
         entries = len(given) if isinstance(given, list | tuple) else 1

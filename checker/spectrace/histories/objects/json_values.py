@@ -1,4 +1,9 @@
-"""The JSON values of a history: their equality, their parts, and their texts in messages."""
+"""The JSON values of a history: their equality, their parts, and their texts in messages.
+
+A log may spell one value in several ways: a client writes 1 and reads back "1". So values are
+compared by `identity_name`, which merges such spellings, but shown as `canonical` gives them.
+MISSING stands for an absent field, which differs from null.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +21,7 @@ VALUE_ROWS = 6  # keys or values that a message lists
 
 
 class NestedKey(list[Any]):
-    """The key of a whole transaction, and a key within the store that it names."""
+    """`[store, key]`: if a transaction has a key itself, that names the store of its steps."""
 
 
 def canonical(x: Any) -> Any:
@@ -64,6 +69,7 @@ def objects_in(x: Any) -> list[dict[str, Any]]:
 
 
 def format_key(key: Any) -> str:
+    """A suffix for a message, such as `, key "x"`; empty without a key."""
     if isinstance(key, list):
         more = f" and {len(key) - VALUE_ROWS} more" if len(key) > VALUE_ROWS else ""
         return f", keys {', '.join(map(format_value, key[:VALUE_ROWS]))}{more}"

@@ -106,7 +106,6 @@ def is_unbounded(t: types.Type) -> bool:
 
 
 def _bound_text(b: object) -> str | None:
-    """A bound, as text."""
     match b:
         case int() | ir.Const(value=int()):
             return str(b if isinstance(b, int) else b.value)

@@ -1,4 +1,12 @@
-"""Proves a TLA+ module: translates it, runs the prover, and lets the TLA+ evaluator judge."""
+"""Proves a TLA+ module: translates it, runs the prover, and lets the TLA+ evaluator judge.
+
+An `Attempt` is one translation into the typed language. The first is the easiest to prove: it
+guesses ranges from a type invariant, and may take bags as sets. If one of these may have caused a
+failure, the next attempt does without it.
+
+A translation may allow more than the module does. So a counterexample counts only after the
+evaluator has replayed it, and the audit of a proof compares the two.
+"""
 
 from __future__ import annotations
 

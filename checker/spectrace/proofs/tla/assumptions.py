@@ -1,8 +1,16 @@
-"""Assumptions that the prover has special support for, and those that a module may lack.
+"""Finds facts about constants that hold in the configuration, but that no ASSUME states.
 
-The configuration may look as if quorums intersect. A proof may try that, but then it is no proof of
-the module until the user has added the ASSUME. That two bounds are in order needs none: it becomes
-a hypothesis of the theorem.
+A proof for all sizes forgets the configured values, and so may lack a fact that the author took for
+granted. Such a fact is a *guess*. The proof uses all guesses, and api.py then finds out which it
+needs. A *sort* is a constant set of arbitrary size, such as `Node`, and a *family* is a constant
+set of its subsets, such as `Quorum`. There are three kinds of guesses:
+
+- A family contains only subsets of its sort. The translation itself relies on this.
+- Any two sets of one family, or of two families, intersect.
+- Two numbers are in their configured order, such as `Low <= High`.
+
+If a guess of the first two kinds is needed, the module is not proved until the user adds that
+ASSUME. An order needs no ASSUME: it becomes a hypothesis of the theorem.
 """
 
 from __future__ import annotations
@@ -53,6 +61,7 @@ def read_intersection(clause: Term, families: Mapping[str, str]) -> Pair:
 
 
 def _says_subsets(clause: Term, family: Term, sort: Term) -> bool:
+    """Does the clause say, in a usual wording, that the family has only subsets of the sort?"""
     subsets = make(Kind.POWERSET, sort)
     wordings = [make(Kind.SUBSETEQ, family, subsets), is_in(family, make(Kind.POWERSET, subsets))]
     if clause.kind is Kind.FORALL:
@@ -64,7 +73,7 @@ def _says_subsets(clause: Term, family: Term, sort: Term) -> bool:
 def list_guesses(
     problem: Problem, translation: Translation, values: Mapping[str, Value]
 ) -> Iterator[Guess]:
-    """values: the configured ones."""
+    """The guesses that `values`, the configured constants, satisfy."""
     clauses = [formula.term for formula in problem.assumptions]
     for family, sort in problem.families.items():
         if not any(_says_subsets(x, symbol(family), symbol(sort)) for x in clauses):

@@ -1,4 +1,11 @@
-"""The TLA+ model that an instance of the translation stands for, run by the TLA+ evaluator."""
+"""The TLA+ model that an instance of the translation stands for, run by the TLA+ evaluator.
+
+The prover may find a trace with four nodes although three are configured. `Decoder` converts its
+values, `TlaInstance` loads the module with those constants, and `confirm` replays it.
+
+The evaluator cannot list `Nat`, so numbers end at TOP. A failure that may be due to that end is not
+confirmed.
+"""
 
 from __future__ import annotations
 

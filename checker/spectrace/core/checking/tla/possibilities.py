@@ -1,5 +1,8 @@
 """Decides `_POSSIBLE` after a native search, from one witness for each predicate.
 
+`_POSSIBLE Elected` in a configuration makes the check fail unless `Elected` is true in some state
+or step, which is its *witness*.
+
 A model counts how often each predicate is true, by a constraint `P => _Track("P")`: its *tracker*.
 Counting needs Python, one thread, and all states in memory. So unless the spec reads the counts,
 machine code searches with `P => TRUE`, which finds the errors in P, and then looks for a witness
@@ -40,6 +43,7 @@ def drop_trackers(model: Model) -> Model:
         return model
     if any(_get_predicate(tracker).has_effects for tracker in trackers):
         return model
+    # `_enable` primes constraints by substitution, which misses what ENABLED or a call reads.
     can_prime = not any(map(reads_state_itself, walk(list_terms(*model.constraints))))
     return plain if can_prime or not _needs_steps(model) else model
 
@@ -65,6 +69,7 @@ def track_witnesses(evaluator: Evaluator, exploration: TlaExploration, threads: 
             for step in inspector.list_steps(state, 1):
                 inspector.allows_step(state, step.state, 1)
 
+    # A sample of the states settles most predicates. Only the rest are tried in every state.
     for is_sample in (True, False):
         track([term for term in list_open() if term.level is not Level.ACTION], is_sample)
         if _needs_steps(model):

@@ -223,7 +223,6 @@ def _fill_lines(parts: list[str], columns: int) -> list[str]:
 
 
 def _first_state_text(diagram: Diagram, columns: int) -> list[Line]:
-    """The details of the first state."""
     paragraphs = [wrap_pieces([("b", diagram.begin)], columns)]
     for path, value in diagram.summarise_first():
         pieces = [("", path), ("d", ": "), ("", truncate(value, MAX_LINES * columns))]

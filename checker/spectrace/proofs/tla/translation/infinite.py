@@ -7,7 +7,8 @@ formula that it makes true stays true then, and a proof for every `top` is a pro
 That is refused. In the same way, `top` limits the length of the sequences in `Seq(S)`.
 
 As a hypothesis of the induction, `\\A n \\in 0..top : n \\in used => P` would say nothing of the
-larger numbers in `used`. So these are added to the range, which makes the formula exact.
+larger numbers in `used`, its *guarding set*. So these are added to the range, which makes the
+formula *exact*: it means the same as with `Nat`.
 That is done for all quantifiers or for none, as an exact claim need not follow from limited ones.
 
 Tests such as `x \\in Nat` keep their meaning. Any other use of an infinite set is refused later.
@@ -26,7 +27,8 @@ from spectrace.proofs.tla.translation.forms import QUANTIFIERS, Untranslatable, 
 ALL = slice(None)
 FIRST = slice(1)
 LATER = slice(1, None)
-# The operands with which a set grows, each of its elements needing finitely many of theirs.
+# The operands of a set in which `Nat` may be limited, because each element of the set appears once
+# `top` is large enough. That is so for `[S -> Nat]`, but not for `[Nat -> S]` or `S \ Nat`.
 GROWING = dict.fromkeys([Kind.CUP, Kind.PRODUCT, Kind.RECORD_SET], ALL) | {Kind.FUNCTION_SET: LATER}
 GROWING |= dict.fromkeys([Kind.FILTER, Kind.MAP, Kind.DIFFERENCE, Kind.CAP], FIRST)
 # The operands of an action that may give values to variables.
@@ -121,6 +123,7 @@ class Quantifier(NamedTuple):
 
 
 def list_quantifiers(formula: Term, truth: bool) -> list[Quantifier]:
+    """The quantifiers over infinite sets, as they act if the formula has the value `truth`."""
     found = []
 
     @cache

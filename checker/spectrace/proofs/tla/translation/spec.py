@@ -1,4 +1,12 @@
-"""Translates a whole model, and remembers where each line has come from."""
+"""Translates a whole model, and remembers where each line has come from.
+
+The result is the text of a `.spec` file, so that one prover serves both languages. `Next` is split
+into paths, each with guards and new values, from which the types of variables are inferred. Paths
+become actions, and the clauses of invariants become properties.
+
+An assumption or constraint without a translation is left out, since that only makes the theorem
+stronger.
+"""
 
 from __future__ import annotations
 

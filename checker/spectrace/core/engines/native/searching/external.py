@@ -325,7 +325,6 @@ class DiskSearch(SpilledSearch):
         return [future.result() for future in futures]
 
     def _next_chunk(self) -> Index | None:
-        """The next chunk of the level."""
         with self._lock:
             return next(self._chunks, None)
 
