@@ -1,9 +1,18 @@
-"""Switches at the round trips of any client that is written in Python, and waits in selectors.
+"""Lets the scheduler switch threads at socket I/O, for any client that is written in Python.
 
-Between scheduled threads, data is there as soon as it is sent. Another program needs real time, so
-a thread keeps its turn until the answer has come. If that takes much longer than usual, the request
-is taken to wait for a lock, and other threads go on. It is looked at again after a request that
-may have released the lock, and when no thread can run.
+A client that sends `GET n` and then `SET n 1` has a race between these two requests. So the socket
+methods and selectors are patched: a thread may be switched out before it sends a request, and it
+waits for input in the scheduler instead of in the operating system.
+
+A *scheduled* thread runs only when the scheduler chooses it. There are two kinds of socket:
+
+- An *inner* one has scheduled threads at both ends. Its data is there as soon as it is sent.
+- A *channel* leads to another program, which needs real time. To keep schedules repeatable, no
+  other thread runs until the answer has come. If that takes much longer than usual, the request is
+  taken to wait for a lock in the server, and other threads go on. It is polled again after a
+  request that may have released the lock, such as `COMMIT`, and when no thread can run.
+
+Libraries with an *adapter* in clients/ are left alone, since that switches at their calls.
 """
 
 from __future__ import annotations
@@ -60,7 +69,7 @@ class Channel:
 
 
 class Sockets:
-    """Those of one schedule."""
+    """The sockets that have been used in one schedule."""
 
     def __init__(self) -> None:
         self.channels: dict[int, Channel] = {}
@@ -118,7 +127,7 @@ def is_unscheduled() -> bool:
 
 
 def is_readable(source: Any, seconds: float = 0) -> bool:
-    """True also if it is closed, since reading does not block then."""
+    """Can a socket be read without blocking? A closed one can."""
     with uncontrolled(), suppress(ValueError, OSError):
         if not hasattr(select, "poll"):
             return bool(select.select([source], [], [], seconds)[0])
@@ -153,7 +162,10 @@ def await_answer(task: Task, channel: Channel, poll: Callable[[float], object]) 
 def wait_for_input(
     task: Task, fds: list[int], poll: Callable[[float], object], timeout: float | None
 ) -> bool:
-    """poll: waits for at most the real seconds that it is given. False after the timeout."""
+    """Waits in the scheduler until one of the descriptors has input. False after the timeout.
+
+    poll: waits for at most the real seconds that it is given.
+    """
     sockets = task.scheduler.sockets
     channel = max(sockets.list_channels(fds), key=lambda each: each.is_asking, default=None)
     is_needed = task.number == MAIN or CALL.get(None) is not None or (channel and channel.is_asking)
