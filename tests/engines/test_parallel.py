@@ -5,6 +5,7 @@ so a state that wins its slot too early or too late changes everything after it.
 """
 
 import errno
+import json
 import random
 from contextlib import closing
 
@@ -165,7 +166,9 @@ def test_a_full_disk_stops_the_move_of_saved_levels(name, tmp_path, monkeypatch)
     result = spectrace.check(
         tmp_path / name, resume=saved, disk=True, max_memory=4 << 20, profile=True
     )
-    assert (result.stopped_by, result.depth) == ("disk", 0)
+    ends = json.loads((saved / "checkpoint.json").read_text())["search"]["ends"]
+    assert result.stopped_by == "disk"
+    assert (result.depth, result.distinct_states) == (len(ends) - 1, ends[-1])  # what is saved
 
 
 @pytest.mark.parametrize("words", [5, 11, 300])
