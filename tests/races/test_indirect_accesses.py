@@ -5,15 +5,17 @@ import builtins
 import contextlib
 import csv
 import functools
+import heapq
 import io
 import json
 import os
 import pickle
+import sys
 import threading
 from concurrent.futures import Future
 from dataclasses import dataclass, field
 from itertools import chain
-from operator import attrgetter, itemgetter
+from operator import attrgetter, itemgetter, methodcaller
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -143,6 +145,7 @@ NESTED_READS = {
     "chain": lambda x: list(chain.from_iterable(x.rows)),
     "format": lambda x: "{rows}".format_map(vars(x)),
     "namespace": lambda x: repr(SimpleNamespace(rows=x.rows)),
+    "error": lambda x: str(ValueError(x.rows)),
     "pickle": lambda x: pickle.loads(pickle.dumps(x)).rows,
     "getter": lambda x: sum(map(attrgetter("totals.hits"), [x])),
 }
@@ -155,6 +158,56 @@ def test_native_code_reads_nested_values(name):
         sheet.rows[0][0] = sheet.totals.hits = 0
 
     assert_race(Sheet, change, NESTED_READS[name])
+
+
+def merge(rows):
+    prices = {}
+    prices.update(rows)
+    return prices
+
+
+@pytest.mark.parametrize("read", [dict, merge, lambda rows: dict(reversed(rows))])
+def test_a_dict_reads_the_rows_that_it_is_made_of(read):
+    def change(rows):
+        rows[0][1] = 1
+        rows[0][1] = 0
+
+    assert_race(lambda: [["a", 0]], change, read)
+
+
+NESTED_WRITES = {
+    "method": lambda rows: list(map(list.clear, rows)),
+    "heap": lambda rows: list(map(heapq.heappop, rows)),
+    "caller": lambda rows: methodcaller("clear")(rows[0]),
+    "mapped caller": lambda rows: list(map(methodcaller("clear"), rows)),
+}
+
+
+@pytest.mark.parametrize("name", NESTED_WRITES)
+def test_native_code_writes_nested_values(name):
+    assert_race(lambda: [[1]], lambda rows: rows[0][0] if rows[0] else 0, NESTED_WRITES[name])
+
+
+def test_the_text_of_an_exception_reads_its_arguments():
+    def change(error):
+        error.args = ("busy",)
+        error.args = ()
+
+    assert_race(ValueError, change, str)
+
+
+def test_an_import_reads_the_loaded_modules(monkeypatch):
+    def hide(_):
+        sys.modules["shop_plugin"] = None
+        sys.modules["shop_plugin"] = json
+
+    def load(_):
+        import shop_plugin
+
+        return shop_plugin.__name__
+
+    monkeypatch.setitem(sys.modules, "shop_plugin", json)
+    assert_race(list, hide, load)
 
 
 @pytest.mark.parametrize("read", [lambda x: x.level, lambda x: vars(type(x))["level"]])

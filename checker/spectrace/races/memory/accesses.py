@@ -40,7 +40,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from enum import Enum, auto
 from functools import cache, lru_cache, partial
-from operator import attrgetter
+from operator import attrgetter, methodcaller
 from typing import Any
 
 from spectrace.races import clocks
@@ -271,10 +271,14 @@ def touch_contents(
     accesses: list[Access] = []
     todo = list(values)
     seen: set[int] = set()
+    writes_nested = False
     for position, value in enumerate(todo):
         nature = _find_nature(value)
         if nature is CONSTANT:
             accesses += _touch_by_callback(value)
+            if deep and issubclass(type(value), BaseException):  # its text shows its arguments
+                accesses.append((_find_attributes(value), WHOLE, False))
+                todo.append(vars(BaseException)["args"].__get__(value))
             continue
         if id(value) in seen:
             continue
@@ -282,7 +286,7 @@ def touch_contents(
         if len(seen) > MAX_NESTED:
             return [*accesses, UNKNOWN, TOO_LARGE]
         kind = type(value)
-        is_written = writes and position < len(values)
+        is_written = writes_nested or (writes and position < len(values))
         if nature is CONTAINER:
             accesses.append((value, WHOLE, is_written))
         elif nature is ITERATOR:  # to read it advances it
@@ -303,6 +307,7 @@ def touch_contents(
             todo += sources
             if any(map(_is_native_function, sources)):  # as in `map(sum, rows)`
                 deep = fields = True
+                writes_nested |= any(map(_may_change_argument, sources))
         elif deep and nature is not ITERATOR:
             todo += [part for part in gc.get_referents(value) if type(part) not in SCALARS]
     return accesses
@@ -319,6 +324,24 @@ def _is_native_function(value: object) -> bool:
     if type(value) is type:
         return value.__module__ == "builtins"
     return type(value) in BOUND or (callable(value) and _find_nature(value) is NATIVE)
+
+
+def _may_change_argument(function: Any) -> bool:
+    """Is this a native function like `list.clear` or `heappop`, which `map` may apply to rows?"""
+    if type(function) in UNBOUND:
+        is_mutable = not issubclass(function.__objclass__, CONSTANTS)
+        return is_mutable and function.__name__ not in READING_METHODS
+    if type(function) is types.BuiltinFunctionType:
+        return function.__module__ in ("_heapq", "_bisect")
+    return type(function) is methodcaller
+
+
+def _touch_pairs(kind: type, arguments: Sequence[Any]) -> list[Access]:
+    """The rows that `dict(rows)` or `update(rows)` reads, if `kind` is a class of dicts."""
+    if not issubclass(kind, dict) or not arguments or issubclass(type(arguments[0]), dict):
+        return []
+    sources = [arguments[0], *(owner for owner, _, _ in touch_contents(arguments[:1]))]
+    return [(row, WHOLE, False) for row in gc.get_referents(*sources) if type(row) is list]
 
 
 def _touch_by_callback(value: Any) -> list[Access]:
@@ -384,16 +407,17 @@ def _touch_by_method(owner: Any, name: str, arguments: Sequence[Any]) -> list[Ac
             return touch_contents([owner], writes, deep=True) + touch_contents(arguments)
         if arguments and name in KEYED_METHODS:
             return touch_item(owner, arguments[0], writes)
-        return [(owner, WHOLE, writes), *touch_contents(arguments)]
+        pairs = _touch_pairs(type(owner), arguments)
+        return [(owner, WHOLE, writes), *touch_contents(arguments), *pairs]
     own = touch_contents([owner], writes=True, deep=nature is INSTANCE)
     if issubclass(owner if type(owner) is type else type(owner), datetime.date):
         own.append((PROCESS, WHOLE, False))  # the time zone and the locale
-    fills_argument = name.endswith("into")  # as `readinto` does
+    writes_argument = name.endswith("into") or type(owner) is methodcaller  # as `readinto` does
     deep = nature is not CONSTANT or name in DEEP_METHODS
     # These keep or pass on their arguments, as a future, a queue and `lru_cache` do.
     is_carrier = type(owner).__module__ in ("builtins", "_asyncio", "_queue", "functools")
     fields = nature is NATIVE and not is_carrier
-    return own + touch_contents(arguments, fills_argument, deep, fields)
+    return own + touch_contents(arguments, writes_argument, deep, fields)
 
 
 def _touch_by_function(function: Any, arguments: Sequence[Any]) -> list[Access]:
@@ -407,7 +431,7 @@ def _touch_by_function(function: Any, arguments: Sequence[Any]) -> list[Access]:
     if arguments and (name in ATTRIBUTE_READERS or name in ATTRIBUTE_WRITERS):
         return _touch_by_method(arguments[0], name, arguments[1:])
     if is_class:
-        return touch_contents(arguments, deep=function is str)
+        return touch_contents(arguments, deep=function is str) + _touch_pairs(function, arguments)
     if function is print:  # the order of real output is not compared
         captured = [sys.stdout] if issubclass(type(sys.stdout), io.StringIO) else []
         return [(vars(sys), "stdout", False), *touch_contents([*captured, *arguments], deep=True)]

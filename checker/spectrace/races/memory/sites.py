@@ -7,10 +7,12 @@ place, and the store. Local variables belong to one thread, so their instruction
 from __future__ import annotations
 
 import dis
+import sys
 import zlib
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import lru_cache
+from importlib.util import resolve_name
 from types import CodeType, FrameType
 from typing import Any
 
@@ -64,6 +66,13 @@ def use_global(site: Site, frame: FrameType, operands: list[Any]) -> list[Access
     return [(frame.f_builtins, site.name, False), (frame.f_globals, site.name, False)]
 
 
+def use_module(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
+    """`import shop.cart` looks up both `shop.cart` and `shop` in `sys.modules`."""
+    level = operands[0]
+    name = resolve_name("." * level + site.name, frame.f_globals.get("__package__"))
+    return [(sys.modules, name, False), (sys.modules, name.partition(".")[0], False)]
+
+
 def use_cell(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
     return [(operands[0], site.name, site.writes)]
 
@@ -115,6 +124,7 @@ TRUTH_TESTS = " ".join(
 # The opcodes of all supported versions, with their rule and the number of operands that it gets.
 _TABLE: list[tuple[str, Rule, int]] = [
     ("LOAD_ATTR LOAD_METHOD STORE_ATTR DELETE_ATTR IMPORT_FROM", use_attribute, 1),
+    ("IMPORT_NAME", use_module, 2),
     ("LOAD_SUPER_ATTR", use_inherited, 0),
     ("LOAD_GLOBAL STORE_GLOBAL DELETE_GLOBAL LOAD_NAME STORE_NAME DELETE_NAME", use_global, 0),
     ("LOAD_DEREF STORE_DEREF DELETE_DEREF", use_cell, 1),
