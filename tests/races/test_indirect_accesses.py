@@ -283,3 +283,13 @@ def test_a_bound_with_unrecorded_schedules_is_listed(monkeypatch):
     result = race(make_prices, lambda x: x.get("a"), dict.clear)
     assert [entry.subject for entry in result.not_checked] == ["conflicts"]
     assert not result.exhaustive and "preemption at the known conflicts" in str(result)
+
+
+def test_a_failed_import_does_not_block_the_other_thread():
+    def load(loaded):
+        try:
+            import missing_shop_plugin  # noqa: F401
+        except ImportError:
+            loaded.append(None)
+
+    assert race(list, load, load, observe=len).exit == 0

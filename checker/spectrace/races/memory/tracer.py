@@ -157,6 +157,8 @@ class AccessTracer(Tracer):
         return self._has_switch[id(code)]
 
     def _find_sites(self, code: CodeType, module: str, is_code: bool) -> dict[int, Site]:
+        if module == "importlib._bootstrap" and code.co_qualname.startswith("_get_module_lock"):
+            return {}  # it holds the native import lock, also in a callback after a failed import
         if self.sees_all and module in THREAD_MODULES and code.co_name in JOB_RUNNERS:
             # The target may be native, as in `Timer(1, cache.clear)`, so its call is traced.
             found = find_sites(code, code.co_filename, module)
