@@ -71,7 +71,7 @@ UNTRACED = (
 SCALARS = frozenset({str, int, float, bool, bytes, type(None)})
 CONTAINERS = (dict, list, set, deque, bytearray)
 # Their contents never change, or each thread has its own.
-CONSTANTS: tuple[type, ...] = (
+CONSTANTS: tuple[Any, ...] = (
     *(*SCALARS, complex, range, slice, frozenset, type, BaseException, re.Pattern, re.Match),
     *(datetime.date, datetime.time, datetime.timedelta, datetime.tzinfo, decimal.Decimal),
     *(types.FunctionType, types.MethodType, types.BuiltinFunctionType, types.ModuleType),
