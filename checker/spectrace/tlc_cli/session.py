@@ -26,6 +26,7 @@ from spectrace.core.checking.options import find_end
 from spectrace.core.checking.tla.loader import TlaLoader
 from spectrace.core.checking.tla.search import check_postconditions
 from spectrace.core.engines.results import Result
+from spectrace.core.engines.vacuity import NO_PROPERTY
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.models.loading.tla_options import LoadOptions, find_tla_options
 from spectrace.core.report.account import NOT_IN_WALKS, USE_CHECK
@@ -266,7 +267,9 @@ class Session(TlaLoader):
         """Warns of those that are not intended, unless that has been done after loading."""
         written = self.opened.model.warnings if self.opened and not fails else ()
         new = [entry for entry in entries if not (entry.intended or entry.warning in written)]
-        is_urgent = fails or any(entry.kind is Unchecked.PROPERTY for entry in new)
+        # Even -nowarning must not hide that a property of the user's is in doubt.
+        doubted = {entry.subject for entry in new if entry.kind is Unchecked.PROPERTY}
+        is_urgent = fails or bool(doubted - {NO_PROPERTY.subject})
         for line in format_not_checked(new, verbose=True):
             self.writer.write_warning(line, is_urgent)
         if fails:
