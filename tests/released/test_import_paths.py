@@ -3,7 +3,7 @@
 # The old names are no folders, so their order would depend on what is left in a checkout.
 # isort: skip_file
 
-import importlib
+import importlib.util
 
 import pytest
 
@@ -14,7 +14,9 @@ from spectrace.spec.typed import cache_keys
 
 def test_an_old_name_gives_the_present_module():
     for old, present in compat.MOVED.items():
-        if f"spectrace{old}" not in compat.PUBLIC:
+        if present.startswith(".editors.mcp."):  # importing these needs an extra
+            assert importlib.util.find_spec(old, "spectrace"), old
+        elif f"spectrace{old}" not in compat.PUBLIC:
             module = importlib.import_module(old, "spectrace")
             assert dir(module) == dir(importlib.import_module(present, "spectrace")), old
 
