@@ -2,6 +2,8 @@
 what the results of a session have not checked, and `--spectrace-strict`.
 
 pytest loads this module in every project of an environment, so it imports almost nothing.
+
+PYTEST_DONT_REWRITE: else pytest warns if a program has imported this module before it starts.
 """
 
 from __future__ import annotations

@@ -2,6 +2,8 @@
 
 A project switches it on by `addopts = "-p spectrace.pytest_plugin"`. It is no entry
 point, as it would make tests of the specs in every project. The fixture `spectrace` is one.
+
+PYTEST_DONT_REWRITE: else pytest warns if a program has imported this module before it starts.
 """
 
 from __future__ import annotations
