@@ -119,18 +119,22 @@ class FollowedService:
     def arrive(self, opened: OpenCalls, call: Call, state: State) -> OpenCalls:
         for other in opened.calls:
             if other.id == call.id:
-                raise WrongCall(f"`{self.describe(other)}` has the same id, and no reply yet")
+                text = f"`{self.describe(other)}` has the same id, and no reply yet"
+                if self._locate(other) != self._locate(call):
+                    text += '; if each node counts for itself, write `id = "[node, id]"`'
+                raise WrongCall(text)
         if self.requests[call.name].action is None and self.admits(opened, call):
             call = self._read(call, state)
         call = call._replace(is_taken=call.is_taken and bool(call.endings))
-        return OpenCalls((*opened.calls, call), self._extend_history(opened, call, None, 0))
+        past = self._extend_history(opened, call, None, 0)
+        return replace(opened, calls=(*opened.calls, call), past=past)
 
     def follow(self, opened: OpenCalls, before: State, step: Step) -> list[OpenCalls]:
         action = step.action.origin
         node = action.process, dict(step.arguments).get("self")
         if action.kind in ("crash", "stop"):
             kept = tuple(call for call in opened.calls if self._locate(call) != node)
-            return [OpenCalls(kept, opened.past)]
+            return [replace(opened, calls=kept)]
         # The values of a message are its fields, and at the end its sender if a handler names that.
         message = (step.received.values if step.received else ()) or (None,)
         choices = [pair for pair in step.arguments if pair[0] != "self"]
@@ -161,7 +165,7 @@ class FollowedService:
             left = (call for call in opened.calls if call is not cause or call.id is not None)
             after = OpenCalls(tuple(advance(call, cause) for call in left))
             calls = tuple(retry_read(call, after) for call in after.calls)
-            outcomes.append(OpenCalls(calls, opened.past))
+            outcomes.append(OpenCalls(calls, opened.past, opened.given_up))
         return outcomes
 
     def _read(self, call: Call, state: State) -> Call:
@@ -212,7 +216,8 @@ class FollowedService:
         if status == "unknown":  # a node may always stop waiting, and yet take the call later
             if call and not call.is_taken and self.requests[call.name].action:
                 others += (call._replace(id=None),)
-            return OpenCalls(others, opened.past)
+            withheld = {call.name} if call and call.has_reply else set()
+            return replace(opened, calls=others, given_up=opened.given_up | withheld)
         if call is None:
             why = "it was never made, has had its reply, or was lost in a crash"
             raise WrongCall(f"there is a reply to a request that is not open: {why}")
@@ -221,7 +226,8 @@ class FollowedService:
             if ending.status == status and (status == "refused" or fits(ending)):
                 if status == "ok":
                     self._answered.add(call.name)
-                return OpenCalls(others, self._extend_history(opened, call, ending, position))
+                past = self._extend_history(opened, call, ending, position)
+                return replace(opened, calls=others, past=past)
         done = "refused" if status == "refused" else f"answered with {shown}"
         raise WrongCall(f"`{self.describe(call)}` is {done}, but {self._explain(opened, call)}")
 
@@ -293,11 +299,16 @@ class FollowedService:
         typed = ending.type, ending.value
         return Outcome(Status.OK, self.interface.values.write(*typed), typed)
 
-    def list_omissions(self, needs_replies: bool = True) -> Iterator[NotChecked]:
+    def list_omissions(
+        self, given_up: Collection[str], needs_replies: bool = True
+    ) -> Iterator[NotChecked]:
         remedy = "let the code answer it, or list it in `not_checked`"
         for name in self.requests:
             if needs_replies and name not in self._answered:
                 yield NotChecked(Unchecked.RESULT, f"request {name}", "never answered", remedy)
+            elif name in given_up:
+                reason = "the code has given up a call whose reply was ready"
+                yield NotChecked(Unchecked.RESULT, f"request {name}", reason, remedy)
         if self.interface.object and self._missing:
             yield omit(f"the history lacks {', '.join(self._missing)}", "report these requests too")
         elif needs_replies and self.interface.object and not self._linearizable:

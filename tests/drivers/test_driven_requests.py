@@ -167,6 +167,8 @@ def test_a_time_out_that_no_action_explains_is_listed(tmp_path, ending, has_acti
         try:
             await asyncio.wait_for(copied.wait(), 5)
         except TimeoutError:
+            if has_action:
+                self.code.dirty = False
             return getattr(reply, ending)()
         return reply()
 
@@ -227,6 +229,29 @@ def test_a_time_out_that_answers_a_held_read_is_listed():
             reply(self.code.value)
 
     assert list_subjects(spectrace.drive(vary(ask_primary=read), **FAST)) == {"time-outs"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("bug", "text"),
+    [("goes_on", "`value` differs"), ("retries", "`value` differs"), ("raises", "raises KeyError")],
+)
+def test_what_a_timer_does_to_a_held_write_is_listed(bug, text):
+    def write(self, v, reply):
+        def expire():
+            if bug == "raises":
+                raise KeyError(v)
+            if bug == "goes_on" or not self.code.dirty:
+                self.code.value = v
+
+        if not self.code.dirty:
+            return self.code.write(v, reply)
+        if v != self.code.value:
+            asyncio.get_running_loop().call_later(5, expire)
+        return reply.unknown() if bug == "goes_on" else reply.refused()
+
+    result = spectrace.drive(vary(write=write), **FAST)
+    assert text in {entry.subject: entry.reason for entry in result.not_checked}["time-outs"]
 
 
 @pytest.mark.slow

@@ -52,6 +52,16 @@ def test_a_step_names_its_process_and_its_message(tmp_path):
     assert picks["loss"]["message"]["value"]["tag"] in ("Copy", "Copied")
 
 
+def test_a_name_of_the_spec_does_not_replace_the_process(tmp_path):
+    spec = tmp_path / "jobs.spec"
+    spec.write_text(
+        "protocol jobs\nsingle process Boss\n    var last: bool = false\n"
+        "    action Start(process: bool)\n        last := process\n"
+    )
+    picks = read_states(spectrace.drive(spec, write_tour=tmp_path))[0][1]["mbt::nondetPicks"]
+    assert picks["process"]["value"] == "Boss" and picks["process_"]["value"] in (False, True)
+
+
 def test_none_has_the_form_of_quint_in_variables_and_picks(tmp_path):
     spec = tmp_path / "cell.spec"
     spec.write_text("protocol cell\nvar x: bool? = none\naction Put(v: bool?)\n    x := v\n")

@@ -80,11 +80,28 @@ def test_a_read_that_is_not_concurrent_sees_no_running_write(validate, tmp_path)
         assert validate(f"get 2, write 1 a, {steps}, ok 2 a", spec=spec).verdict == verdict
 
 
-@pytest.mark.parametrize(("name", "exit"), [("read", 0), ("get", 20)])
-def test_a_missing_reply_fails_strictly_if_it_was_ready(validate, name, exit):
-    result = validate(f"{RIGHT}, {name} 5", strict=True)
-    assert [entry.subject for entry in result.not_checked] == [f"unanswered {name}"]
+@pytest.mark.mostly_slow(every=3)
+@pytest.mark.parametrize(
+    ("end", "subject", "exit"),
+    [
+        ("read 5", "unanswered read", 0),  # the spec holds it back
+        ("get 5", "unanswered get", 20),
+        ("read 5, copied, acked", "unanswered read", 20),
+        ("copied, acked, write 5 a, stored", "unanswered write", 0),
+        ("copied, acked, write 5 a, stored, copied, acked, unknown 5", "request write", 20),
+    ],
+)
+def test_a_missing_reply_fails_strictly_if_the_node_could_go_on(validate, end, subject, exit):
+    result = validate(f"{RIGHT}, {end}", strict=True)
+    assert [entry.subject for entry in result.not_checked] == [subject]
     assert result.exit == exit
+
+
+def test_single_processes_that_count_for_themselves_need_their_names_in_the_id(validate):
+    nodes = "PPBBP"
+    lines = [x | {"node": n} for x, n in zip(parse("read 1, looked, get 1, ok 1, ok 1"), nodes)]
+    assert '"[node, id]"' in str(validate(lines))
+    assert validate(lines, BINDING.replace("id = 'id'", "id = '[node, id]'")).verdict == "accept"
 
 
 def test_the_history_is_checked_against_the_object(validate):

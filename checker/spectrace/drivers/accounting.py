@@ -95,15 +95,11 @@ def _enter_requests(account: Account, player: Player, is_replay: bool) -> None:
     how = "add a `@request` method (for a program, `requests` in its answer to `hello`)"
     entries = list(list_other_requests(methods.spec.source, followed, how))
     if service:  # a trace need not have a reply to each request
-        entries += service.list_omissions(needs_replies=not is_replay)
+        entries += service.list_omissions(player.evidence.given_up, needs_replies=not is_replay)
     for name in sorted(player.evidence.left_waiting):
         reason = "the spec no longer holds a call back, but the code does not take it"
         remedy = f"let it take or refuse the call, or {DECLARE}"
         entries.append(NotChecked(Unchecked.RESULT, f"unanswered {name}", reason, remedy))
-    for name in sorted(player.evidence.given_up):
-        reason = "the code has given up a call whose reply was due"
-        remedy = f"let it answer, or {DECLARE}"
-        entries.append(NotChecked(Unchecked.RESULT, f"request {name}", reason, remedy))
     for name in sorted(s.name for s in methods.requested if methods.has_method(s)):
         reason = "its method is never called, since a request takes this action"
         entries.append(NotChecked(Unchecked.ACTION, name, reason, "remove the method"))

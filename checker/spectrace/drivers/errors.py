@@ -31,7 +31,7 @@ class WrongHistory(Mismatch):
 
 
 class WrongTimeout(Mismatch):
-    """A timer of the code ends a request with a reply that no action of its node explains."""
+    """A timer of the code causes a reply or a change that no action of its node explains."""
 
 
 class DriveWarning(UserWarning):

@@ -333,8 +333,8 @@ class _Run:
             if not self.runtime.idle:
                 self.runtime.fire_next_timer()
         if self.fires_timers and self.serving:
-            observe = partial(self.runtime.evaluate, self.driver.observe if self.observes else dict)
-            self.serving.check_timeouts(self.session, observe)
+            observed = self.runtime.evaluate(self.driver.observe) if self.observes else {}
+            self.serving.check_timeouts(self.session, observed, self.runtime.idle)
 
     def _set_up(self) -> None:
         driver = self.driver

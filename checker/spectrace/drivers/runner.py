@@ -16,7 +16,13 @@ from dataclasses import dataclass, replace
 from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.runtime import perf_counter
-from spectrace.drivers.errors import DriverError, WrongHistory, WrongTimeout, describe_exception
+from spectrace.drivers.errors import (
+    DriverError,
+    Mismatch,
+    WrongHistory,
+    WrongTimeout,
+    describe_exception,
+)
 from spectrace.drivers.graph import Plan
 from spectrace.drivers.judging import Judge, add_evidence
 from spectrace.drivers.player import Behaviour, Player
@@ -141,9 +147,10 @@ class Runner:
         """
         player = self.player
         errors = [self._fire_timers(plan) for plan in player.with_calls.values()]
-        if wrong := next((x for x in errors if isinstance(x, WrongTimeout)), None):
-            reason = f"if time passes, {wrong.text}"
-            remedy = "report a time-out with `reply.unknown()`, or add its action to the spec"
+        if wrong := next((x for x in errors if x and not _is_timeout(x)), None):
+            raised = f"the code raises {describe_exception(wrong)}"
+            reason = f"if time passes, {wrong.text if isinstance(wrong, Mismatch) else raised}"
+            remedy = "let a time-out only call `reply.unknown()`, or add its action to the spec"
             entry = NotChecked(Unchecked.CLOCK, "time-outs", reason, remedy)
             self.result.add_not_checked(entry, warns=True)
         if player.has_time_passed or player.with_timers is None:
@@ -297,4 +304,5 @@ class Runner:
 
 def _is_timeout(error: BaseException) -> bool:
     """Is it what code rightly raises when time passes while it waits?"""
-    return any("timeout" in type(x).__name__.lower() for x in (error, error.__context__))
+    is_named_so = any("timeout" in type(x).__name__.lower() for x in (error, error.__context__))
+    return is_named_so and not isinstance(error, WrongTimeout)

@@ -8,7 +8,7 @@ rules out those in which one is due.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from typing import Any
@@ -37,7 +37,7 @@ class ServingCandidates(Candidates):
         assert self.graph.methods.requests
         self.requests = self.graph.methods.requests
         self.made = []
-        self._answered: set[str] = set()
+        self._ended: set[tuple[AbstractInput, str]] = set()  # with the status of the reply
         for link in self.links:
             link.calls = OpenCalls()
 
@@ -129,8 +129,6 @@ class ServingCandidates(Candidates):
     def _compare_replies(self, session: Session) -> None:
         while session.replies:
             number, status, value = session.replies.pop(0)
-            if status == "unknown" and number in self.list_unanswered():
-                self.evidence.given_up.add(self.made[number].name)
             fits = partial(self.requests.has_value, value)
             shown = show_plain(value)
             kept = []
@@ -147,9 +145,12 @@ class ServingCandidates(Candidates):
             if not kept:
                 raise Mismatch(reason)
             self.links = kept
-            if status == "ok":
-                self.evidence.results += 1
-                self._answered.add(self.made[number].name)
+            self.evidence.results += status == "ok"
+            if status == "unknown":
+                given_up = [link.calls.given_up for link in kept if link.calls]
+                self.evidence.given_up |= frozenset.intersection(*given_up)
+            else:
+                self._ended.add((self.made[number], status))
 
     def follow_late_replies(self, session: Session, due: set[Hashable]) -> None:
         """Compares the due replies that timers have brought after the last step.
@@ -168,20 +169,39 @@ class ServingCandidates(Candidates):
             return []
         stages = [(x.name, "running" if x.is_taken else "held") for x in opened.calls]
         stages += [(name, "ready") for name in sorted(self._list_left_waiting())]
-        return stages + [(name, "answered") for name in sorted(self._answered)]
+        # A timer that still tries a refused call shows only where the call would succeed.
+        enabled = self.links[0].node.inputs or {}
+        ended = ((x.name, f"{status}, enabled: {x in enabled}") for x, status in self._ended)
+        return stages + sorted(ended)
 
-    def check_timeouts(self, session: Session, observe: Callable[[], Mapping[str, Any]]) -> None:
-        """Compares the replies that timers have brought, after any steps that these may have taken.
+    def check_timeouts(self, session: Session, observed: Mapping[str, Any], is_idle: bool) -> None:
+        """Compares what timers have brought, after any steps that these may have taken.
 
         A timer can take an action of its node, but cannot deliver a message. So a write that waits
         for an acknowledgement can neither succeed nor fail by a time-out, unless the spec says so.
         A call that the code could take, and that no timer has taken either, may be lost.
+
+        Wrong variables count only if the code is idle, since periodic timers outrun any instance.
         """
         was_waiting = self._list_left_waiting()
-        if not (session.replies or was_waiting):
+        if not (session.replies or was_waiting or is_idle):
             return
         owners = {self.made[number].owner for number, _, _ in session.replies}
         owners |= {call.owner for call in self._list_waiting(self.links[0])}
+        self._add_unseen_steps(owners)
+        try:
+            self._compare_replies(session)
+            with suppress(Mismatch):  # the timers of other nodes may have changed the variables
+                self._select_by_variables(observed)
+            self.evidence.left_waiting |= was_waiting & self._list_left_waiting()
+            if is_idle:
+                self._add_unseen_steps(None)
+                self._select_by_variables(observed)
+        except Mismatch as why:
+            raise WrongTimeout(why.text) from None
+
+    def _add_unseen_steps(self, owners: set[Hashable] | None) -> None:
+        """Adds the candidates that the timers of these nodes, or of all, may have led to."""
         seen = {(link.node, link.calls) for link in self.links}
         for link in self.links:  # a breadth-first search, which appends to this list
             if len(seen) > MAX_UNSEEN or not is_within_bound(link):
@@ -190,23 +210,15 @@ class ServingCandidates(Candidates):
                 if (after.node, after.calls) not in seen:
                     seen.add((after.node, after.calls))
                     self.links.append(after)
-        try:
-            self._compare_replies(session)
-        except Mismatch as why:
-            raise WrongTimeout(why.text) from None
-        if was_waiting:
-            with suppress(Mismatch):  # the timers of other nodes may have changed the variables
-                self._select_by_variables(observe())
-            self.evidence.left_waiting |= was_waiting & self._list_left_waiting()
 
-    def _list_own_steps(self, link: Link, owners: set[Hashable]) -> Iterator[Link]:
+    def _list_own_steps(self, link: Link, owners: set[Hashable] | None) -> Iterator[Link]:
         """The candidates after a step that these nodes can take without a new input."""
         yield from self._list_late_receipts(link)
         methods = self.graph.methods
         for number, target in call_spec(self.graph.spec.table.expand, link.node.key):
             label, _ = self.graph.classify(number)
             step = label.signature
-            is_own = step.process is None or (step.process, label.actor) in owners
+            is_own = owners is None or step.process is None or (step.process, label.actor) in owners
             is_timed = step.kind == "action" and step not in methods.requested
             if (is_own and is_timed) or step in methods.outputs:
                 yield from self._follow(link, (label, target), link.held)

@@ -62,6 +62,11 @@ class Call(NamedTuple):
     endings: tuple[Ending, ...] = ()
     """A waiting read has one for each moment at which the node may have taken it."""
 
+    @property
+    def has_reply(self) -> bool:
+        """Could the node answer or refuse it, by what has happened so far?"""
+        return any(ending.status != "unknown" for ending in self.endings)
+
 
 @dataclass(frozen=True)
 class OpenCalls:
@@ -70,6 +75,8 @@ class OpenCalls:
     calls: tuple[Call, ...] = ()
     past: Any = field(default=None, compare=False, repr=False)
     """The history of the clients as a linked list, which only `Service` reads."""
+    given_up: frozenset[str] = frozenset()
+    """The requests of which a call was given up although it had a reply."""
 
     @property
     def waiting(self) -> list[Call]:
@@ -78,8 +85,7 @@ class OpenCalls:
     @property
     def due(self) -> list[Call]:
         """The calls that have ended with a reply that their client has to get."""
-        ended = (call for call in self.calls if call.is_taken and call.endings)
-        return [call for call in ended if call.endings[0].status != "unknown"]
+        return [call for call in self.calls if call.is_taken and call.has_reply]
 
 
 class Service(Protocol):
@@ -118,9 +124,12 @@ class Service(Protocol):
     def check_history(self, opened: OpenCalls) -> tuple[int, str] | None:
         """The `position` of a reply that the `object` does not allow, and the reason."""
 
-    def list_omissions(self, needs_replies: bool = True) -> Iterator[NotChecked]:
+    def list_omissions(
+        self, given_up: Collection[str], needs_replies: bool = True
+    ) -> Iterator[NotChecked]:
         """What the replies and histories so far have left unchecked.
 
+        given_up: as in `OpenCalls`.
         needs_replies: also list the requests that were never answered.
         """
 

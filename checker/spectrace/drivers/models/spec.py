@@ -278,10 +278,12 @@ class DrivenSpec(DrivenModel):
         from spectrace.core.interface.diagrams import ItfCodec
 
         encode = ItfCodec(self.instance).encode
+        taken = ("process", "message", "from") if self.instance.model.processes else ()
         arguments = {"process": label.actor} if label.signature.process else {}
         for name, (value, shape) in label.values.items():
             assert isinstance(shape, TypedShape)
-            arguments["process" if name == "self" else name] = encode(shape.type, value)
+            key = f"{name}_" if name in taken else name
+            arguments["process" if name == "self" else key] = encode(shape.type, value)
         if message := label.message:
             kind = self.instance.messages[message.name]
             arguments["message"] = {"tag": message.name, "value": encode(kind.full, message)}

@@ -25,6 +25,7 @@ from spectrace.core.interface.machine import (
     OpenCalls,
     Service,
     Step,
+    TooManyOpenValues,
     UnreadableValue,
     WrongCall,
     read_run_table,
@@ -200,8 +201,24 @@ class RequestRules(SpecRules):
         if decoded.calls and "self" in decoded.env:
             yield self.phrase_reader.names["self"].want
 
-    def list_omissions(self, left_open: OpenCalls) -> Iterator[NotChecked]:
-        yield from self.service.list_omissions()
+    def _can_take(self, call: Call, state: State) -> bool:
+        """Is this a waiting call whose action the spec does not hold back?"""
+        process, identity, name, _ = self.service.requests[call.name]
+        if call.is_taken or name is None or not self.service.admits(read_calls(state), call):
+            return False
+        known = self.service.find_parameters(call, state)
+        if known is None:
+            return False
+        known |= {"self": call.me} if identity else {}
+        action = next(a for a in self.machine.named_actions[name] if a.process == process)
+        try:
+            return any(self.machine.steps(state, action, known))
+        except TooManyOpenValues:  # only a line could tell the parameter that the node chooses
+            return True
+
+    def list_omissions(self, last: State) -> Iterator[NotChecked]:
+        left_open = read_calls(last)
+        yield from self.service.list_omissions(left_open.given_up)
         for name in self.service.requests:
             calls = [call for call in left_open.calls if call.name == name and call.id is not None]
             if not calls:
@@ -209,8 +226,8 @@ class RequestRules(SpecRules):
             reason = f"the log ends without a reply to {format_count(len(calls), 'call')}"
             remedy = "log every reply, or list it in `not_checked`"
             entry = NotChecked(Unchecked.RESULT, f"unanswered {name}", reason, remedy)
-            # Any log can end while a call is under way, but a reply that was ready may be lost.
-            is_ready = any(x.status != "unknown" for call in calls for x in call.endings)
+            # Any log can end while a call is under way, but one that could go on may be lost.
+            is_ready = any(call.has_reply or self._can_take(call, last) for call in calls)
             yield replace(entry, intended=not is_ready)
         for section in self._unmatched.values():
             place = f"{self.binding.file}:{section.at}"
@@ -226,12 +243,15 @@ class RequestSearch(SpecSearch):
 
     rules: RequestRules
     wrong_reply: tuple[int, str] | None = None  # what `check_history` has found in an earlier pass
-    left_open: OpenCalls | None = None  # once it has explained the whole log
+    last: State | None = None  # once it has explained the whole log
 
     def finish(self, frontier: list[Config]) -> list[Config]:
+        def count_withheld(state: State) -> tuple[int, int]:
+            calls = read_calls(state)
+            return len(calls.given_up) + len(calls.due), len(calls.waiting)
+
         ends = super().finish(frontier)
-        calls = (read_calls(end.state) for end in ends)
-        self.left_open = min(calls, key=lambda opened: len(opened.due), default=None)
+        self.last = min((end.state for end in ends), key=count_withheld, default=None)
         return ends
 
     def make_footprints(self, exact: bool) -> Footprints:

@@ -165,8 +165,8 @@ class SpecValidation(Validation):
             followed = [section.name for section in self.binding.request]
             how = "add [[request]] and [[reply]] to the binding"
             yield from list_other_requests(instance.model.source.name, followed, how)
-        if isinstance(search, RequestSearch) and search.left_open:
-            yield from search.rules.list_omissions(search.left_open)
+        if isinstance(search, RequestSearch) and search.last:
+            yield from search.rules.list_omissions(search.last)
         for name, fault in search.machine.checker.overflowed.items():
             place = instance.model.place(fault.node)
             reason = f"not checked in every state: {fault.text}"
