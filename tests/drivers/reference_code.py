@@ -175,8 +175,17 @@ def make_driver(reference, dictating, outputs=(), bug=None):
             if given.is_refused:
                 assert not self.find(given.label, exactly=False)
                 return
+            self.add_forged_message(given.label)
             self.take(random.choice(self.find(given.label, exactly=dictating)))
             self.take_outputs()
+
+        def add_forged_message(self, label):
+            """A driver is not told of the step in which a Byzantine process sends."""
+            for step, after in reference.steps(self.state):
+                if step.kind == "byzantine" and not self.find(label, exactly=dictating):
+                    before, self.state = self.state, after
+                    if not self.find(label, exactly=dictating):
+                        self.state = before
 
         def find(self, label, exactly):
             labelled = [(reference.label(s[0], self.state), s) for s in reference.steps(self.state)]
