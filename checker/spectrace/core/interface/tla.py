@@ -28,6 +28,7 @@ if TYPE_CHECKING:
 
     # Showing results and values
     from spectrace.core.report.tla.account import list_untaken
+    from spectrace.core.report.tla.branches import EnabledBranches
     from spectrace.core.report.tla.check import TlaReport
     from spectrace.core.report.tla.coverage import ActionCoverage
     from spectrace.core.report.tla.display import TlaDisplay
@@ -40,7 +41,6 @@ if TYPE_CHECKING:
     from spectrace.core.tla.language.config import Assignment, Word, format_assignment, parse_config
     from spectrace.core.tla.language.constants import quote_value
     from spectrace.core.tla.language.load import LoadedSpec, load
-    from spectrace.core.tla.language.text import make_source
 
     # Checking a behaviour
     from spectrace.core.tla.replay import (

@@ -6,13 +6,13 @@ them, it claims more.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from spectrace.core.interface.loading import OpenModel
 from spectrace.core.interface.reports import NO_DEADLOCK, Account, NotChecked, Unchecked, intend
 from spectrace.core.interface.search import Result, Verdict
-from spectrace.core.interface.tla import format_assignment, list_untaken, syntax
+from spectrace.core.interface.tla import EnabledBranches, format_assignment, list_untaken, syntax
 from spectrace.proofs import account as shared
 from spectrace.proofs.tla.audit import TranslationAudit
 from spectrace.proofs.tla.constants import list_instantiated_assumptions
@@ -112,20 +112,19 @@ def list_audit_gaps(
     if not audit.states:
         return
     reached = {name for name in audit.actions if encoded is None or name in encoded}
-    yield from _list_other_actions(opened, reached, shared.NOT_AUDITED, shared.RAISE_AUDIT)
+    result = Result(Verdict.UNKNOWN, fired=dict.fromkeys(reached, 1))
+    untaken = list_untaken(opened.model, opened.evaluator, result, walked=True)
+    yield from _give_reason(untaken, shared.NOT_AUDITED, shared.RAISE_AUDIT)
 
 
-def list_unexercised(opened: OpenModel, enabled: set[str]) -> Iterator[NotChecked]:
-    """The actions that TLC may never take from the starting states that were written for it."""
+def list_unexercised(opened: OpenModel, enabled: EnabledBranches) -> Iterator[NotChecked]:
+    """The actions and branches that TLC may never take from the starting states written for it."""
     reason = "not known to be enabled in a starting state of the configurations for TLC"
     remedy = "configure constants with which it is enabled sooner"
-    return _list_other_actions(opened, enabled, reason, remedy)
+    return _give_reason(enabled.describe_missing(opened.evaluator), reason, remedy)
 
 
-def _list_other_actions(
-    opened: OpenModel, taken: set[str], reason: str, remedy: str
-) -> Iterator[NotChecked]:
-    """An entry for each action that is not taken. One that a constant switches off says so."""
-    result = Result(Verdict.UNKNOWN, fired=dict.fromkeys(taken, 1))
-    for entry in list_untaken(opened.model, opened.evaluator, result, walked=True):
+def _give_reason(untaken: Iterable[NotChecked], reason: str, remedy: str) -> Iterator[NotChecked]:
+    """An action that a constant switches off keeps that reason."""
+    for entry in untaken:
         yield entry if entry.intended else replace(entry, reason=reason, remedy=remedy)

@@ -53,7 +53,7 @@ from spectrace.proofs.lemmas.find import SECONDS as SEARCH_SECONDS
 from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.lemmas.suspects import add_suspects
 from spectrace.proofs.options import ProveArguments
-from spectrace.proofs.proof import Proof, Settings
+from spectrace.proofs.proof import Proof, Reachability, Settings
 from spectrace.proofs.reachability import examine_counterexample
 from spectrace.proofs.refutation import CtiSearch
 from spectrace.proofs.result import Bounded, Inductive
@@ -76,7 +76,9 @@ from spectrace.proofs.tla.instances import (
     TlaInstance,
     Unconfirmed,
     confirm,
+    has_only_majorities,
     search_sizes,
+    with_configured_families,
 )
 from spectrace.proofs.tla.printing import Unprintable, print_lemma
 from spectrace.proofs.tla.result import TlaProof, make_report
@@ -264,9 +266,10 @@ class Attempt:
         return confirm(self.bridge, instance, trace.states, False)
 
     def retry_as_configured(self, result: TlaProof, proof: Proof) -> None:
-        """Replaces a counterexample that the evaluator rejects by one at the configured size.
+        """Looks for a counterexample to induction with exactly the configured constants.
 
-        Unlike small constants, the configured ones satisfy even an ASSUME without a translation."""
+        Unlike small constants, they satisfy even an ASSUME without a translation. And their quorums
+        may be others than the majorities, with which the prover has searched."""
 
         def accepts(instance: Instance, cti: Cti) -> bool:
             with suppress(Unconfirmed):
@@ -274,6 +277,12 @@ class Attempt:
             return False
 
         rejected = proof.cti
+        is_symmetric = has_only_majorities(self.bridge)
+        if not is_symmetric:
+            given = proof.instance
+            model = with_configured_families(self.bridge, given.model)
+            proof.instance = bind(model, given.name, given.sizes)
+            proof.is_inductive_as_configured = False
         proof.settings = replace(proof.settings, end=self.request.options.end)
         run_stage(proof, "explain", partial(CtiSearch(proof, [], accepts).ask_configured, 1 / 2))
         if proof.cti is not rejected:
@@ -281,7 +290,10 @@ class Attempt:
             proof.settle()
             self._replay(result)
             add_suspects(proof)
-            run_stage(proof, "explain", partial(examine_counterexample, proof))
+            if is_symmetric:
+                run_stage(proof, "explain", partial(examine_counterexample, proof))
+            else:
+                proof.reachability = Reachability(None, why_not="the quorums are not majorities")
             if proof.counterexample:
                 self._replay(result)
 
@@ -444,6 +456,11 @@ class Attempt:
         result.found_lemmas = usable
         if usable:
             result.written_to = str(lemma_module.write_lemmas(self.request.module, usable))
+            result.warnings += [
+                f"the lemmas may need `--invariant {text}`, which is not stored; "
+                "give it to each later `prove`, or add it to the configuration"
+                for text in self.request.invariants
+            ]
 
     def _repeat_proof(self, lemmas: list[str], prover: Prover) -> str:
         """Proves the module as a later `prove` will with these lemmas. Returns why that fails.
@@ -572,8 +589,10 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
     except Untranslatable as error:
         raise _refuse(request, error) from None
     translated = result.translated
-    if result.doubt and request.options.unbounded and isinstance(translated, Inductive):
-        attempt.retry_as_configured(result, translated.proof)
+    if request.options.unbounded and isinstance(translated, Inductive):
+        is_open = result.verdict is Verdict.UNKNOWN and translated.proof.status("unknown")
+        if result.doubt or (is_open and not has_only_majorities(attempt.bridge)):
+            attempt.retry_as_configured(result, translated.proof)
     attempt.complete(result, budget)
     result.omissions += attempt.list_audit_gaps(result, budget)
     options = request.options

@@ -26,14 +26,12 @@ from spectrace.core.interface.runtime import (
 from spectrace.core.interface.search import Budget, deadline
 from spectrace.core.interface.spec import (
     UNLIMITED_CAPACITIES,
-    Id,
     Instance,
     Model,
     SpecMachine,
     Var,
     bind,
     initial_states,
-    ir,
 )
 from spectrace.core.interface.tla import (
     EVALUATOR_LIMITS,
@@ -51,6 +49,7 @@ from spectrace.proofs.tla.instances import (
     Decoder,
     Loader,
     TlaInstance,
+    with_configured_families,
 )
 from spectrace.proofs.tla.translation.bags import to_bag
 from spectrace.proofs.tla.translation.bounds import TOP
@@ -130,14 +129,7 @@ def audit_translation(
 def _list_instances(bridge: Bridge, model: Model) -> list[Instance]:
     """The configured one with its own families, the smallest one, and one more."""
     model = replace(model, capacities=UNLIMITED_CAPACITIES)
-    rename = bridge.translation.declared.constant
-    definitions = dict(model.defs)
-    for family, sort in bridge.translation.problem.families.items():
-        ids = {x: Id(rename(sort), n) for n, x in enumerate(bridge.constants.sorts[sort])}
-        sets = frozenset(frozenset(map(ids.get, x)) for x in bridge.constants.values[family])
-        old = definitions[rename(family)]
-        definitions[old.name] = replace(old, body=ir.Const(old.body.type, sets))
-    given = bind(replace(model, defs=definitions), "configured", {})
+    given = bind(with_configured_families(bridge, model), "configured", {})
     others = []
     with suppress(BindError):
         others = [

@@ -13,7 +13,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from itertools import chain, count, islice
-from math import inf
+from math import comb, inf
 from typing import Any
 
 from spectrace.core.interface.errors import BindError
@@ -24,7 +24,7 @@ from spectrace.core.interface.runtime import (
     enforce_deadline,
     perf_counter,
 )
-from spectrace.core.interface.spec import Binder, Instance, bind, initial_states, ir
+from spectrace.core.interface.spec import Binder, Id, Instance, bind, initial_states, ir
 from spectrace.core.interface.spec import Model as TypedModel
 from spectrace.core.interface.tla import (
     EVALUATOR_LIMITS,
@@ -79,6 +79,31 @@ class Bridge:
     translation: Translation
     deadlock: bool
     """Is a deadlock a violation?"""
+
+
+def with_configured_families(bridge: Bridge, model: TypedModel) -> TypedModel:
+    """The translation with the configured sets of sets, for which it otherwise has majorities.
+
+    They need not be symmetric, so the compiled search must not explore it."""
+    rename = bridge.translation.declared.constant
+    definitions = dict(model.defs)
+    for family, sort in bridge.translation.problem.families.items():
+        ids = {x: Id(rename(sort), n) for n, x in enumerate(bridge.constants.sorts[sort])}
+        sets = frozenset(frozenset(map(ids.get, x)) for x in bridge.constants.values[family])
+        old = definitions[rename(family)]
+        definitions[old.name] = replace(old, body=ir.Const(old.body.type, sets))
+    return replace(model, defs=definitions)
+
+
+def has_only_majorities(bridge: Bridge) -> bool:
+    """Are the smallest sets of each configured set of sets the smallest majorities?"""
+    for family, sort in bridge.translation.problem.families.items():
+        total = len(bridge.constants.sorts[sort])
+        least = total // 2 + 1
+        smallest = [len(x) for x in bridge.constants.values[family] if len(x) <= least]
+        if smallest != [least] * comb(total, least):
+            return False
+    return True
 
 
 class Decoder:

@@ -237,9 +237,10 @@ class TlaProof(CommandResult):
         if self.missing_assumptions:
             lines += paragraph([Text("if this is meant, add it to the module:", text.BOLD)])
             lines += paragraph([Text(f"ASSUME {formula}") for formula in self.missing_assumptions])
+        words = {"refuted": "unconfirmed" if self.doubt else "refuted", "unknown": "unknown"}
         rows = [
-            Text(f"  {goal}: {status}{' for ' * bool(steps)}{', '.join(steps)}")
-            for status in ("refuted", "unknown")
+            Text(f"  {goal}: {word}{' for ' * bool(steps)}{', '.join(steps)}")
+            for status, word in words.items()
             for goal, steps in self._list_unproved(status).items()
         ]
         lines += paragraph(rows) + self._format_cti() + self._format_search()

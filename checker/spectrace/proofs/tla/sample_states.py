@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from itertools import islice
 from math import prod
 from typing import NamedTuple
 
 from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
-from spectrace.core.interface.tla import EvaluationError, Kind, State, Term, show, walk
+from spectrace.core.interface.tla import EvaluationError, Kind, State, Term, make, show, walk
 from spectrace.proofs.tla.instances import SEARCH_UNITS, UNITS_PER_STEP, Bridge, TlaInstance
 from spectrace.proofs.tla.printing import print_type
 from spectrace.proofs.tla.translation import types as t
@@ -79,36 +79,39 @@ def _has_partial_function(type: Type) -> bool:
     return ABSENT in type or any(map(_has_partial_function, parts))
 
 
-def visit_states(tla: TlaInstance, known: Collection[str]) -> tuple[list[State], set[str]]:
-    """Some reachable states, and the actions that they enable.
+def visit_states(tla: TlaInstance, wanted: Mapping[str, Term]) -> tuple[list[State], set[str]]:
+    """Some reachable states, and the places of the wanted branches of `Next` that they enable.
 
     They come from a walk that prefers the actions that it has taken least. After its first states,
-    it keeps only those that enable a new action, such as one that flushes a full buffer.
-    known: the actions that need no such state."""
+    it keeps only those that enable a new branch, such as one that flushes a full buffer."""
     states: list[State] = []
-    enabled: set[str] = set()
-    wanted = {action.name for action in tla.model.actions}.difference(known)
+    primed = tuple(tla.evaluator.primed)
+    missing = {
+        place: make(Kind.ENABLED, tla.limit(action, Kind.NEXT), data=primed)
+        for place, action in wanted.items()
+    }
     taken: Counter[str] = Counter()
     meter = Meter(SEARCH_UNITS)
     with suppress(EvaluationError, WorkLimitExceeded), meter.running():
         seen = dict.fromkeys(islice(tla.evaluator.initial_states(), MAX_VISITED))
         pending = {"": list(seen)}  # the states to visit, by the action that has led to them
-        while any(pending.values()) and (len(states) < MAX_VISITED or wanted - enabled):
+        while any(pending.values()) and (len(states) < MAX_VISITED or missing):
             action = min(filter(pending.get, pending), key=taken.__getitem__)
             taken[action] += 1
             state = pending[action].pop()
             is_allowed = tla.inspector.allows_state(state, 1)
             steps = tla.inspector.list_steps(state, 1) if is_allowed else []
-            actions = {str(step.action) for step in steps}
-            if len(states) < MAX_VISITED or actions - enabled:
+            enabled = [x for x in missing if steps and tla.evaluator.holds(missing[x], state)]
+            if len(states) < MAX_VISITED or enabled:
                 states.append(state)
-                enabled |= actions
+            for place in enabled:
+                del missing[place]
             for step in steps:
                 if step.state not in seen:
                     seen[step.state] = None
                     pending.setdefault(str(step.action), []).append(step.state)
             meter.spend(UNITS_PER_STEP + len(steps))
-    return states, enabled
+    return states, wanted.keys() - missing.keys()
 
 
 class Sampler:

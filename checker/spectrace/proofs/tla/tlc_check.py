@@ -17,6 +17,7 @@ from spectrace.core.interface.errors import BindError, SpecErrors, UsageError
 from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.spec import Model, bind, initial_states
 from spectrace.core.interface.tla import (
+    EnabledBranches,
     Kind,
     Location,
     ModelValue,
@@ -46,8 +47,8 @@ SOME_INTEGERS = "(-2)..12"
 
 def write_check(
     bridge: Bridge, model: Model, theorem: Theorem, found: Mapping[str, str], has_lemmas: bool
-) -> tuple[list[Path], set[str]]:
-    """Returns the files, and the actions that some starting state in them is known to enable.
+) -> tuple[list[Path], EnabledBranches]:
+    """Returns the files, and the branches that some starting state in them is known to enable.
 
     found: the lemmas that were just written. Raises Unprintable and UsageError."""
     writer = _CheckWriter(bridge, theorem)
@@ -74,7 +75,7 @@ class _CheckWriter:
         self.taken = {*self.module.names, *self.module.model.model_values}
         self.atoms = set(self.module.model.model_values)
         self.definitions: list[str] = []
-        self.enabled: set[str] = set()
+        self.enabled = EnabledBranches()
 
     def _new_name(self, stem: str) -> str:
         names = chain([stem], (f"{stem}{n}" for n in count(2)))
@@ -109,10 +110,10 @@ class _CheckWriter:
         for index, (sizes, values, tla) in enumerate(self._list_sizes(model)):
             sampler = Sampler(self.bridge, sizes, self._new_name, f"{random}!RandomSubset")
             arbitrary = self._define("Arbitrary", *_order(sampler.sample_variables(), parts))
-            visited, enabled = visit_states(tla, self.enabled)
+            visited, enabled = visit_states(tla, self.enabled.list_missing(tla.unlimited))
             near = [] if sampler.is_complete else self._define_near(sampler, visited, parts)
             if near or sampler.is_complete:
-                self.enabled |= enabled
+                self.enabled.places |= enabled
             start = self._define("Start", " \\/ ".join([f"({init})", arbitrary, *near]))
             scope = "every state" if sampler.is_complete else "a sample of the states"
             lines = [MARK, f"\\* TLC takes one step from {scope} in which {invariant} holds."]

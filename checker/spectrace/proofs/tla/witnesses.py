@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
 
+from spectrace.core.interface.files import Source
 from spectrace.core.interface.tla import (
     Assignment,
     Kind,
@@ -19,7 +20,6 @@ from spectrace.core.interface.tla import (
     format_assignment,
     load,
     make,
-    make_source,
     parse_config,
     show,
 )
@@ -55,7 +55,7 @@ class Witnesses:
         lines = [f"{constant.name} = {constant.name}" for constant in model.constants]
         lines += filter(OWN_NAME.fullmatch, map(format_assignment, self.module.assignments))
         text = "\n".join(["CONSTANT", *lines, *theorem.overrides])
-        entries = parse_config(make_source("<theorem>", text)).assignments
+        entries = parse_config(Source("<theorem>", text)).assignments
         words = {entry.name.text: entry.name for entry in entries}
         entries += [Assignment(words[name], None, value) for name, value in values.items()]
         module = self.module.reconfigure(entries)
