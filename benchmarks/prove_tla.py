@@ -48,6 +48,7 @@ from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.terms import Kind, Level, walk
+from spectrace.proofs.induction import EncodingTimeout
 from spectrace.proofs.options import ProveArguments
 from spectrace.proofs.tla.api import Attempt, open_request, translate
 from spectrace.proofs.tla.audit import audit_translation
@@ -340,6 +341,8 @@ def measure(name: str, work: Callable[[], Row], seconds: int) -> str:
             row = work()
         except Untranslatable as error:
             row = "refused", f"{error.location and Path(error.location.place).name}: {error}"
+        except EncodingTimeout as error:
+            row = "out of time", str(error)
         except AuditError as error:
             row = "ERROR", str(error)
         except Error as error:

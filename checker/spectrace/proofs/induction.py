@@ -42,6 +42,10 @@ FIRST_TIMEOUT = 2.0  # time-out of the first round: most queries need less
 START_SHARE = 0.1  # the largest part of the time limit for asking whether there is an initial state
 
 
+class EncodingTimeout(UnsupportedError):
+    """The time limit was reached before there was any query."""
+
+
 @dataclass
 class Attempt:
     """A proof in two parts, between which other work can be done.
@@ -186,8 +190,8 @@ def encoding_in_time(settings: Settings) -> Iterator[None]:
         raise _encoding_timeout_error() from error
 
 
-def _encoding_timeout_error() -> UnsupportedError:
-    return UnsupportedError(
+def _encoding_timeout_error() -> EncodingTimeout:
+    return EncodingTimeout(
         "time limit reached before the proof obligations were encoded", "increase --time-limit"
     )
 

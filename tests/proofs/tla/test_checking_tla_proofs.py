@@ -189,17 +189,23 @@ GAUGE = r"""VARIABLES level, spilled, poured Init == level = 0 /\ spilled = 0 /\
     Next == Pour \/ Tip Safe == poured = spilled + level"""
 
 
+# Here TLC counts Tip as a part of the action Next.
+NESTED_GAUGE = GAUGE.replace(r"Pour \/ Tip", r"level >= 0 /\ (Pour \/ Tip)")
+
+
 @slow
-def test_tlc_starts_from_a_state_that_enables_a_late_action(prove):
-    result = prove(GAUGE.replace("FULL", "7 * 9"), write=True, audit=False)
+@pytest.mark.parametrize("gauge", [GAUGE, NESTED_GAUGE], ids=["action", "branch"])
+def test_tlc_starts_from_a_state_that_enables_a_late_action(prove, gauge):
+    result = prove(gauge.replace("FULL", "7 * 9"), write=True, audit=False)
     assert "Tip" not in [entry.subject for entry in result.not_checked]
     module = Path("M.tla")
     module.write_text(module.read_text().replace("level' = 0", "level' = 1"))
     assert "Invariant Inductive is violated" in run_tlc(result)[0]
 
 
-def test_an_action_that_tlc_may_never_take_is_listed(prove):
-    module = GAUGE.replace("FULL", "90000")
+@pytest.mark.parametrize("gauge", [GAUGE, NESTED_GAUGE], ids=["action", "branch"])
+def test_an_action_that_tlc_may_never_take_is_listed(prove, gauge):
+    module = gauge.replace("FULL", "90000")
     result = prove(module, "CHECK_DEADLOCK FALSE", write=True, audit=False, strict=True)
     (entry,) = (entry for entry in result.not_checked if not entry.intended)
     assert (result.verdict, result.exit, entry.subject) == ("holds", 20, "Tip")
@@ -214,3 +220,12 @@ def test_cvc5_confirms_a_claim_about_the_tail_of_a_queue(prove):
         Safe == \A i \in DOMAIN jobs : jobs[i] \in DOMAIN names /\ names[jobs[i]]"""
     answers = prove(module, cvc5=True, audit=False).data()["cvc5"]
     assert answers["confirmed"] and not answers["unconfirmed"]
+
+
+@slow
+def test_stored_lemmas_name_the_invariants_that_are_not_stored(prove):
+    module = COUNTER + " Started == x >= 0"
+    options = {"invariants": "Started", "find_lemmas": True, "write": True, "audit": False}
+    result = prove(module.replace("y' = x'", "y' = y + 1"), "CONSTANT N = 2", **options)
+    assert result.written_to
+    assert any("--invariant Started" in warning for warning in result.warnings)

@@ -9,6 +9,7 @@ import pytest
 from tiers import chunks
 
 from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.core.base.errors import UnsupportedError
 from spectrace.proofs import any_size, refutation
 from spectrace.proofs.lemmas.find import OUT_OF_TIME, Finder
 from spectrace.proofs.smt.plan import PRESERVED, Answered
@@ -112,6 +113,7 @@ def test_a_hypothesis_is_about_all_numbers(prove, monkeypatch, hypothesis, verdi
     result = prove(SEATS + hypothesis, max_states=10)
     assert result.verdict == verdict
     assert ("where the numbers end" in result.doubt) == (verdict == "unknown")
+    assert ("refuted for" in str(result)) == (verdict == "not_inductive")
     assert "ASSUME" not in str(result)
 
 
@@ -140,3 +142,67 @@ def test_a_state_is_shown_exactly_if_brute_force_finds_one(prove, seed):
     assert result.verdict == ("not_inductive" if sources else "holds")
     if sources:
         assert (result.trace.initial["x"], result.trace.initial["y"]) in sources
+
+
+@pytest.mark.parametrize("find_lemmas", [False, True])
+def test_the_evaluator_finds_a_state_if_the_solver_gets_nowhere(prove, monkeypatch, find_lemmas):
+    monkeypatch.setattr(Unbounded, "ask", run_out_of_time)
+    monkeypatch.setattr(Finder, "_search", run_out_of_time)
+    monkeypatch.setattr(refutation, "_encode", run_out_of_time)
+    monkeypatch.setattr("spectrace.proofs.tla.api.search_sizes", lambda *_: None)
+    result = prove(ALARM, LATE, time_limit=600, find_lemmas=find_lemmas, max_states=10)
+    data = result.data()
+    assert (result.exit, result.lines()[1]) == (15, "not inductive: Safe")
+    assert (data["property"], data["cti"]["sizes"]) == ("Safe", {"Delay": 6})
+    assert (result.trace.initial["armed"], result.trace.initial["primed"]) == (False, True)
+    assert data["relevant"] == ["armed", "primed", "rung"]
+    assert data["suspects"] == ["armed", "primed"]
+
+
+def test_a_module_that_is_not_encoded_in_time_gets_a_state_if_it_has_one(prove, monkeypatch):
+    keys = prove(ALARM, LATE).data()["cti"].keys()
+    monkeypatch.setattr(any_size, "prepare", run_out_of_time)
+    result = prove(ALARM, LATE, time_limit=600)
+    assert (result.exit, [step.action for step in result.trace]) == (15, ["Ring"])
+    assert result.data()["cti"].keys() == keys
+    assert "  * armed: FALSE" in result.lines()
+    with pytest.raises(UnsupportedError, match="time limit reached"):
+        prove(ALARM, LATE, invariants="primed => armed", time_limit=600)
+
+
+def test_the_evaluator_shows_no_state_that_breaks_a_hypothesis_about_nat(prove, monkeypatch):
+    monkeypatch.setattr(any_size, "prepare", run_out_of_time)
+    with pytest.raises(UnsupportedError, match="time limit reached"):
+        prove(SEATS + r"\A n \in Nat : n >= free => n \notin sold", time_limit=600)
+
+
+def test_arithmetic_around_a_quantifier_over_nat_does_not_hide_a_state(prove):
+    module = r"""CONSTANT Key VARIABLES last, open Init == last = [k \in Key |-> -1] /\ open = FALSE
+        Next == \E k \in Key : open /\ last' = [last EXCEPT ![k] = 0] /\ open' = ~open
+        Safe == Cardinality({k \in Key : \E n \in Nat : last[k] = n}) <= 1"""
+    assert prove(module, "CONSTANT Key = {a, b}").verdict == "not_inductive"
+
+
+def test_the_configured_quorums_give_a_state_though_majorities_do_not(prove):
+    module = r"""CONSTANTS Node, Quorum ASSUME Quorum \subseteq SUBSET Node
+        VARIABLES ayes, noes, passed Init == ayes = {} /\ noes = {} /\ passed = FALSE
+        Has(votes) == \E Q \in Quorum : Q \subseteq votes
+        Next == \/ Has(ayes) /\ passed' = TRUE /\ UNCHANGED <<ayes, noes>>
+                \/ noes # {} /\ ~passed /\ passed' = passed
+                   /\ ayes' \in SUBSET Node /\ noes' = Node \ ayes'
+        Safe == ayes \cap noes = {} /\ ~(passed /\ Has(noes))"""
+    data = prove(module, "CONSTANTS Node = {a, b, c} Quorum = {{a}, {b, c}}").data()
+    assert (data["verdict"], data["inductive_as_configured"]) == ("not_inductive", False)
+
+
+def test_inductive_as_configured_survives_a_search_that_uses_up_the_time(prove, monkeypatch):
+    def ask_once(search, share):
+        monkeypatch.setattr(refutation.CtiSearch, "ask_configured", lambda *_: None)
+        ask_configured(search, share)
+
+    ask_configured = refutation.CtiSearch.ask_configured
+    monkeypatch.setattr(refutation.CtiSearch, "ask_configured", ask_once)
+    monkeypatch.setattr(Finder, "_search", run_out_of_time)
+    monkeypatch.setattr("spectrace.proofs.tla.api.search_sizes", lambda *_: None)
+    result = prove(ALARM, "CONSTANT Delay = 5", find_lemmas=True, time_limit=600)
+    assert (result.verdict, result.data()["inductive_as_configured"]) == ("unknown", True)

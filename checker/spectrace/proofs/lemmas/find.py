@@ -174,7 +174,8 @@ def prove_with_search(
     # The lemmas stay proved even if the first attempt is shown, for the sake of its state.
     are_proved = proof is not None and _are_proved(proof, finder.names)
     is_silent = proof and proof.verdict is Verdict.UNKNOWN and not proof.is_inductive_as_configured
-    if proof is None or (has_state and is_silent and not proof.interrupted):
+    is_helpful = has_state or (is_explainable and first.proof.is_inductive_as_configured)
+    if proof is None or (is_helpful and is_silent and not proof.interrupted):
         if has_state:
             first.proof.stopped = False  # its other queries are not worth the time
         search.are_assumed = False

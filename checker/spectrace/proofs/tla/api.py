@@ -31,6 +31,7 @@ from spectrace.core.interface.runtime import (
     Progress,
     TimeLimitExceeded,
     WorkLimitExceeded,
+    enforce_deadline,
     perf_counter,
     seconds_left,
 )
@@ -48,7 +49,7 @@ from spectrace.core.interface.tla import (
 from spectrace.proofs.account import describe_ignored, list_audit_gaps
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.export import Wording, build_proof_files, confirm_proof
-from spectrace.proofs.induction import FIRST_TIMEOUT, encoding_in_time, run_stage
+from spectrace.proofs.induction import FIRST_TIMEOUT, EncodingTimeout, encoding_in_time, run_stage
 from spectrace.proofs.lemmas.find import SECONDS as SEARCH_SECONDS
 from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.lemmas.suspects import add_suspects
@@ -58,7 +59,7 @@ from spectrace.proofs.reachability import examine_counterexample
 from spectrace.proofs.refutation import CtiSearch
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.smt.cti import Cti
-from spectrace.proofs.smt.plan import FAULT, START
+from spectrace.proofs.smt.plan import FAULT, START, ProofPlan
 from spectrace.proofs.tla import account, lemma_module
 from spectrace.proofs.tla.assumptions import (
     Guess,
@@ -77,11 +78,13 @@ from spectrace.proofs.tla.instances import (
     Unconfirmed,
     confirm,
     has_only_majorities,
+    load_as_configured,
     search_sizes,
     with_configured_families,
 )
 from spectrace.proofs.tla.printing import Unprintable, print_lemma
 from spectrace.proofs.tla.result import TlaProof, make_report
+from spectrace.proofs.tla.splicing import find_spliced_cti
 from spectrace.proofs.tla.theorem import quote, state_theorem
 from spectrace.proofs.tla.tlc_check import write_check
 from spectrace.proofs.tla.translation.bounds import TOP
@@ -196,16 +199,36 @@ class Attempt:
             reason = "an initial value may be undefined" if "initial" in error.text else error.text
             reason += f" ({error.hint.replace('`assume`', 'ASSUME')})" if error.hint else ""
             raise Untranslatable(restore(reason), self.translation.locate(error.span)) from None
+        except EncodingTimeout:
+            raise
         except UnsupportedError as error:
             if node := getattr(error.__cause__, "node", None):
                 reason = f"the solver has no encoding of {restore(str(error.__cause__))}"
                 raise Untranslatable(reason, self.translation.locate(node.span)) from None
             raise UnsupportedError(restore(error.text), error.hint) from None
         assert isinstance(translated, Inductive | Bounded)
+        result = self._make_result(translated, options)
+        self._print_lemmas(result)
+        self._replay(result)
+        return result
+
+    def refute_unencoded(self) -> TlaProof | None:
+        """A result with a counterexample to induction, although the solver has had no query."""
+        options = replace(self.request.options, spec=self.model, deadlock=False)
+        plan = ProofPlan((), (), (), (), (), deadlock=False)
+        proof = Proof(bind(self.model, "configured", {}), Settings(), plan, [], [], scope=())
+        proof.seconds = dict.fromkeys(("encode", "solve", "explain"), 0.0)
+        result = self._make_result(Inductive(options, proof), options)
+        result.warnings.append("the time limit was reached before the solver had any query")
+        self._splice_cti(result, proof)
+        return result if result.cti else None
+
+    def _make_result(self, translated: Inductive | Bounded, options: ProveArguments) -> TlaProof:
+        request = self.request
         configured = TlaReport(
             request.opened.model, request.opened.evaluator, Result(Verdict.UNKNOWN)
         )
-        result = TlaProof(configured, self.theorem, translated, restore)
+        result = TlaProof(configured, self.theorem, translated, self.translation.restore_names)
         result.limits_numbers = TOP in self.translation.sizes
         result.warnings = [*options.warnings, *request.opened.model.warnings]
         result.lemma_file = str(lemma_module.find_path(request.module)) if request.lemmas else None
@@ -215,8 +238,6 @@ class Attempt:
             entry = account.describe_named_set(name)
             result.omissions.append(entry)
             result.warnings.append(entry.warning)
-        self._print_lemmas(result)
-        self._replay(result)
         return result
 
     def _report(self, progress: Progress) -> None:
@@ -360,6 +381,8 @@ class Attempt:
                 settings = replace(
                     translated.proof.settings, end=options.end, max_states=options.max_states
                 )
+                if translated.proof.status("unknown") or translated.proof.status("refuted"):
+                    self._splice_cti(result, translated.proof)
                 found = search_sizes(self.bridge, self.model, settings, is_thorough)
         except RealFailure as failure:
             found = failure.counterexample
@@ -368,6 +391,30 @@ class Attempt:
         if found:
             result.counterexample = make_report(found)
             result.cti = None
+
+    def _splice_cti(self, result: TlaProof, proof: Proof) -> None:
+        """If the solver has found no state to show, lets the evaluator look for one."""
+        if result.cti or proof.is_inductive_as_configured:
+            return
+        end = self.request.options.end
+        if end:
+            end -= (end - perf_counter()) / 4  # the rest is for the search at other sizes
+        found = None
+        with suppress(TimeLimitExceeded, BindError), enforce_deadline(end):
+            found = find_spliced_cti(self.bridge, load_as_configured(self.bridge, self.model))
+        if found is None:
+            return
+        result.cti = make_report(found.counterexample)
+        result.doubt = ""
+        # What the solver has refuted, the evaluator has not confirmed.
+        proof.cti = proof.cti_report = proof.counterexample = None
+        proof.confirmed.clear()
+        proof.settle()
+        proof.relevant, proof.suspects = found.relevant, found.suspects
+        proof.reachability = Reachability(None, why_not="it was made of parts of reachable states")
+        if search := result.lemma_search:
+            search.are_assumed = False
+            search.suspects = found.suspects
 
     def list_audit_gaps(self, result: TlaProof, budget: Budget | None) -> list[NotChecked]:
         if result.verdict is not Verdict.HOLDS:
@@ -473,7 +520,7 @@ class Attempt:
         module = request.module.extend(lemma_module.list_imports(request.module, lemmas))
         repeated = replace(request, module=module, lemmas=request.lemmas + lemmas, options=options)
         try:
-            _, again = _prove(repeated, partial(prover, budget=None))
+            _, again = _prove(translate(repeated), partial(prover, budget=None))
         except (Untranslatable, UnsupportedError) as error:
             seconds_left(now + PROVER_SHARE * seconds)  # a lack of time to encode is a refusal too
             return str(error)
@@ -541,9 +588,10 @@ def translate(request: Request) -> Attempt:
         return Attempt(request, Constants(request.module, unbounded, claims, fixed))
 
 
-def _prove(request: Request, prover: Prover) -> tuple[Attempt, TlaProof]:
+def _prove(first: Attempt, prover: Prover) -> tuple[Attempt, TlaProof]:
     """If an abstracted bag may be what fails, tries again with its counts."""
-    attempt, result = _prove_with_guesses(translate(request), prover)
+    request = first.request
+    attempt, result = _prove_with_guesses(first, prover)
     if attempt.translation.bags and result.doubt and result.exit != Exit.INTERRUPTED:
         with suppress(Untranslatable, UnsupportedError):
             with encoding_in_time(Settings(end=request.options.end)):
@@ -567,11 +615,23 @@ def _prove_with_guesses(attempt: Attempt, prover: Prover) -> tuple[Attempt, TlaP
             wider = Attempt(
                 attempt.request, attempt.constants, guess_ranges=False, abstract_bags=abstracts
             )
-        return wider, wider.run(prover)
+        second = wider.run(prover)
     except (Untranslatable, UnsupportedError):
         if first is None:
             raise
         return attempt, first
+    # The first attempt may have used most of the time.
+    if first and _is_silent(second) and not (first.doubt or _is_silent(first)):
+        return attempt, first
+    return wider, second
+
+
+def _is_silent(result: TlaProof) -> bool:
+    """Has a limit ended the proof, and nothing is known about the configured size?"""
+    if result.verdict is not Verdict.UNKNOWN or isinstance(result.translated, Bounded):
+        return False
+    proof = result.translated.proof
+    return proof.stopped and not (proof.interrupted or proof.is_inductive_as_configured)
 
 
 def _may_overflow(result: TlaProof) -> bool:
@@ -584,10 +644,16 @@ def _may_overflow(result: TlaProof) -> bool:
 
 def prove_module(request: Request, prover: Prover, budget: Budget | None) -> TlaProof:
     """Needs the lock on Z3. Raises UnsupportedError for what has no translation."""
+    first = None
     try:
-        attempt, result = _prove(request, prover)
+        first = translate(request)
+        attempt, result = _prove(first, prover)
     except Untranslatable as error:
         raise _refuse(request, error) from None
+    except EncodingTimeout:
+        if first and request.options.unbounded and (refuted := first.refute_unencoded()):
+            return refuted
+        raise
     translated = result.translated
     if request.options.unbounded and isinstance(translated, Inductive):
         is_open = result.verdict is Verdict.UNKNOWN and translated.proof.status("unknown")
@@ -612,7 +678,7 @@ def export_module(
     limit = request.options.time_limit
     first = replace(request.options, time_limit=(limit or seconds) / 2, max_states=1)
     try:
-        attempt, result = _prove(replace(request, options=first), prover)
+        attempt, result = _prove(translate(replace(request, options=first)), prover)
     except Untranslatable as error:
         raise _refuse(request, error) from None
     assert isinstance(result.translated, Inductive)

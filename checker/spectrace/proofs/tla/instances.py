@@ -27,6 +27,7 @@ from spectrace.core.interface.runtime import (
 from spectrace.core.interface.spec import Binder, Id, Instance, bind, initial_states, ir
 from spectrace.core.interface.spec import Model as TypedModel
 from spectrace.core.interface.tla import (
+    BINDERS,
     EVALUATOR_LIMITS,
     Behaviour,
     EvaluationError,
@@ -261,6 +262,13 @@ class TlaInstance:
         return None
 
 
+def load_as_configured(bridge: Bridge, model: TypedModel) -> TlaInstance:
+    """The module with its configured constants, and with a range for `Nat` if it lists that."""
+    symbols = Decoder(bridge, bind(model, "configured", {})).read_symbols(None)
+    families = {x: bridge.constants.values[x] for x in bridge.translation.problem.families}
+    return TlaInstance(bridge, symbols | families)
+
+
 @dataclass
 class Counterexample:
     """A failure that the TLA+ evaluator has confirmed."""
@@ -296,7 +304,7 @@ def confirm(
         failure = tla.search()
     if failure is None:
         raise Unconfirmed
-    if TOP in symbols and _may_depend_on_top(bridge, tla, failure, is_from_start):
+    if may_depend_on_top(bridge, tla, failure, is_from_start):
         raise Unconfirmed(DEPENDS_ON_TOP)
     return Counterexample(tla, failure)
 
@@ -330,13 +338,15 @@ def search_sizes(
     return None
 
 
-def _may_depend_on_top(
+def may_depend_on_top(
     bridge: Bridge, tla: TlaInstance, failure: Failure, is_from_start: bool
 ) -> bool:
     """`\\E n \\in Nat : x = 2 * n` is false of a large x only because the numbers end.
 
     But a formula that only compares numbers, also with fixed offsets, cannot tell those apart that
     are far above all its values. So it is replayed with some of them."""
+    if TOP not in tla.symbols:
+        return False
     model = tla.unlimited
     assert model.init
     assert failure.behaviour
@@ -356,7 +366,8 @@ def _may_depend_on_top(
                     return True
                 if not quantifier.is_universal:
                     continue
-                constants = _list_constants(tla.evaluator, term)
+                sources = _list_sources(quantifier.term, term)
+                constants = [x for part in sources for x in _list_constants(tla.evaluator, part)]
                 if None in constants:
                     return True
                 names = sum(part.kind is Kind.BOUND for part in walk([quantifier.term]))
@@ -369,6 +380,15 @@ def _may_depend_on_top(
         again = wider.replay(states, is_from_start) if wider.satisfies_assumptions() else None
         return again is None or (again.formula and again.formula.name) != name
     return True
+
+
+def _list_sources(quantifier: Term, formula: Term) -> list[Term]:
+    """The parts of a formula from which the numbers come that a quantifier in it compares."""
+    binders = [part for part in walk([formula]) if part.kind in BINDERS]
+    names = {x for part in (quantifier, *binders) for x in part.free if x.kind is Kind.BOUND}
+    if not names <= {binder.data for binder in binders}:  # a parameter may have any value
+        return [formula]
+    return [quantifier, *(binder.operands[0] for binder in binders)]
 
 
 def _list_constants(evaluator: Evaluator, term: Term) -> list[Value]:

@@ -26,9 +26,10 @@ from spectrace.core.interface.reports import (
 from spectrace.core.interface.search import Result, Trace, Verdict
 from spectrace.core.interface.tla import ShownBehaviour, TlaReport
 from spectrace.proofs import report as typed_report
-from spectrace.proofs.lemmas.find import FoundLemmas
+from spectrace.proofs.lemmas.find import VIOLATED, FoundLemmas
 from spectrace.proofs.lemmas.report import NOT_PROVED
 from spectrace.proofs.result import Bounded, Inductive
+from spectrace.proofs.smt.plan import PRESERVED, STEP
 from spectrace.proofs.tla.audit import TranslationAudit
 from spectrace.proofs.tla.instances import Counterexample
 from spectrace.proofs.tla.theorem import Theorem
@@ -108,6 +109,8 @@ class TlaProof(CommandResult):
     def verdict(self) -> Verdict:  # type: ignore[override]
         if self.counterexample:
             return self.counterexample.result.verdict
+        if self.cti:
+            return Verdict.NOT_INDUCTIVE
         return Verdict.UNKNOWN if self.doubt else self.translated.verdict
 
     @property
@@ -152,6 +155,11 @@ class TlaProof(CommandResult):
                 rows[goal] = [*filter(None, dict.fromkeys([*rows.get(goal, []), step]))]
         return rows
 
+    def _list_refuted(self) -> list[str]:
+        """The properties that the solver refutes, or else the one that the evaluator does."""
+        shown = self.cti and self.cti.result.property
+        return list(self._list_unproved("refuted")) or ([shown] if shown else [])
+
     def _format_claim(self) -> str:
         options = self.translated.options
         if report := self.counterexample:
@@ -167,7 +175,7 @@ class TlaProof(CommandResult):
             scope = "in all behaviours" + " within the constraint" * bool(self.theorem.constraints)
             return self.translated.claim().replace("in all behaviours", scope)
         if self.verdict is Verdict.NOT_INDUCTIVE:
-            return ", ".join(self._list_unproved("refuted"))
+            return ", ".join(self._list_refuted())
         if self.verdict is not Verdict.HOLDS:
             return self.restore_names(typed_report.format_claim(self.translated.proof))
         scope = "within the constraint" if self.theorem.constraints else "of this configuration"
@@ -270,6 +278,8 @@ class TlaProof(CommandResult):
     def _format_search(self) -> text.Lines:
         lines = []
         if failure := self._shared.get("not_found"):
+            if failure.startswith(VIOLATED):  # a confirmed violation is shown without these lines
+                failure += ", but only in the translation, which may allow more than the module"
             lines += paragraph([Text.assemble(("no proof found", text.BOLD), f": {failure}")])
         if self.found_lemmas:
             found = f"{format_count(len(self.found_lemmas), 'lemma')} found"
@@ -311,7 +321,7 @@ class TlaProof(CommandResult):
             "seconds": self._shared["seconds"] | {"total": self.total},
             "verdict": self.verdict.value,
             "caveat": self.configured.caveat,
-            "property": failure.get("property", next(iter(self._list_unproved("refuted")), None)),
+            "property": failure.get("property", next(iter(self._list_refuted()), None)),
             "message": failure.get("message", self.doubt),
             **{key: failure.get(key) for key in ("place", "trace", "reason")},
             "trace_sizes": failure.get("sizes"),
@@ -338,5 +348,9 @@ class TlaProof(CommandResult):
         if self.cti is None:
             return None
         replayed = self.cti.data()
+        is_step = self.cti.failure and self.cti.failure.kind == "action_property"
+        explored = {"states": 0, "depth": 0, "symmetry": False, "cut": False}
+        kind = STEP if is_step else PRESERVED
+        spliced = {"kind": kind, "minimal": False, "reachable": None, "explored": explored}
         own = {key: replayed[key] for key in ("property", "sizes", "trace", "reason")}
-        return {**(self.translated.data()["cti"] or {}), **own}
+        return {**(self.translated.data()["cti"] or spliced), **own}

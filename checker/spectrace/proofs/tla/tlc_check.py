@@ -30,7 +30,7 @@ from spectrace.core.interface.tla import (
 )
 from spectrace.proofs.sizes import LEVELS, small_instances
 from spectrace.proofs.tla import lemma_module
-from spectrace.proofs.tla.instances import Bridge, Decoder, TlaInstance
+from spectrace.proofs.tla.instances import Bridge, Decoder, TlaInstance, load_as_configured
 from spectrace.proofs.tla.printing import Unprintable, print_lemma
 from spectrace.proofs.tla.sample_states import Sampler, visit_states, write_type_condition
 from spectrace.proofs.tla.theorem import OWN_NAME, Theorem
@@ -211,8 +211,7 @@ class _CheckWriter:
         given = bind(model, "configured", {})
         names = self.theorem.arbitrary
         sizes = self.bridge.translation.sizes
-        families = {x: self.constants.values[x] for x in self.bridge.translation.problem.families}
-        tla = TlaInstance(self.bridge, Decoder(self.bridge, given).read_symbols(None) | families)
+        tla = load_as_configured(self.bridge, model)
         yield sizes, {name: show(self.constants.values[name]) for name in names}, tla
         others = []
         with suppress(BindError):
