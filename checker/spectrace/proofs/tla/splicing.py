@@ -121,9 +121,9 @@ def _explain(found: Counterexample, names: list[str], sample: Sequence[State]) -
     assert failure.behaviour
     assert failure.formula
     first, last = failure.behaviour.states
-    states = [last] if failure.kind == "invariant" else [first, last]
+    now, then = (last, None) if failure.kind == "invariant" else (first, last)
     clauses = split_clauses(failure.formula.term)
-    broken = next(clause for clause in clauses if not tla.evaluator.holds(clause, *states))
+    broken = next(clause for clause in clauses if not tla.evaluator.holds(clause, now, then))
     read = {x.data.name for x in broken.free}
 
     def matters(index: int) -> bool:
