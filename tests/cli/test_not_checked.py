@@ -108,7 +108,7 @@ def test_a_temporal_property_within_a_constraint(
 ) -> None:
     Path("M.tla").write_text(
         "---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\nTick == x' = (x + 1) % 3\n"
-        f"Spec == x = 0 /\\ [][Tick]_x /\\ {fairness}\nLow == x < {bound}\nLive == <>(x = 0)\n===="
+        f"Spec == x = 0 /\\ [][Tick]_x /\\ {fairness}\nLow == x < {bound}\nLive == <>[](x < 3)\n===="
     )
     Path("M.cfg").write_text("SPECIFICATION Spec PROPERTY Live CONSTRAINT Low")
     for result in (spectrace.check("M.tla", strict=True), spectrace.tlc(["M"], strict=True)):

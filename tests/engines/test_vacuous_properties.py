@@ -74,6 +74,31 @@ def test_antecedents(tmp_path, engine):
     }
 
 
+TRIVIAL = """var start: 0..1 in {0, 1}
+invariant Later: true
+invariant Unfinished: forall n in 0..2. x == n implies true
+liveness Starts: eventually x == 0
+liveness Leaves: forall n in 1..2. x == n implies eventually x == 0
+
+liveness Arrives: forall n in 0..1. eventually x == n
+liveness Meets: eventually x == start
+liveness Moves: start == 1 implies eventually x == 1
+"""
+
+
+@pytest.mark.parametrize("engine", ["native", "python"])
+def test_properties_that_no_action_can_break(tmp_path, engine):
+    path = tmp_path / "dial.spec"
+    path.write_text(DIAL + TRIVIAL)
+    result = spectrace.check(path, engine=engine)
+    assert {x.subject: x.reason for x in result.not_checked if x.kind == "property"} == {
+        "Later": "holds vacuously: it is true whatever values the variables have",
+        "Unfinished": "holds vacuously: it is true whatever values the variables have",
+        "Starts": "holds vacuously: its goal is already true in every initial state",
+        "Leaves": "holds vacuously: the left side of its `implies` is not true in any initial state",
+    }
+
+
 def test_a_premise_that_only_a_cut_step_makes_true(tmp_path):
     path = tmp_path / "dial.spec"
     path.write_text(DIAL + "step Leaves: x' == 2 implies x == 1\ninstance low: bound x < 2\n")

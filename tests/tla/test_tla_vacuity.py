@@ -61,6 +61,7 @@ BRANCHES = {
     r"IF x > 5 THEN Jump(x) ELSE Turn": ["Jump"],
     r"LET Idle == x = 4 /\ UNCHANGED vars IN x < 9 /\ (Idle \/ Turn)": ["Idle"],
     r"CASE x < 3 -> Turn [] x = 3 -> Jump(3) [] OTHER -> x' = 1": ["Jump", "Next at line 10"],
+    r"LET Rest == y' = y IN Turn \/ (x = 7 /\ x' = 0 /\ Rest)": ["Next at line 10"],
     r"Turn \/ Jump(1) \/ Jump(7)": ["Next at line 10"],
     r"Turn \/ (x' = x + 1 /\ UNCHANGED vars)": ["Next at line 10"],
     r"(Turn \/ Jump(1)) /\ x' # x - 1": ["Jump"],
@@ -140,10 +141,26 @@ CLAIMS = {
     r"<>(x = 7) => <>(y = 1)": "is never true",
     r"[](Off /\ x = 1 => y = 1)": "switched off by `Off`",
     r"[](\A n \in Nobody : x = n)": "switched off by a constant",
+    r"<>(x = 0)": "vacuously: the goal `x = 0` is already true in every initial state",
+    r"<>(x = 1) /\ []<>(y = 0)": "in part: the goal `y = 0` is already true whenever it is due",
+    r"\A n \in 1..2 : x = n ~> x > 0": "vacuously: the goal `x > 0` is already true whenever",
+    r"x = 1 ~> TRUE": "vacuously: the goal `TRUE`",
+    r"[](\E n \in 1..2 : x = n => y = 1)": "is always false for some element",
+    r"[](Many > 0)": "whatever values the variables have",
+    r"[](\A n \in 1..2 : x = n => TRUE)": "whatever values the variables have",
+    r'[]~(ToString(x) = "one" /\ y = 0)': 'the string "one"',
+    r'[](Cardinality({n \in {x, y} : ToString(n) = "one"}) < 2)': 'the string "one"',
+    r'[](ToString(x) = "one" => y = 1)': "is never true",
+    r'[]~(ToString(x) = "1" /\ y = 1)': None,
+    r'[](ToString(x) = "one" \/ y = 0)': None,
+    r"[](x = 1 => ~Off)": None,
+    r"[](\E n \in 0..1 : x >= n => y = 0)": None,
+    r"\A n \in 0..1 : <>(x = n)": None,
+    r"[](x = 1 => []<>(x = 1))": None,
     r"[][x' = x - 2 => y' = 0]_vars": None,
     r"\A n \in 2..6 : x = n ~> x = 0": None,
     r"[](x = 1 => [](x = 2 => y = 0))": None,
-    r"<>(x = 1) /\ <>(x = 2) => <>(y = 0)": None,
+    r"<>(x = 1) /\ <>(x = 2) => <>(x > y)": None,
     r"[](x = 7 => PrintT(x) /\ FALSE)": None,
     r"[](x = 7 => ~PrintT(x))": None,
     r"[](x = 7 => Assert(FALSE, x))": None,
@@ -182,6 +199,14 @@ def test_fairness_that_excludes_behaviours(check, fairness, claim, reason, engin
     result = check(body, CONSTANTS + "SPECIFICATION Spec PROPERTY Claim", engine)
     assert list_entries(result) == ["Claim"] * bool(reason)
     assert all(reason in entry.reason for entry in result.not_checked)
+
+
+@pytest.mark.parametrize(("label", "entries"), [("Enter", ["Alone"]), ("enter", [])])
+def test_a_misspelt_label(check, label, entries):
+    body = rf"""(* --algorithm Test {{ variable free = TRUE; process (P \in 1..2) {{
+    wait: await free; free := FALSE; enter: free := TRUE }} }} *)
+    Alone == ~(pc[1] = "{label}" /\ pc[2] = "{label}")"""
+    assert list_entries(check(body, "SPECIFICATION Spec INVARIANT Alone")) == entries
 
 
 @pytest.mark.parametrize(("guard", "entries"), [("TRUE", ["property"]), ("Assert(x < 3, 0)", [])])

@@ -5,6 +5,7 @@ from __future__ import annotations
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.engines.results import Result
 
+INITIAL_UNITS = 200_000  # of work, for a condition on the initial states
 NO_PROPERTY = NotChecked(
     Unchecked.PROPERTY,
     "property",
@@ -51,6 +52,22 @@ def describe_vacuous(
     if is_initial:
         remedy = "write `[]` or `~>` if it is meant for all states"
     return NotChecked(Unchecked.PROPERTY, name, reason, remedy, place)
+
+
+def describe_reached(
+    name: str, place: str | None, result: Result, goal: str, *, is_whole: bool, is_initial: bool
+) -> NotChecked:
+    """The entry for a goal of a temporal property that never has to be waited for."""
+    when = "in every initial state" if is_initial else "whenever it is due"
+    finding = f"{goal} is already true {when} {'' if is_initial else describe_scope(result)}"
+    reason = f"holds vacuously{'' if is_whole else ' in part'}: {finding.strip()}"
+    remedy = "correct it, so that it demands progress"
+    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, place)
+
+
+def describe_constant(name: str, place: str | None) -> NotChecked:
+    reason = "holds vacuously: it is true whatever values the variables have"
+    return NotChecked(Unchecked.PROPERTY, name, reason, "complete it, or remove it", place)
 
 
 def describe_scope(result: Result) -> str:

@@ -35,6 +35,7 @@ from spectrace.core.report.needed_sizes import needed_sizes_data
 from spectrace.core.report.search import SearchReport, blocked_data, paragraph, reason_data
 from spectrace.core.report.text import verdicts
 from spectrace.core.report.text.verdicts import temporal_property_names
+from spectrace.core.report.vacuity import list_trivial
 from spectrace.core.report.watch import WatchedExpressions
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.system.clocks import perf_counter
@@ -211,6 +212,9 @@ class SpecReport(SearchReport):
         if not (any(claims) or self.checks_deadlock or self.walked):
             yield NO_PROPERTY
         yield from list_spec_omissions(instance, self.result, self.walked)
+        if self.result.verdict is Verdict.HOLDS and self.result.distinct_states:
+            listed = {entry.subject for entry in self.result.omissions}
+            yield from (x for x in list_trivial(instance, self.result) if x.subject not in listed)
         for lint in instance.model.warnings:
             if lint.code in ("W606", "W607"):  # the spec may not mean what its author thinks
                 place = f"{lint.source.name}:{lint.span.line}"

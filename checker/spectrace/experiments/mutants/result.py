@@ -193,9 +193,9 @@ class Weakening(CommandResult):
         lines += [f"  {line}" for line in format_not_checked(self.not_checked, verbose=verbose)]
         for heading, trials in sections.items():
             lines += self._format_section(heading, trials, None if verbose else MAX_LISTED)
-        return to_lines(
-            [*lines, "", title, *self._format_properties(), *self.format_strict_failure()]
-        )
+        if counts := list(self._format_properties()):
+            lines += ["", title, *counts]
+        return to_lines([*lines, *self.format_strict_failure()])
 
     def _format_title(self, defaults: bool) -> Text:
         if self.instances:

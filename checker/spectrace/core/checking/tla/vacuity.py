@@ -8,8 +8,8 @@ for a witness in a few states, and only the rest is compiled. See tla/vacuity/ f
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Collection, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from functools import cache
 from random import Random
 from typing import TYPE_CHECKING
@@ -19,16 +19,24 @@ from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.tla.conclusion import TlaConclusion
-from spectrace.core.engines.vacuity import UNFINISHED
+from spectrace.core.engines.vacuity import INITIAL_UNITS, UNFINISHED, describe_constant
 from spectrace.core.report.tla.vacuity import VacuityReport
 from spectrace.core.tla.replay import rehearse
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula
-from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, Level, Term, make
+from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, Level, Term, make, walk
 from spectrace.core.tla.semantics.values import State
 from spectrace.core.tla.vacuity.conditions import Conditions
-from spectrace.core.tla.vacuity.parts import Branches, Part, Parts, Premises, list_actions
+from spectrace.core.tla.vacuity.parts import (
+    Branches,
+    Part,
+    Parts,
+    Premises,
+    Spellings,
+    is_placeholder,
+    list_actions,
+)
 
 if TYPE_CHECKING:
     from spectrace.core.engines.native.tla.run import TlaExploration
@@ -96,7 +104,7 @@ def _keeping_verdict(conclusion: TlaConclusion, *obstacles: type[Exception]) -> 
             conclusion.result.omit(UNFINISHED)
 
 
-def _has_witness(evaluator: Evaluator, predicate: Term, states: Sequence[State]) -> bool:
+def _has_witness(evaluator: Evaluator, predicate: Term, states: Iterable[State]) -> bool:
     """An error counts as one, since the predicate is then not known to be false."""
     try:
         return any(evaluator.holds(predicate, state) for state in states)
@@ -118,12 +126,18 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
     with rehearse(evaluator):
         branches = Branches(model)
         premises = {name: Premises(model, formulas) for name, formulas in properties.items()}
+        mentioned = set(walk(filter(None, [model.init, model.next])))
+        spellings = {name: Spellings(parts.root, mentioned) for name, parts in premises.items()}
         predicates = _Predicates(evaluator, conclusion.result.fired)
-        is_used = _examine([branches, *premises.values()], predicates, sweep)
+        is_used = _examine([branches, *premises.values(), *spellings.values()], predicates, sweep)
         report = VacuityReport(evaluator, conclusion.result, branches, is_used[branches])
         conclusion.untaken = report.list_untaken()
         for name, parts in premises.items():
-            conclusion.result.omit(*report.list_vacuous(name, parts, is_used[parts]))
+            entries = list(report.list_vacuous(name, parts, is_used[parts]))
+            if not entries and is_placeholder(parts.root):
+                entries = [describe_constant(name, properties[name][0].location.place)]
+            misspelt = report.list_misspelt(name, spellings[name], is_used[spellings[name]])
+            conclusion.result.omit(*entries or misspelt)
 
 
 def _examine(
@@ -160,6 +174,7 @@ class _Predicates:
     """
 
     def __init__(self, evaluator: Evaluator, fired: dict[str, int]) -> None:
+        self._evaluator = evaluator
         self._model = model = evaluator.model
         self._conditions = Conditions(evaluator)
         names = Counter(action.name for action in model.actions)
@@ -178,6 +193,16 @@ class _Predicates:
                 return TRUE
             if all(actions and actions <= self._untaken for actions in uses):
                 return FALSE
+        elif isinstance(parts, Premises) and part in parts.initial:
+            return TRUE if self._may_hold_initially(route) else FALSE
         elif route.level is Level.ACTION and self._model.next:
             route = make(Kind.AND, self._model.next, route)
         return self._conditions.make_predicate(route)
+
+    def _may_hold_initially(self, route: Term) -> bool:
+        """The first initial state usually decides, while testing `Init` in all states is slow."""
+        predicate = self._conditions.make_predicate(route)
+        if self._model.init and not self._model.init.has_effects:
+            with suppress(WorkLimitExceeded), Meter(INITIAL_UNITS).running():
+                return _has_witness(self._evaluator, predicate, self._evaluator.initial_states())
+        return True

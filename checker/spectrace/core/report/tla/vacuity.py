@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.not_checked import NotChecked, Unchecked, split_declarations
 from spectrace.core.engines.results import Result
-from spectrace.core.engines.vacuity import describe_vacuous
+from spectrace.core.engines.vacuity import describe_reached, describe_vacuous
 from spectrace.core.report.account import describe_switched_off, describe_untaken
 from spectrace.core.report.tla.account import format_never_enabled
 from spectrace.core.report.units import truncate
@@ -24,7 +24,9 @@ from spectrace.core.tla.vacuity.parts import (
     Branches,
     Part,
     Premises,
+    Spellings,
     cut_body,
+    does_nothing,
     is_unchanged,
     list_actions,
     locate_operands,
@@ -35,6 +37,7 @@ if TYPE_CHECKING:
     from spectrace.core.tla.vacuity.switches import Switches
 
 MAX_QUOTE = 60  # characters
+_NOUNS = {Kind.FORALL: "set of", Kind.EXISTS: "premise under"}
 _BRANCH = r"\bTHEN\b|\bELSE\b|\\/"
 
 
@@ -152,7 +155,9 @@ class VacuityReport:
         has_guards = False  # outside of the definition, so that the branch is the place to look at
         for term in terms:
             has_guards |= term.kind is Kind.AND
-            name = term.data.names[0] if is_definition(term) else None
+            # A helper such as `Rest == UNCHANGED <<x, y>>` is no name for the branch around it.
+            is_named = is_definition(term) and not (has_guards and does_nothing(term.operands[0]))
+            name = term.data.names[0] if is_named else None
             if name and term.location and name not in self._taken_names and actions <= {name}:
                 return name, part.location if has_guards else term.location
         return None
@@ -162,24 +167,46 @@ class VacuityReport:
     ) -> Iterator[NotChecked]:
         for part in (part for part in is_used if not is_used[part]):
             location = part.location
-            is_set = part.parent.kind is Kind.FORALL
-            text = _quote(location.arms[0]) if location.arms else cut_body(_quote(location))
-            noun = "negation of" if part.parent.operands[1] is TRUE else "premise"  # THEN TRUE
-            condition = f"the {'set of' if is_set else noun} `{text.strip()}`"
-            entry = describe_vacuous(
+            kind = part.parent.kind
+            if kind is Kind.EVENTUALLY:
+                text = _quote(part.uses[0].location or location).removeprefix("<>")
+                condition = f"the goal `{text.strip()}`"
+                describe = describe_reached
+            else:
+                text = _quote(location.arms[0]) if location.arms else cut_body(_quote(location))
+                is_negated = part.parent.operands[1] is TRUE  # THEN TRUE
+                noun = _NOUNS.get(kind, "negation of" if is_negated else "premise")
+                condition = f"the {noun} `{text.strip()}`"
+                describe = partial(describe_vacuous, is_set=kind is Kind.FORALL)
+            is_whole = _is_only_claim(premises, part)
+            is_initial = part in premises.initial
+            entry = describe(
                 name,
                 location.place,
                 self._result,
                 condition,
-                is_set=is_set,
-                is_whole=_is_only_claim(premises, part),
-                is_initial=part in premises.initial,
+                is_whole=is_whole,
+                is_initial=is_initial,
             )
+            if kind is Kind.EXISTS:
+                reason = f"holds vacuously{'' if is_whole else ' in part'}: {condition}"
+                reason += " is always false for some element"
+                entry = replace(entry, reason=reason, remedy=r"did you mean `\A`, or `/\`?")
             if switch := self._switches.find(part.route):
                 cause = "a constant" if switch == text.strip() else f"`{switch}`"
                 reason = f"{condition} is switched off by {cause}"
                 entry = replace(entry, reason=reason, intended=True)
             yield entry
+
+    def list_misspelt(
+        self, name: str, spellings: Spellings, is_used: Mapping[Part, bool]
+    ) -> Iterator[NotChecked]:
+        # `Kind[n] = "x"`, with a constant Kind, says what the configuration has chosen.
+        unused = [x for x in is_used if not is_used[x] and x.route.level is not Level.CONSTANT]
+        places = {spellings.find_string(x.uses[0]): x.location.place for x in unused}
+        for string, place in places.items():
+            reason = f'it looks for the string "{string}", which no action mentions'
+            yield NotChecked(Unchecked.PROPERTY, name, reason, "correct its spelling", place)
 
 
 def describe_unfair(formula: Formula, is_whole: bool, has_fair: bool, model: Model) -> NotChecked:
@@ -212,7 +239,7 @@ def _is_only_claim(premises: Premises, part: Part) -> bool:
     """Is the whole property true where this premise is false?"""
 
     def is_covered(term: Term) -> bool:
-        if term is TRUE or term.location is part.location:
+        if term is TRUE or (term.location, term.kind) == (part.parent.location, part.parent.kind):
             return True
         inner = [term.operands[position] for position in premises.list_positions(term)]
         if term.kind is Kind.OR:

@@ -6,6 +6,7 @@ The *route* to a part is a formula that is true when the part is used:
     \E n \in S : up[n] /\ (A \/ B)        B       \E n \in S : up[n] /\ B
     IF full THEN Drop ELSE Put            Put     ~full /\ Put
     \A n \in S : P(n) => Q(n)             Q(n)    \E n \in S : P(n)
+    P ~> Q                                <>Q     P /\ ~Q
 
 A part is a piece of text. If its definition is used in several places, its route is the disjunction
 of the routes through them, since a helper need not take each of its branches for each caller.
@@ -21,6 +22,7 @@ from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.routes import list_subactions
 from spectrace.core.tla.semantics.terms import (
+    BINDERS,
     FALSE,
     TRUE,
     Kind,
@@ -33,12 +35,20 @@ from spectrace.core.tla.semantics.terms import (
     with_operands,
 )
 
+_WITHOUT_ROUTES = (
+    Kind.LAMBDA,
+    Kind.ENABLED,
+    Kind.COMPOSE,
+    Kind.WEAK_FAIRNESS,
+    Kind.STRONG_FAIRNESS,
+)
+
 
 @dataclass(eq=False)
 class Part:
     location: Location
     parent: Term
-    """The disjunction, IF, implication or quantifier around it."""
+    """The operator around it."""
     uses: list[Term] = field(default_factory=list)
     """What it stands for in each use of its definition."""
     route: Term = FALSE
@@ -49,17 +59,17 @@ class Parts(ABC):
 
     def __init__(self, root: Term) -> None:
         self.root = root
-        self._by_location: dict[Location, Part] = {}
+        self._by_place: dict[tuple[Location, Kind], Part] = {}
         self._routes_within = cache(self._find_routes)
         for part, route in self._routes_within(root).items():
             part.route = route
-        self.listed = list(self._by_location.values())
+        self.listed = list(self._by_place.values())
         """All parts, from left to right."""
 
     def list_outermost(self, terms: Sequence[Term]) -> list[Part]:
         """The parts within some terms that are inside no other part there."""
         parts = (
-            self._by_location[location]
+            self._by_place[location, term.kind]
             for term in self.list_unconditional(terms)
             for position in self.list_positions(term)
             if (location := self._locate(term, position))
@@ -83,7 +93,7 @@ class Parts(ABC):
             operand = term.operands[position]
             routes = dict(self._routes_within(operand))
             if location := self._locate(term, position):
-                part = self._by_location.setdefault(location, Part(location, term))
+                part = self._by_place.setdefault((location, term.kind), Part(location, term))
                 part.uses.append(operand)
                 routes[part] = self._end_route(operand)
             for part, route in routes.items():
@@ -138,7 +148,7 @@ class Branches(Parts):
             return None
         is_next_arm = operand.kind is Kind.IF and operand.location is term.location
         # The syntax demands an ELSE, also where there is nothing to do.
-        if position == 2 and term.kind is Kind.IF and (is_next_arm or _does_nothing(operand)):
+        if position == 2 and term.kind is Kind.IF and (is_next_arm or does_nothing(operand)):
             return None
         return locate_operands(term)[position]
 
@@ -157,9 +167,10 @@ class Branches(Parts):
 
 
 class Premises(Parts):
-    r"""The formulas after `=>`, `~>` and `\A` in the conjuncts of one property.
+    r"""The formulas after `=>`, `~>`, `\A` and `<>` in the conjuncts of one property.
 
-    An IF with TRUE as one branch is an implication too.
+    An IF with TRUE as one branch is an implication too. `<>Q` says something only where Q is
+    false, and `\E n \in S : P => Q` only where P is true for all n.
     Formulas under a negation or in another premise are left out: they make a property stronger.
     """
 
@@ -173,16 +184,14 @@ class Premises(Parts):
             else:
                 terms.append(formula.term)
         super().__init__(make(Kind.AND, *terms))
-        later = [term for term in walk(terms) if term.kind in (Kind.ALWAYS, Kind.EVENTUALLY)]
+        later = [x.operands[0] for x in walk(terms) if x.kind in (Kind.ALWAYS, Kind.EVENTUALLY)]
         self.initial = set(self.listed).difference(*map(self._routes_within, later))
         """The parts that are about initial states, like Q in the property `P => <>Q`."""
         self.initial -= {part for part in self.initial if part.route.level is not Level.STATE}
-        for part in self.initial:
-            part.route = make(Kind.AND, part.route, model.init or TRUE)
 
     def list_positions(self, term: Term) -> Sequence[int]:
-        if term.kind in (Kind.OR, Kind.EXISTS) and term.level is Level.ACTION:
-            return []  # the actions of a refined spec, whose guards claim nothing
+        if _is_refined_action(term):
+            return []
         if term.kind in (Kind.AND, Kind.OR, Kind.ALWAYS, Kind.EVENTUALLY):
             return range(len(term.operands))
         if term.kind in (Kind.IMPLIES, Kind.IF, Kind.FORALL, Kind.EXISTS):
@@ -191,7 +200,10 @@ class Premises(Parts):
 
     def _locate(self, term: Term, position: int) -> Location | None:
         claim = term.operands[position]
-        if not (term.kind is Kind.FORALL or _is_implication(term)) or claim is TRUE:
+        if _is_goal(term):
+            return term.location.arms[1] if term.location and term.location.arms else term.location
+        has_premise = term.kind is Kind.FORALL or _is_implication(term) or _is_escapable(term)
+        if not has_premise or claim is TRUE:
             return None
         if is_denial(claim):
             return None
@@ -204,15 +216,54 @@ class Premises(Parts):
         return TRUE
 
     def _extend_route(self, term: Term, position: int, route: Term) -> Term:
+        operand = term.operands[position]
+        if route is TRUE and term.kind is Kind.EVENTUALLY:
+            return make(Kind.NOT, operand)
+        if route is TRUE and term.kind is Kind.EXISTS:
+            return make(Kind.FORALL, term.operands[0], operand.operands[0], data=term.data)
         if term.kind in (Kind.FORALL, Kind.EXISTS):
             return _for_some(term, route)
         if term.kind not in (Kind.IF, Kind.IMPLIES):
             return route
         # In `P => [](Q => R)`, Q may be true in another state than P.
-        is_later = route is not TRUE and term.level is Level.TEMPORAL
+        is_now = route is TRUE or (_is_goal(operand) and route is make(Kind.NOT, *operand.operands))
+        is_later = not is_now and term.level is Level.TEMPORAL
         if is_later and term.operands[0].level is not Level.CONSTANT:
             return route
         return _add_condition(term, position, route)
+
+
+class Spellings(Parts):
+    r"""The equations in a property that have a string which `Init` and `Next` do not mention.
+
+    `~(pc[1] = "CS" /\ pc[2] = "CS")` has no premise, but no bug breaks it if the label is `cs`.
+    Strings can be computed, so such an equation needs a witness like any other part.
+    """
+
+    def __init__(self, root: Term, mentioned: set[Term]) -> None:
+        self._mentioned = mentioned
+        super().__init__(root)
+
+    def find_string(self, equation: Term) -> str | None:
+        unknown = (x for x in equation.operands if x not in self._mentioned)
+        return next((x.data for x in unknown if x.kind is Kind.STRING), None)
+
+    def list_positions(self, term: Term) -> Sequence[int]:
+        is_opaque = _is_refined_action(term) or term.kind in _WITHOUT_ROUTES
+        return [] if is_opaque else range(len(term.operands))
+
+    def _locate(self, term: Term, position: int) -> Location | None:
+        operand = term.operands[position]
+        # One of several allowed values, as in `x = "a" \/ x = "b"`, need not occur.
+        if operand.kind is not Kind.EQUAL or term.kind is Kind.OR or not operand.free:
+            return None
+        return operand.location if self.find_string(operand) else None
+
+    def _end_route(self, part: Term) -> Term:
+        return part
+
+    def _extend_route(self, term: Term, position: int, route: Term) -> Term:
+        return _for_some(term, route) if term.kind in BINDERS and position else route
 
 
 def locate_operands(term: Term) -> Sequence[Location | None]:
@@ -250,6 +301,17 @@ def is_denial(claim: Term) -> bool:
     return any(each is FALSE or _is_failure(each) for each in conjuncts(claim))
 
 
+def is_placeholder(claim: Term) -> bool:
+    """Does a property that holds read no variable, or end in `=> TRUE`?"""
+    if claim.kind is Kind.IMPLIES and claim.free:
+        conclusion = locate_operands(claim)[1]  # as written, since a constant may be TRUE too
+        return conclusion is not None and conclusion.text == "TRUE"
+    if claim.level is Level.CONSTANT and not claim.free:
+        return True
+    claims = claim.operands[1:] if claim.kind is Kind.FORALL else claim.operands
+    return claim.kind in (Kind.AND, Kind.ALWAYS, Kind.FORALL) and all(map(is_placeholder, claims))
+
+
 def cut_body(quantifier: str) -> str:
     r"""`\A n \in S` for the text `\A n \in S : P`, where S may have colons of its own."""
     quantifier = quantifier.removeprefix("{")  # a filter
@@ -261,15 +323,33 @@ def cut_body(quantifier: str) -> str:
     return quantifier
 
 
+def _is_refined_action(term: Term) -> bool:
+    """Is it like the `Next` of a refined spec, whose guards claim nothing?"""
+    return term.kind in (Kind.OR, Kind.EXISTS) and term.level is Level.ACTION
+
+
+def does_nothing(action: Term) -> bool:
+    return all(term is TRUE or is_unchanged(term) for term in conjuncts(action))
+
+
+def _is_goal(term: Term) -> bool:
+    is_about_state = term.kind is Kind.EVENTUALLY and term.operands[0].level <= Level.STATE
+    return is_about_state and not is_denial(term)
+
+
+def _is_escapable(term: Term) -> bool:
+    r"""Is it `\E n \in S : P => Q`, which any n with a false P satisfies?"""
+    if term.kind is not Kind.EXISTS or term.level is not Level.STATE:
+        return False
+    body = term.operands[1]
+    return body.kind is Kind.IMPLIES and term.data in body.operands[0].free
+
+
 def _is_implication(term: Term) -> bool:
     if term.kind is Kind.IF and term.location:
         has_one_condition = len(term.location.arms) == len(term.operands)  # unlike a longer CASE
         return has_one_condition and TRUE in term.operands[1:]
     return term.kind is Kind.IMPLIES
-
-
-def _does_nothing(action: Term) -> bool:
-    return all(term is TRUE or is_unchanged(term) for term in conjuncts(action))
 
 
 def _is_failure(term: Term) -> bool:
@@ -296,6 +376,6 @@ def _for_some(quantifier: Term, body: Term) -> Term:
 def _add_condition(term: Term, position: int, route: Term) -> Term:
     """The route through a branch of an IF, or through the right side of an implication."""
     condition = term.operands[0] if position == 1 else make(Kind.NOT, term.operands[0])
-    written = locate_operands(term)[0]
-    location = written and replace(written, parts=(written, written))
+    written, branch = (locate_operands(term)[n] for n in (0, position))
+    location = written and branch and replace(written, parts=(written, branch))
     return make(Kind.AND, condition, route, location=location)

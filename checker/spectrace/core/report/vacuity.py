@@ -1,0 +1,84 @@
+"""The properties of a `.spec` that hold whatever its actions do.
+
+`eventually P` and `P implies eventually Q` start from an initial state. They demand nothing if the
+goal is true there, or the premise false. engines/native/vacuous.py examines all other states.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.base.not_checked import NotChecked
+from spectrace.core.engines.results import Result
+from spectrace.core.engines.vacuity import (
+    INITIAL_UNITS,
+    describe_constant,
+    describe_reached,
+    describe_vacuous,
+)
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Expr, If, Quant
+from spectrace.core.spec.typed.model import Model, Property, Temporal
+from spectrace.core.spec.typed.operators.table import TRUE, apply
+from spectrace.core.spec.typed.temporal import TemporalOp
+from spectrace.core.spec.typed.traversal import reads
+from spectrace.core.spec.typed.types import BOOL
+
+
+def list_trivial(instance: Instance, result: Result) -> Iterator[NotChecked]:
+    """The entries for placeholders, and for properties that the initial states decide."""
+    model = instance.model
+    claims = {x.name: x.expr for x in model.properties if x.kind != "lemma"}
+    claims |= {x.name: x.then or x.first for x in model.temporal if not x.formula}
+    places = {x.name: model.source.locate(x.span) for x in _list_properties(model)}
+    for prop in _list_properties(instance):
+        place = places.get(prop.name)
+        if prop.name in claims and _is_placeholder(claims[prop.name]):
+            yield describe_constant(prop.name, place)
+        elif isinstance(prop, Temporal) and (entry := _examine_start(prop, instance, result)):
+            yield replace(entry, place=place)
+
+
+def _examine_start(prop: Temporal, instance: Instance, result: Result) -> NotChecked | None:
+    """The entry for a property that demands nothing of any initial state."""
+    about = prop.name, None, result
+    if prop.kind == "eventually" and _is_never_initial(apply("not", prop.first), prop, instance):
+        return describe_reached(*about, "its goal", is_whole=True, is_initial=True)
+    if isinstance(prop.formula, TemporalOp) and prop.formula.op == "implies":
+        premise = prop.formula.operands[0]
+        if isinstance(premise, Expr) and _is_never_initial(premise, prop, instance):
+            words = "the left side of its `implies`"
+            entry = describe_vacuous(*about, words, is_set=False, is_whole=True, is_initial=True)
+            return replace(entry, remedy="write `leads_to` if it is meant for all states")
+    return None
+
+
+def _list_properties(owner: Model | Instance) -> list[Property | Temporal]:
+    return [*owner.properties, *owner.temporal]
+
+
+def _is_placeholder(claim: Expr) -> bool:
+    """Is it written as `true`, perhaps after `forall` and `implies`?"""
+    match claim:
+        case Quant(kind="forall"):
+            return _is_placeholder(claim.body)
+        case If():
+            return _is_placeholder(claim.then) and _is_placeholder(claim.orelse)
+    return claim == TRUE
+
+
+def _is_never_initial(condition: Expr, prop: Temporal, instance: Instance) -> bool:
+    """Is it false in all initial states, for all values of the names that a property binds?"""
+    if not reads(condition):  # a parameter has switched the property off
+        return False
+    for name, domain in reversed(prop.binders):
+        condition = Quant(BOOL, "exists", name, domain, condition)
+    with suppress(EvaluationError, WorkLimitExceeded), Meter(INITIAL_UNITS).running():
+        scopes = (EvaluationScope(instance, state) for state in initial_states(instance))
+        return not any(evaluate(condition, {}, scope) for scope in scopes)
+    return False
