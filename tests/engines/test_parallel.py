@@ -8,6 +8,7 @@ import errno
 import json
 import random
 from contextlib import closing
+from unittest import mock
 
 import numpy as np
 import pytest
@@ -135,6 +136,47 @@ def test_a_view_does_not_depend_on_threads(seed, tmp_path):
     assert shared["threads"] == 9
     for name in ("verdict", "distinct_states", "transitions", "depth", "trace"):
         assert shared[name] == alone[name]
+
+
+# Each ends the search in many states of one level, of which the least is reported.
+ENDINGS = {
+    "holds": "",
+    "invariant": "invariant Low: x < {size} - 300\n",
+    "deadlock": "    require x < {size} - 300\n",
+    "error": "action Overflow\n    require x > {size} - 300\n    y := y + 3\n",
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("ending", "threads"), [("holds", 5), ("invariant", 1), ("deadlock", 5), ("error", 1)]
+)
+def test_a_compressed_queue_changes_no_result(ending, threads, tmp_path):
+    text = SPEC.replace("    x := ", "{guard}    x := ").replace(
+        "instance main", "{more}instance main"
+    )
+    added = ENDINGS[ending].format(size=9000)
+    guard, more = (added, "") if ending == "deadlock" else ("", added)
+    graph = {"a": 3, "size": 9000, "fan": 5, "bad": 0, "guard": guard, "more": more}
+    path = tmp_path / "graph.spec"
+    path.write_text(text.format(**graph).removesuffix("    view x, last\n"))
+    options = {"threads": threads, "swarm": False, "audit": False}
+    with thresholds.lowered(thresholds.THREADS):  # which also decides between equal paths
+        plain = spectrace.check(path, **options).data()
+    assert (plain["verdict"] == "holds") == (ending == "holds")
+    move_window = arena.Arena.move_window
+    with (
+        thresholds.lowered(thresholds.THREADS | thresholds.COMPRESSED),
+        mock.patch.object(
+            arena.Arena, "move_window", autospec=True, side_effect=move_window
+        ) as spy,
+    ):
+        whole = spectrace.check(path, **options).data()
+        spectrace.check(path, save=tmp_path / "saved", max_depth=plain["depth"] - 2, **options)
+        resumed = spectrace.check(path, resume=tmp_path / "saved", **options).data()
+    assert spy.called
+    for name in ("verdict", "distinct_states", "transitions", "depth", "trace"):
+        assert whole[name] == resumed[name] == plain[name]
 
 
 def test_the_measured_sizes_do_not_depend_on_threads(tmp_path):

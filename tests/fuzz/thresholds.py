@@ -36,6 +36,7 @@ COMPRESSED: Values = {
     f"{SEARCH}.search.COMPRESS_FROM_BYTES": 0,
     f"{SEARCH}.search.COMPRESSED_BYTES": 1,
     f"{SEARCH}.search.COMPRESSION_SHARE": 1000,
+    f"{SEARCH}.partition.WINDOW_BYTES": 200,
 }
 DISK: Values = {
     f"{SEARCH}.blockfile.BLOCK_ROWS": 8,

@@ -4,7 +4,8 @@ The search knows nothing of specs: it sees rows, and the addresses of compiled f
 
 In memory, all threads share one array of states and one hash table. The states get the order in
 which one thread would find them (parallel.py), so no result depends on the number of threads. A
-level is always finished before the search stops. Expanded states may be compressed (arena.py).
+level is always finished before the search stops. All but the newest states may be compressed
+(arena.py).
 
 When memory is full, the finished levels are sorted and stored in compressed blocks. From then on,
 each thread reads a part of the last level and collects its successors in a separate table. At the

@@ -2,6 +2,9 @@
 
 A search mostly meets recent states again, so those stay as they are. A row keeps its address until
 it is compressed; then its page goes back to the system.
+
+Rows that wait to be expanded may be compressed too. Kernels read a source at its address, so the
+next sources are written there again: the *window*. It moves on with the search.
 """
 
 from __future__ import annotations
@@ -41,7 +44,8 @@ class Arena(Region):
         self.is_compressible = is_wide and self.fixed
         self.compressed = 0
         self.saved_bytes = 0
-        self.seconds = 0.0  # of CPU, for compressing
+        self.seconds = 0.0  # of CPU, for compressing and restoring
+        self.window = range(0)
         self._block_bits = min(BLOCK_BITS, max(4, (BLOCK_BYTES // (16 * words)).bit_length()))
         self.directory = np.zeros(b.ADDRESSES, np.int64)
         self.directory[b.BLOCK_BITS] = self._block_bits
@@ -70,7 +74,28 @@ class Arena(Region):
         block_bytes = 8 * self.words << bits
         self.compressed = numbers.stop << bits
         self.saved_bytes += len(numbers) * block_bytes - int(self.directory[b.TOP] - top)
-        self.release(numbers.start * block_bytes, numbers.stop * block_bytes)
+        self._release_compressed()
+
+    def move_window(self, states: range, pool: Pool) -> None:
+        """Restores these states in place of the earlier window."""
+        began = time.process_time()
+        self._release_compressed()
+        self.window = range(states.start, min(states.stop, self.compressed))
+        pool.map(self.restore, pool.split(self.window))
+        self.seconds += time.process_time() - began
+
+    def _release_compressed(self) -> None:
+        self.release(0, 8 * self.words * self.compressed)
+        self.window = range(0)
+
+    def restore(self, states: range) -> None:
+        """Writes compressed rows to their addresses again."""
+        rows = self._view_rows()[states.start : states.stop]
+        PACKING_KERNELS.unpack(address_of(self.directory), states.start, 1, rows)
+
+    def _view_rows(self) -> NDArray[np.uint64]:
+        rows = self.view(np.uint64, self.size // (8 * self.words) * self.words)
+        return rows.reshape(-1, self.words)
 
     def _reserve_blocks(self, count: int, more_bytes: int) -> None:
         if len(self.directory) < b.ADDRESSES + count:
@@ -84,8 +109,7 @@ class Arena(Region):
     def read(self, states: range) -> NDArray[np.uint64]:
         """The rows of these states. They are a view unless some are compressed."""
         old = len(range(states.start, min(states.stop, self.compressed), states.step))
-        rows = self.view(np.uint64, self.size // (8 * self.words) * self.words)
-        recent = rows.reshape(-1, self.words)[states[old:].start : states.stop : states.step]
+        recent = self._view_rows()[states[old:].start : states.stop : states.step]
         if not old:
             return recent
         out = np.empty((len(states), self.words), np.uint64)

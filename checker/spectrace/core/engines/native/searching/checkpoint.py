@@ -430,10 +430,14 @@ class Checkpoint:
 
     def add(self, part: Partition, end: int, witnesses: dict[int, tuple[int, int]]) -> None:
         """Writes the levels that are not yet written, up to the one that ends at `end`."""
-        rows = part.arena.read(range(self.written, end))
-        self._in_background(self._append, rows, part.parent_ids()[self.written : end])
+        pieces = part.arena.read_pieces(range(self.written, end))
+        self._in_background(self._append_pieces, pieces, part.parent_ids())
         self.written = end
         self.witnesses = dict(witnesses)
+
+    def _append_pieces(self, pieces: Iterator[Rows], all_parents: Ids) -> None:
+        for rows in pieces:
+            self._append(rows, all_parents[self.copied :][: len(rows)])
 
     def take(
         self, pieces: Iterator[tuple[Rows, Ids]], witnesses: dict[int, tuple[int, int]]

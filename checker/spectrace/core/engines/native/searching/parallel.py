@@ -90,6 +90,8 @@ class Rounds:
         store.grow(expected // 2)
         if not self._reserve(workers, int(r[s.ENOUGH_PAGES])):
             return None
+        store.restore_sources(sources)
+        store.restore_events(workers)
         store.put(END=first)  # no chunk yet
         try:
             status = self._expand(workers)

@@ -32,6 +32,7 @@ FIRST_BITS = 13
 MAX_BITS = 29
 SHARED_GROUPS = 1 << 13  # the least groups of the table that a thread gets when it is doubled
 HELD_ENTRIES = 1 << 10  # entries set aside while the table is doubled; usually enough
+WINDOW_BYTES = 1 << 21  # of compressed rows that are restored at once, to be expanded
 MAX_IDS = k.NO_PARENT - 1
 NO_LIMIT = (1 << 62) - 1
 
@@ -115,12 +116,32 @@ class Partition(Worker):
         )
 
     def compress(self, end: int) -> None:
-        """Compresses the rows before `end`. Kernels can then only look them up."""
+        """Compresses the rows before `end`. To expand them, call `restore_sources`."""
         try:
             self.arena.compress(end, self.pool)
         finally:
             self.put(COMPRESSED=self.arena.compressed, BLOCKS=address_of(self.arena.directory))
         self._resize()
+
+    def restore_sources(self, needed: int) -> int:
+        """Lets kernels expand at least so many of the next states. Returns where that ends."""
+        arena = self.arena
+        first = self.source
+        if first >= arena.compressed:
+            return NO_LIMIT
+        if first not in arena.window or min(first + needed, arena.compressed) > arena.window.stop:
+            rows = max(needed, min(WINDOW_BYTES, self.memory // 32) // (8 * self.words))
+            arena.move_window(range(first, first + rows), self.pool)
+        return arena.window.stop if arena.window.stop < arena.compressed else NO_LIMIT
+
+    def restore_events(self, workers: list[Worker]) -> None:
+        """Restores the states of the workers' events, which kernels compare with later ones."""
+        for worker in workers:
+            if worker.has_event:
+                numbers = worker.event_states[worker.event_states > 0].tolist()
+                for number in numbers:
+                    if number <= self.compressed:
+                        self.arena.restore(range(number - 1, number))
 
     def grow(self, rows: int) -> bool:
         """Makes space for more rows; False if the memory or the range of ids is exhausted."""
@@ -191,6 +212,20 @@ class Partition(Worker):
     def explore(self, budget: int) -> int:
         """Expands states until the level ends, a buffer is full, or `budget` transitions pass."""
         self.put(BUDGET=budget)
+        readable = self.restore_sources(1)
+        self.restore_events([self])
+        if readable == NO_LIMIT:
+            return self._call_explore()
+        # The kernel takes the end of the window for that of the last level.
+        end = self.end
+        self.put(END=min(end, readable), LAST=self.depth)
+        try:
+            status = self._call_explore()
+        finally:
+            self.put(END=end)
+        return k.BUDGET_SPENT if status == k.LEVEL_DONE and self.source < end else status
+
+    def _call_explore(self) -> int:
         while (status := self.call(KERNELS.explore)) == k.ARENA_FULL:
             if not self.grow(self.batch + self.cap):
                 break

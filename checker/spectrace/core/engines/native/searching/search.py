@@ -51,9 +51,10 @@ MAX_RETRACED = 1 << 20  # most states that are searched again to find a path thr
 THREAD_SECONDS = 0.002  # the least work for which another thread is woken
 NARROW_SECONDS = 0.3  # of a search, after which costly narrow levels get threads, too
 SCANNED_ROWS = 1 << 17  # the least rows that a thread gets when all are read
-COMPRESS_FROM_BYTES = 1 << 23  # of expanded rows
+COMPRESS_FROM_BYTES = 1 << 23  # of rows
 COMPRESSED_BYTES = 1 << 22  # that are compressed at once, at least, so that threads can share them
 COMPRESSION_SHARE = 0.2  # of the time, at most, while memory is ample
+NEWEST_SHARE = 1 / 8  # of the queue, which stays as it is, since many duplicates are found there
 READ_COST = 0.3  # of a compressed row, relative to compressing it
 PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits to be expanded
 
@@ -286,18 +287,18 @@ class MemorySearch(MemoryLevels):
         max_states = self.limits.max_states
         return NO_LIMIT if max_states is None else max(self._distinct, max_states)
 
-    def _compress(self, end: int) -> None:
-        """Compresses the rows before `end`, which are expanded, if that is worth its time."""
+    def _compress(self, expanded: int) -> None:
+        """Compresses all but the newest rows, if that is worth its time. So many are expanded."""
         part = self.partition
         width = 8 * part.words
-        if self._checkpoint:
-            end = min(end, self._checkpoint.copied)
+        end = part.count - int(NEWEST_SHARE * (part.count - expanded))
+        checkpoint = self._checkpoint
+        if checkpoint and checkpoint.copied < checkpoint.written:  # its thread is reading rows
+            end = min(end, checkpoint.copied)
         if (
             not (self.may_compress and part.arena.is_compressible)
             or end * width < COMPRESS_FROM_BYTES
             or (end - part.compressed) * width < COMPRESSED_BYTES
-            # the kernels compare the sources of equal events
-            or any(w.has_event and w.event_states[k.STEPS :].any() for w in self._workers)
         ):
             return
         cost = part.arena.seconds * (1 + READ_COST * part.compressed_reads / (part.compressed or 1))
