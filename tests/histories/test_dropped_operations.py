@@ -39,6 +39,14 @@ def list_open(result):
     return [entry.title for entry in result.not_checked if not entry.intended]
 
 
+@pytest.mark.parametrize(
+    ("members", "listed"), [([4], []), ([4, 4], ["result duplicates of read"])]
+)
+def test_a_set_that_is_read_with_an_element_twice_is_listed(members, listed):
+    assert list_open(check(WRITE | {"op": "add"}, READ | {"result": members})) == listed
+    assert list_open(check(WRITE | {"value": members}, READ | {"result": members})) == []
+
+
 @pytest.mark.parametrize("isolation", [None, "serializable"])
 @pytest.mark.parametrize(
     ("reply", "listed"),

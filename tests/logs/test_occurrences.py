@@ -326,3 +326,57 @@ def test_the_arguments_of_a_step_that_is_repeated_zero_times_are_unread(spec, co
     result = validate([{"n": count, "who": "x"} for count in counts], binding, spec)
     assert result.verdict == "accept"
     assert ("field who" in list_open(result)) == (0 in counts)
+
+
+@both_languages
+@pytest.mark.parametrize(("n", "listed"), [(7, []), (6, ["field sums[]"])])
+def test_items_beyond_the_number_of_rounds_are_unread(spec, n, listed):
+    binding = """event = [{ do = "Pay{n}(c = 'x', sum = sums[i])" }]"""
+    lines = [{"n": count, "sums": [1] * 7} for count in (7, n)]
+    assert list_open(validate(lines, binding, spec)) == listed
+
+
+@pytest.mark.parametrize(
+    ("declared", "ignored", "listed"),
+    [("rule", "bank", ["event Bank"]), ("rule Bank", "bank", []), ("rule", "note", [])],
+)
+def test_a_rule_whose_lines_are_all_ignored_needs_its_name(declared, ignored, listed):
+    binding = f"""not_checked = ["{declared}"]
+ignore = ["level == 'debug'"]
+event = [{{ when = "ev == 'rest'", do = "Rest(c = 'x')" }}, {{ when = "ev == 'bank'", do = "Bank" }}]
+"""
+    lines = [{"ev": "rest", "level": "debug"}, {"ev": "rest"}, {"ev": ignored, "level": "debug"}]
+    assert list_open(validate(lines, binding)) == listed
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "is_listed"),
+    [
+        ({"x": 1}, {"y": 1}, True),
+        ({"x": 1, "y": 0}, {"x": 0, "y": 1}, True),
+        ({"x": 1}, {"x": 1, "y": 1}, False),
+        ({"x": 0}, {"x": 0, "y": 0}, False),
+    ],
+)
+def test_clocks_that_order_no_two_nodes_are_listed(first, second, is_listed):
+    lines = [rest("x", vc=first), rest("y", vc=second)]
+    assert list_open(validate(lines, 'order.by = "clock"')) == ["order clocks"] * is_listed
+    assert list_open(validate(lines)) == []  # the order of the lines decides
+
+
+def test_a_key_of_the_order_by_time_is_listed_in_another_order():
+    binding = "order.uncertainty = 5\n"
+    assert list_open(validate([rest("x")], binding)) == ["configuration uncertainty"]
+    assert list_open(validate([rest("x", ts=1)], binding + 'order.by = "time"')) == []
+
+
+@pytest.mark.parametrize(("second", "listed"), [(1, []), (2, ["comparison note"])])
+def test_an_agreement_has_to_compare_two_lines(second, listed):
+    lines = [rest("x", id=key, note="a") for key in (1, second)]
+    assert list_open(validate(lines, 'agree = [{ of = "id", field = "note" }]')) == listed
+
+
+def test_an_empty_log_among_several_is_listed():
+    Path("x.log").write_text(json.dumps(rest("x", vc={"x": 1})) + "\n")
+    Path("y.log").write_text("\n")
+    assert list_open(spectrace.validate("Desk.tla", ["x.log", "y.log"])) == ["event y.log"]

@@ -12,7 +12,7 @@ from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
 from spectrace.histories.objects import results
 from spectrace.histories.objects.dropped_replies import is_query
 from spectrace.histories.objects.fields import is_read, possible_actions
-from spectrace.histories.objects.json_values import objects_in, value_text
+from spectrace.histories.objects.json_values import identity_name, objects_in, value_text
 from spectrace.histories.objects.operations import (
     DECLARE,
     ClientOperation,
@@ -101,6 +101,23 @@ def list_doubts(history: History) -> Iterator[NotChecked]:
     if "" in answers and None in answers and all(op.given != "" for op in operations):
         reason = 'reads return both "" and null, which may both count as no value'
         yield doubt(Unchecked.RESULT, reads[0].title, reason)
+    if not history.has_custom_object and (read := _find_repeated_element(operations, reads)):
+        reason = "it returns an element of a set twice, which was taken for once"
+        subject = f"duplicates of {read.title}"
+        yield doubt(Unchecked.RESULT, subject, reason, place=results.place_of(read))
+
+
+def _find_repeated_element(
+    operations: list[ClientOperation], reads: list[ClientOperation]
+) -> ClientOperation | None:
+    """The first read of a set that has an element twice, as after a retried insert."""
+    additions = select_named(operations, lambda f: "add" in possible_actions(f))
+    sets = {identity_name(op.key) for op in additions}
+    for read in reads if sets else ():
+        elements = read.answer if read.known and type(read.answer) is list else []
+        if identity_name(read.key) in sets and len({*map(identity_name, elements)}) < len(elements):
+            return read
+    return None
 
 
 def list_hints(operations: list[ClientOperation]) -> Iterator[str]:

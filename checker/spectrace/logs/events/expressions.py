@@ -377,7 +377,15 @@ class FieldCompiler:
         """
         branches = [x for text in self._add_definitions(texts) for x in _list_branches(text)]
         cheap = [text for text, loops in branches if self._count_loops(text) == loops]
-        return [self._without_logs.read_leniently(x) for x in dict.fromkeys(cheap)]
+        return list(map(self.read_quietly, dict.fromkeys(cheap)))
+
+    def read_quietly(self, text: str) -> Getter:
+        """Like `read_leniently`, but it records nothing about the line."""
+        return self._without_logs.read_leniently(text)
+
+    def is_cheap(self, text: str) -> bool:
+        """Is this an expression that needs no comprehension?"""
+        return text in self.codes and not self._count_loops(text)
 
     def _count_loops(self, text: str) -> int:
         return sum(x.count(" for ") for x in self._add_definitions([text]))

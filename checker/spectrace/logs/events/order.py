@@ -409,7 +409,7 @@ class Agreement:
     def __init__(self, binding: Binding, reader: FieldCompiler) -> None:
         read = partial(reader.read_value, only_warns=True)  # these apply to every kind of line
         self.rules = [(a, read(a.of), read(a.field)) for a in binding.agree]
-        self.applied: set[int] = set()  # the numbers of the rules that some line has both fields of
+        self.applied: set[int] = set()  # the numbers of the rules that have compared two lines
 
     def content(self, data: Fields) -> list[tuple[Any, Any]]:
         """The key and the value that each rule reads from a line."""
@@ -423,7 +423,8 @@ class Agreement:
         for n, (key, value) in enumerate(self.content(event.data)):
             if key is MISSING or value is MISSING:
                 continue
-            self.applied.add(n)
+            if (n, key) in statements:
+                self.applied.add(n)
             before, place = statements.setdefault((n, key), (value, event.place))
             if not is_same(before, value):
                 rule = self.rules[n][0]

@@ -30,6 +30,8 @@ class ClockAccount:
         self._gaps: dict[str, Tally] = {}  # by node, with the description of the first
         self._without_clock = Tally()
         self._uncounted = Counter[str]()  # node → its lines without a clock since the last with one
+        self._first_counts: dict[str, int] = {}  # clocks may count from 0 or from 1
+        self._has_order = False  # a clock names an event of another node
 
     def add_without_clock(self, event: LogEvent) -> None:
         self._without_clock.add(event.place)
@@ -47,12 +49,23 @@ class ClockAccount:
             gap = f"{event.place}: the vector clock of {own} is {clock[own]}{before}"
             self._gaps.setdefault(own, Tally()).add(gap)
         counts[own] = clock[own]
+        if not self._has_order:
+            first = self._first_counts
+            first.setdefault(own, clock[own])
+            self._has_order = any(n >= first.get(x, 1) for x, n in clock.items() if x != own)
         for node, count in clock.items():
             if count > counts.get(node, 0) and count > self._named.get(node, (0,))[0]:
                 self._named[node] = count, event
 
-    def list_omissions(self, name: str) -> Iterator[NotChecked]:
-        """What the clocks in the field `name` show to be missing, or leave unordered."""
+    def list_omissions(self, name: str, is_only_order: bool) -> Iterator[NotChecked]:
+        """What the clocks in the field `name` show to be missing, or leave unordered.
+
+        `is_only_order`: neither the order of the lines nor their times count beside the clocks.
+        """
+        if is_only_order and len(self._counts) > 1 and not self._has_order:
+            reason = "no clock names an event of another node, so the nodes may act in any order"
+            remedy = f"merge the clock of each received message, {DECLARE}"
+            yield NotChecked(Unchecked.ORDER, "clocks", reason, remedy)
         remedy = f"give the whole log of each node, {DECLARE}"
         for node, gaps in self._gaps.items():
             more = f" (and {gaps.count - 1:,} more such places)" if gaps.count > 1 else ""

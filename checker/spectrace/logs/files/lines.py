@@ -95,6 +95,7 @@ class Log(metaclass=_LogType):
         self.interrupted = False  # the user has interrupted that wait
         self.flattens_otlp = True  # a line is a span, and not a whole request
         self.at = 0
+        self._read_before = 0  # the last line of an earlier pass, which has made their warnings
         self.columns: list[str] = []  # of a table, once it is read
         self.table_rows: list[tuple[int, Any]] | None = None  # kept for the next pass
         # the fields that a binding reads, and of those the ones that it checks
@@ -231,6 +232,7 @@ class Log(metaclass=_LogType):
                     yield from (self._line(n, x) for n, x in items)
                     return
             yield from self.decode_rows(enumerate(rows, 1))
+            self._read_before = self.at
 
     def decode_rows(self, rows: Iterable[tuple[int, Raw]]) -> Iterator[LogLine]:
         """The lines of NDJSON, from its rows with their numbers."""
@@ -258,7 +260,7 @@ class Log(metaclass=_LogType):
                 return
             if type(data) is not dict:
                 raise self._not_an_object_error(number, raw)
-            if raw.count(b":") != len(data):
+            if number > self._read_before and raw.count(b":") != len(data):
                 self.warn_of_repeated_fields(raw, data, number)
             if NOT_EXTRACTED in data and type(data[NOT_EXTRACTED]) is dict:
                 self.not_extracted |= data.pop(NOT_EXTRACTED)

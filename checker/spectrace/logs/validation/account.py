@@ -24,6 +24,7 @@ from spectrace.core.interface.reports import (
     mark_intended,
     truncate,
 )
+from spectrace.logs.events.binding import OrderSection
 from spectrace.logs.events.compiler import parse_expression
 from spectrace.logs.events.expression_errors import find_misspelt_fields
 from spectrace.logs.events.expressions import MISSING
@@ -34,6 +35,7 @@ from spectrace.logs.validation.survey import JudgedValues
 from spectrace.logs.validation.validate import LogResult
 
 NO_EVENT = "none at all"
+KEYS_OF_TIME = ("uncertainty", "until", "loose", "sent", "received")  # in [order]
 
 
 def list_not_checked(result: LogResult) -> list[NotChecked]:
@@ -50,7 +52,7 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
     where = DeclaredIn.BINDING
     if not result.binding.text:  # an ITF file or a TLA+ model needs no binding
         where = getattr(result.validation.instance, "declared_in", DeclaredIn.CONFIGURATION)
-    entries = mark_intended([*entries, *_list_other_spec(result)], declared, where)
+    entries = mark_intended([*entries, *_list_unused_keys(result)], declared, where)
     if result.verdict == "accept" and not result.events:
         reason = "no line of the log was checked"
         entry = NotChecked(Unchecked.EVENT, NO_EVENT, reason, "log some, or narrow `ignore`")
@@ -69,8 +71,13 @@ def count_totals(result: LogResult) -> dict[str, int]:
     }
 
 
-def _list_other_spec(result: LogResult) -> Iterator[NotChecked]:
+def _list_unused_keys(result: LogResult) -> Iterator[NotChecked]:
     binding = result.binding
+    for key in KEYS_OF_TIME if binding.order.by != "time" else ():
+        if getattr(binding.order, key) != getattr(OrderSection, key):
+            reason = f"it has no effect, as the order is by {binding.order.by}"
+            remedy = f'write `by = "time"` in [order], {DECLARE}'
+            yield NotChecked(Unchecked.CONFIGURATION, key, reason, remedy, binding.file)
     name = result.validation.name
     if binding.spec and Path(binding.spec).stem.lower() != name.lower():
         reason = f"the binding is for `{binding.spec}`, not for `{name}`"
@@ -93,6 +100,9 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
         reason = "a message that is not in the spec"
         yield NotChecked(Unchecked.EVENT, message, reason, f"map it in [message], {DECLARE}")
     for log in logs:
+        if result.verdict == "accept" and len(logs) > 1 and not log.at:
+            remedy = f"give the whole log of each node, {DECLARE}"
+            yield NotChecked(Unchecked.EVENT, log.name, "this log has no lines", remedy)
         if log.truncated_line:
             place = f"{log.name}:{log.truncated_line}"
             reason = "this last line is cut off, and left out"
@@ -181,7 +191,8 @@ def _list_clock(result: LogResult) -> Iterator[NotChecked]:
     # A field that is compared is a variable of the spec, which may count in its own way.
     is_variable = any(name in log.checked_fields for log in result.rules.reader.logs)
     if order.kind == "clock" or not is_variable:
-        yield from order.clock_account.list_omissions(name)
+        is_only_order = order.kind == "clock" and not order.only_ties
+        yield from order.clock_account.list_omissions(name, is_only_order)
     yield from order.time_account.list_omissions(result.binding.order.time)
     lines = [decoded.event.lines[-1].data for decoded, _, _ in result.survey.samples]
     if order.kind == "clock" and lines and all(order.clock(data) is MISSING for data in lines):
@@ -262,6 +273,10 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
             if earlier := _find_shadowing_rule(result.rules, kind):
                 reason = f"all its lines go to the earlier rule for `{earlier.rule.when}`"
                 supply(subject, reason, at, kind=Unchecked.EVENT)
+            elif kind.ignored_by:
+                reason = f"all its lines are ignored by `{kind.ignored_by}`"
+                is_named = f"rule {subject}" in binding.not_checked  # so its author has seen it
+                supply(subject, reason, at, kind=Unchecked.RULE if is_named else Unchecked.EVENT)
             else:
                 supply(subject, "no line matches it", at, kind=Unchecked.RULE)
         for comparison in (*kind.before, *kind.after) if kind.seen else ():
@@ -275,7 +290,7 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
                 supply(f"{subject} of {kind.short_title}", reason, kind.rule.at)
     for n, rule in enumerate(binding.agree):
         if n not in result.search.order.agreement.applied:
-            supply(rule.field, "no line has both fields of this [[agree]]", rule.at)
+            supply(rule.field, f"no two lines with it have the same `{rule.of}`", rule.at)
     for decoded, _, _ in result.survey.samples:
         compares = decoded.before or decoded.after or decoded.calls
         if not (any(decoded.kind.plans) or compares or decoded.sets):

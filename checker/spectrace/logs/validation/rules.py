@@ -74,6 +74,7 @@ class EventRule:
     is_initial: bool = False  # it describes the initial state
     acts: bool = True  # after it, the initial state of its node can no longer be given
     seen: int = 0  # how many events it has explained
+    ignored_by: str = ""  # if it has explained none: the `ignore` that has dropped its lines
     has_read_entry: bool = False  # a field has matched the `otherwise` of its comparison
     branches: list[Getter] = field(default_factory=list)  # they decide which fields it reads
     # the optional calls that have explained an event, and the number of such events
@@ -217,6 +218,12 @@ class BindingRules:
         if binding.receive.when != "false":
             self.kinds.append(self._kind(EventSection("receive", binding.receive.when, "receive?")))
         self._declared = tuple(self.kinds)
+        # the rules that have had no line, not even an ignored one; a catch-all is meant for none
+        self._unmatched = [
+            (kind, self.reader.read_quietly(rule.when))
+            for kind, rule in zip(self.kinds, binding.event)
+            if self.reader.list_fields(rule.when)
+        ]
         self.silent_rules = [self._silent_rule(s) for s in binding.silent]
         self.unlogged = self._compile_unlogged(binding.unlogged) if binding.unlogged.do else None
         logged = [p for k in self.kinds for p in k.plans] + [q.plan for q in self.silent_rules]
@@ -253,7 +260,11 @@ class BindingRules:
         # Other texts are plain fields or constants, which need not be valid expressions.
         compiled = [x for x in texts if x in self.reader.codes]
         rule.branches = self.reader.read_branches(compiled)
-        rule.branches += [partial(_is_skipped, x) for plan in rule.plans for x in plan if x.count]
+        for item in [item for plan in rule.plans for item in plan if item.count]:
+            rule.branches.append(partial(_is_skipped, item))
+            indexed = [text for x in item.calls if x.indexed for _, _, text in x.args.values()]
+            for text in filter(self.reader.is_cheap, indexed):
+                rule.branches.append(partial(_has_more, item, self.reader.read_quietly(text)))
 
     def _setting(self, lhs: str, rhs: Any) -> InitialSetting:
         path = self.phrase_reader.expr(lhs)
@@ -317,14 +328,21 @@ class BindingRules:
         """The rule for an event, None if it is ignored. Raises UsageError if there is none."""
         for text, when in self.ignore:
             if when(e.data):
-                self.ignored[text] += len(e.lines)
-                for names in filter(None, self.absent.values()):
-                    names.difference_update(list_keys(e.data))
+                self._note_ignored(e, text)
                 return None
         for k in self._declared:
             if k.when(e.data):
                 return k
         return self._find_other_rule(e)
+
+    def _note_ignored(self, e: LogEvent, condition: str) -> None:
+        self.ignored[condition] += len(e.lines)
+        for names in filter(None, self.absent.values()):
+            names.difference_update(list_keys(e.data))
+        for rule, when in self._unmatched:
+            if rule.seen or when(e.data):
+                rule.ignored_by = condition
+                self._unmatched = [x for x in self._unmatched if x[0] is not rule]
 
     def complete(self, events: Iterable[LogEvent]) -> None:
         """Makes the rules that the binding leaves to the lines."""
@@ -519,9 +537,18 @@ def _read_in_round(get: Getter, call: ActionCall, i: int, data: Fields) -> Any:
 
 
 def _is_skipped(item: PlanItem, data: Fields) -> bool:
-    """Is it `A{n}` in a line whose n is 0? Then nothing reads the arguments of A."""
+    """Is it `A{n}` in a line whose n is 0 or less? Then nothing reads the arguments of A."""
     with suppress(UsageError):
-        return item.count is not None and item.count(data) == 0
+        rounds = item.count and item.count(data)
+        return isinstance(rounds, int) and rounds <= 0
+    return False
+
+
+def _has_more(item: PlanItem, argument: Getter, data: Fields) -> bool:
+    """Is it `A{n}(v = xs[i])` in a line with more than n items? Nothing reads the others."""
+    with suppress(UsageError):
+        rounds = item.count and item.count(data)
+        return type(rounds) is int and argument(Round(data, rounds)) is not MISSING
     return False
 
 
