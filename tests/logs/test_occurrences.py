@@ -347,6 +347,7 @@ event = [{{ when = "ev == 'rest'", do = "Rest(c = 'x')" }}, {{ when = "ev == 'ba
 """
     lines = [{"ev": "rest", "level": "debug"}, {"ev": "rest"}, {"ev": ignored, "level": "debug"}]
     assert list_open(validate(lines, binding)) == listed
+    assert list_open(validate(lines, binding.replace("== 'bank'", "!= 'rest'"))) == []
 
 
 @pytest.mark.parametrize(

@@ -218,12 +218,10 @@ class BindingRules:
         if binding.receive.when != "false":
             self.kinds.append(self._kind(EventSection("receive", binding.receive.when, "receive?")))
         self._declared = tuple(self.kinds)
-        # the rules that have had no line, not even an ignored one; a catch-all is meant for none
-        self._unmatched = [
-            (kind, self.reader.read_quietly(rule.when))
-            for kind, rule in zip(self.kinds, binding.event)
-            if self.reader.list_fields(rule.when)
-        ]
+        # The rules that have had no line yet, not even an ignored one. A catch-all, which even
+        # matches an empty line, is not meant for the ignored lines.
+        conditions = [self.reader.read_quietly(rule.when) for rule in binding.event]
+        self._unmatched = [(k, when) for k, when in zip(self.kinds, conditions) if not when({})]
         self.silent_rules = [self._silent_rule(s) for s in binding.silent]
         self.unlogged = self._compile_unlogged(binding.unlogged) if binding.unlogged.do else None
         logged = [p for k in self.kinds for p in k.plans] + [q.plan for q in self.silent_rules]
