@@ -194,6 +194,54 @@ def test_a_thread_that_spins_lets_the_other_one_run():
     assert race(Box, work, wait, observe=Box.read, schedules=20).exit == 0
 
 
+def loop_over_tuple(read):
+    for item in (0,) * 40:
+        read(item)
+
+
+LOOPS = [loop_over_tuple, lambda f: list(map(f, [0] * 40)), lambda f: sorted([0] * 40, key=f)]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("loop", LOOPS)
+def test_a_loop_over_equal_items_is_no_spin(loop):
+    def look_up(prices):
+        is_done = False
+        while not is_done:
+            loop(lambda _: len(prices))
+            is_done = not prices or prices["tea"]
+
+    result = race(lambda: {"tea": 1}, look_up, dict.clear, invariant=lambda _: True, shrink=False)
+    assert "KeyError" in result.failure.text
+
+
+def test_a_thread_is_started_twice():
+    def start(thread):
+        if thread.ident is None:
+            thread.start()
+
+    result = race(threading.Thread, start, start, invariant=lambda _: True, shrink=False)
+    assert "only be started once" in result.failure.text
+
+
+async def add_in_two_steps(box, delay=0):
+    await asyncio.sleep(delay)
+    count = box.count
+    await asyncio.sleep(0)
+    box.count = count + 1
+
+
+@pytest.mark.parametrize(
+    "calls",
+    [
+        (Box.add, lambda box: time.sleep(5) or box.add()),
+        (add_in_two_steps, lambda box: add_in_two_steps(box, 5)),
+    ],
+)
+def test_a_long_sleep_of_a_call_ends_within_another_call(calls):
+    assert race(Box, *calls, observe=Box.read, shrink=False).verdict == "reject"
+
+
 @pytest.mark.slow
 def test_calls_that_do_not_repeat_have_no_bound():
     runs = itertools.count()
@@ -333,6 +381,15 @@ def test_the_first_use_of_a_library_is_listed(library):
     assert list_subjects(race(Box, *calls, invariant=bool)) == []
 
 
+def test_a_first_use_within_a_line_is_listed():
+    shared = {}
+
+    def add(box):
+        box.items = shared.get("items") or shared.setdefault("items", {"tea": 1})
+
+    assert list_subjects(race(Box, add, add, invariant=bool, schedules=20)) == ["first_use"]
+
+
 def add_by_timer(box):
     threading.Timer(3, box.add).start()
 
@@ -356,6 +413,33 @@ def test_delayed_work_runs_or_is_listed(call):
     assert run(patience=5).verdict == "reject"
 
 
+def start_thread(box):
+    def work():
+        while not threading.Event().wait(3):
+            box.add()
+
+    threading.Thread(target=work).start()
+    return box
+
+
+async def start_task(box):
+    async def work():
+        while True:
+            await add_in_two_steps(box, 3)
+
+    box.items[asyncio.create_task(work())] = 0
+    return box
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("start", [start_thread, start_task])
+def test_a_periodic_worker_of_setup_runs_or_is_listed(start):
+    call = Box.read if start is start_thread else add_in_two_steps
+    run = functools.partial(race, lambda: start(Box()), call, call, invariant=bool, schedules=10)
+    assert "delayed_work" in list_subjects(run())
+    assert "delayed_work" not in list_subjects(run(patience=5))
+
+
 @dataclass
 class Row:
     key: int = 1
@@ -367,6 +451,15 @@ def test_fields_that_equality_ignores_are_compared():
     result = race(Row, Box.add, Box.add, observe=lambda row: {"rows": [row]})
     assert "count=2" in result.failure.expected and "count=1" in result.failure.actual
     assert list_subjects(race(Row, Box.add, lambda _: 0, observe=lambda row: row)) == ["stamp"]
+
+
+def test_the_fields_of_a_key_are_compared():
+    @dataclass(unsafe_hash=True)
+    class Key:
+        count: int = field(default=0, compare=False)
+
+    result = race(Key, Box.add, Box.add, observe=lambda key: {key: 0}, shrink=False)
+    assert result.verdict == "reject"
 
 
 def test_a_field_that_equality_uses_is_left_to_it():

@@ -147,6 +147,7 @@ class AsyncRun(ThreadRun):
             self._await_call(position, name), loop=loop, context=self._context.copy()
         )
         scheduler.loops.futures[call] = True
+        scheduler.loops.callers.append(call)
         self._awaiting[task.number] = call
         # The task that makes a call may have been ready before or after the others.
         goes_first = bool(self.scenario.seed & (GOES_FIRST << position % ORDERED_CALLS))

@@ -73,6 +73,8 @@ class Loops:
         self.epoch = monotonic() + SKIPPED.monotonic
         self.futures: dict[Any, bool] = {}
         """Tasks and the jobs of executors, and whether a call has started them."""
+        self.callers: list[Any] = []
+        """The tasks that make the calls."""
         self.timers: dict[int, Timing] = {}
         """By the id of a timer."""
         self.asides: dict[Any, Aside] = {}
@@ -85,11 +87,13 @@ class Loops:
         """For each thread that runs a loop, those of its current callback."""
         self.blocking: set[str] = set()
 
-    def has_delayed_work(self) -> bool:
-        """Does a task or a callback that a call has started still wait for its time?"""
+    def has_delayed_work(self, patience: float) -> bool:
+        """Is a timer of a call left, or one of `setup` whose delay exceeds the patience?"""
         loops = {future.get_loop() for future in self.futures}
         timers = [timer for loop in loops for timer in loop._scheduled if not timer.cancelled()]
-        return any(CALL in timer._context for timer in timers)
+        timings = [self.timers.get(id(timer)) for timer in timers if _is_delay(timer)]
+        is_late = any(timing and timing.delay > patience for timing in timings)
+        return is_late or any(CALL in timer._context for timer in timers)
 
     def note_blocking_step(self, task: Task, statement: str) -> None:
         if task not in self.blocking_steps or statement in IMPLIED_ENDS:
@@ -153,9 +157,15 @@ class Loops:
             due=due,
             is_deadline=CALL in timer._context and not (is_short or timer in sleeps),
             is_sleeping=bool(sleeps) and (is_awaited or not scheduler.is_settling),
+            is_call_asleep=self._wakes_caller(timer),
             is_impatient=(is_short or timer in sleeps) and scheduler.has_calls,
             serves_call=serves_call,
         )
+
+    def _wakes_caller(self, timer: Any) -> bool:
+        if getattr(timer._callback, "__qualname__", None) != SLEEP_CALLBACK:
+            return False
+        return any(caller._fut_waiter is timer._args[0] for caller in self.callers)
 
 
 def _is_delay(timer: Any) -> bool:
@@ -366,8 +376,9 @@ def _patch() -> ExitStack:
     require_members(asyncio.mixins, "_LoopBoundMixin")
     require_members(asyncio.Lock, "_get_loop")
     require_members(asyncio.futures, SLEEP_CALLBACK)
-    require_members(asyncio.TimerHandle, "_run", "_callback", "_context", "_when")
+    require_members(asyncio.TimerHandle, "_run", "_callback", "_args", "_context", "_when")
     require_members(asyncio.Future, "_log_traceback")
+    require_members(asyncio.Task, "_fut_waiter")
     with closing(asyncio.SelectorEventLoop()) as loop:
         require_members(loop, "_ready", "_scheduled", "_timer_cancelled_count", "_stopping")
         require_members(loop, "_selector", "_ssock", "_read_from_self", "_write_to_self")

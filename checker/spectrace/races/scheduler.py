@@ -335,7 +335,9 @@ class Scheduler:
         if first and first.is_impatient and first.number not in ready and not self._find_outside():
             if first.is_sleeping and self._points and self._points % SPIN_POINTS == 0:
                 return first
-            if _get_due(first) <= self._progress_at + self.patience:
+            # However long a call sleeps, another one may arrive just as it wakes.
+            is_call = first.is_call_asleep and self.findings.awaits_delayed_work
+            if is_call or _get_due(first) <= self._progress_at + self.patience:
                 sleeping.append(first.number)
         # A framework that passes a call to another thread has not ended its work. So that thread
         # counts as the current one, and choosing it is no switch.

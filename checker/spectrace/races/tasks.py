@@ -75,6 +75,8 @@ class Task:
     outside: str | None = None
     """What may end its wait in real time, such as a server."""
     is_sleeping: bool = False
+    is_call_asleep: bool = False
+    """Is it the sleep of a call itself? That of a helper may be a timeout, or outlast the call."""
     is_deadline: bool = False
     """Is `due` a call's timeout beyond the patience? To let it pass would hide a lost wake-up."""
     is_impatient: bool = False
@@ -270,12 +272,12 @@ class Task:
         return bool(self.scheduler.moves != moves)
 
     def sleep(self, seconds: float, place: Place) -> None:
-        self.is_sleeping = True
+        self.is_sleeping, self.is_call_asleep = True, self.call != NO_CALL
         try:
             with suppress(Released):
                 self.wait_until(bool, f"sleep({seconds:g})", seconds, place)
         finally:
-            self.is_sleeping = False
+            self.is_sleeping = self.is_call_asleep = False
 
     def raise_stop(self) -> None:
         self.stops += self.is_stopped

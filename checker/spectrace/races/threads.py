@@ -320,13 +320,11 @@ class ThreadRun(Run):
             raise
 
     def _note_delayed_work(self) -> None:
-        """Lists the timers and sleepers that the calls have left behind, which `observe` misses."""
+        """Lists the timers and sleepers that are left, whose work `observe` misses."""
         scheduler = self._scheduler
-        if (
-            any(map(_has_delayed_work, scheduler.list_threads()))
-            or scheduler.loops.has_delayed_work()
-        ):
-            reason = "a timer, thread or task that works for a call was stopped before it was due"
+        in_threads = any(map(_has_delayed_work, scheduler.list_threads()))
+        if in_threads or scheduler.loops.has_delayed_work(scheduler.patience):
+            reason = "a timer, thread or task was stopped before it was due"
             remedy = f"raise `patience` above its delay; it is {scheduler.patience:g} s"
             scheduler.findings.omit(Unchecked.ORDER, "delayed_work", reason, remedy)
 
@@ -464,11 +462,16 @@ class ThreadRun(Run):
 
 
 def _has_delayed_work(task: Task) -> bool:
-    """Does a thread wait for its time? An older one counts if it has taken work and then slept."""
+    """Does a thread wait for its time?
+
+    A periodic worker of `setup` always does, so it counts only if its period exceeds the patience.
+    A thread from before the schedule counts only if it has taken work and then slept.
+    """
     if task.due is None or task.is_relaying:
         return False
-    is_long_sleep = task.is_sleeping and task.due > task.scheduler.now + task.scheduler.patience
-    return task.is_of_call or (is_long_sleep and task.points > 1)
+    is_late = task.due > task.scheduler.now + task.scheduler.patience
+    has_work = not task.is_lasting or (task.is_sleeping and task.points > 1)
+    return task.is_of_call or (is_late and has_work)
 
 
 def _refuse_locked_table(method: str, stuck: Stuck) -> None:

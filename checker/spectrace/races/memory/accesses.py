@@ -224,6 +224,8 @@ def touch_attribute(owner: Any, name: str, writes: bool) -> list[Access]:
     ]
     if not writes and not (type(attributes) is dict and name in attributes):
         accesses.append((CLASSES, name, False))
+    if issubclass(kind, UNTRACED) and type(getattr(kind, name, None)) is property:
+        accesses.append((owner, WHOLE, writes))  # as `Thread.ident`, which `start` changes
     is_native = nature is NATIVE or nature is ITERATOR
     if is_native and kind is not types.SimpleNamespace:
         if type(getattr(kind, name, None)) in UNBOUND:  # the call of the method is the access

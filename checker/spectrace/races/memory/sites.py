@@ -175,6 +175,19 @@ def find_sites(code: CodeType, file: str, module: str) -> dict[int, Site]:
     return sites
 
 
+@lru_cache(maxsize=1_000)
+def find_while_loops(code: CodeType) -> list[range]:
+    """The offsets of each loop that no iterator drives."""
+    steps = [x for x in dis.get_instructions(code) if x.opname != "EXTENDED_ARG"]
+    loops = []
+    for jump in steps:
+        if "BACKWARD" in jump.opname and jump.opname != "JUMP_BACKWARD_NO_INTERRUPT":
+            head = next(step for step in steps if step.offset >= jump.argval)
+            if head.opname != "FOR_ITER":
+                loops.append(range(jump.argval, jump.offset + 1))
+    return loops
+
+
 def _choose_rule(step: dis.Instruction) -> tuple[Rule, int]:
     rule, count = RULES[step.opname]
     if rule in (call, call_unpacked) or step.opname == "FORMAT_VALUE":

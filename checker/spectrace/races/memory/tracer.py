@@ -11,9 +11,10 @@ with a switch are traced, and a schedule is repeated with a recording if it take
 from __future__ import annotations
 
 import sys
+import traceback
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from types import CodeType, FrameType
+from types import CodeType, FrameType, FunctionType, MethodType
 from typing import Any
 
 from spectrace.races.events import OWN_PACKAGE, is_standard
@@ -29,7 +30,7 @@ from spectrace.races.memory.accesses import (
 )
 from spectrace.races.memory.conflicts import Recording
 from spectrace.races.memory.operands import measure_header, read_slots
-from spectrace.races.memory.sites import Site, find_sites
+from spectrace.races.memory.sites import Site, find_sites, find_while_loops
 from spectrace.races.native_writes import run_known
 from spectrace.races.schedules import MAX_STREAK, Place, Point, find_site_number
 from spectrace.races.tasks import FIRST_BACKGROUND, Task, local
@@ -41,6 +42,7 @@ MAX_ACCESSES = 2_000_000  # of one schedule, up to which tracing does not count 
 SPIN_PERIOD, SPIN_WINDOW = 32, 12  # of so many points in a row, the last ones are compared
 LONG_STRETCH, STRETCH_WINDOW = 2_000, 40  # the same for accesses that are no points
 JOB_RUNNERS = ("run", "_run")  # the methods that call the target of a thread, a job or a handle
+PYTHON_FUNCTIONS = (FunctionType, MethodType)
 THREAD_MODULES = ("threading", "concurrent.futures.thread")
 PROGRESS_ACCESSES = 10_000  # after so many, a long schedule may show that it is alive
 
@@ -69,6 +71,7 @@ class AccessTracer(Tracer):
         self._sites: dict[int, dict[int, Site]] = {}  # by the id of the code
         self._has_switch: dict[int, bool] = {}  # the same
         self._unattributed: set[int] = set()
+        self._native_calls: set[Site] = set()
         self._paths: set[object] = set()
         self._path: dict[int, set[object]] = {}  # of each thread in this schedule
         self._recorded = self._accesses = self._streak = 0
@@ -211,6 +214,10 @@ class AccessTracer(Tracer):
         elif site not in self.executed:
             self.has_new_path = True
         self.executed[site] = None
+        if site.rule is sites.call and not issubclass(type(operands[0]), PYTHON_FUNCTIONS):
+            self._native_calls.add(site)
+        elif site.is_loop:
+            self._states.clear()
         if site.rule is sites.leave:
             is_unknown = self._returns_to_conflict(frame)
         elif not self.sees_all:
@@ -229,7 +236,7 @@ class AccessTracer(Tracer):
             task.switch_at_site(site.number, "store" if site.writes else "", site.place)
             accesses = site.list_accesses(frame, operands)  # a key may have come or gone meanwhile
             self._path.setdefault(task.number, set()).add((site, *map(sketch_value, accesses[:1])))
-        if writes or site.is_loop:
+        if writes:
             self._states.clear()
         if recording:
             subject = type(operands[0]) if site.rule is sites.use_attribute else None
@@ -249,8 +256,7 @@ class AccessTracer(Tracer):
         get in between, even if the function shares nothing. The same holds for a shared generator,
         and for `min(cache, key=...)`, whose dict may change between two keys.
         """
-        caller = frame.f_back or frame
-        site = self._sites.get(id(caller.f_code), {}).get(caller.f_lasti)
+        site = self._get_site(frame.f_back or frame)
         return site is not None and site.number in self.switching
 
     def is_spinning(self, task: Task) -> bool:
@@ -273,7 +279,20 @@ class AccessTracer(Tracer):
     def _repeats_state(self, frame: FrameType) -> bool:
         known = len(self._states)
         self._states.add((local.task, *self._list_variables(frame)))
-        return len(self._states) == known
+        return len(self._states) == known and self._is_in_while_loop(frame)
+
+    def _is_in_while_loop(self, frame: FrameType) -> bool:
+        """Native loops make progress that no variable shows: `sum(map(price, ["tea"] * 60))`."""
+        stack = (x for x, _ in traceback.walk_stack(frame) if not _is_machinery(x))
+        for depth, each in enumerate(stack):
+            if depth and self._get_site(each) in self._native_calls:
+                break
+            if any(each.f_lasti in loop for loop in find_while_loops(each.f_code)):
+                return True
+        return False
+
+    def _get_site(self, frame: FrameType) -> Site | None:
+        return self._sites.get(id(frame.f_code), {}).get(frame.f_lasti)
 
     def _list_variables(self, frame: FrameType | None) -> Iterator[object]:
         while frame:
@@ -284,11 +303,14 @@ class AccessTracer(Tracer):
             frame = frame.f_back
 
 
+def _is_machinery(frame: FrameType) -> bool:
+    return f"{frame.f_globals.get('__name__')}.".startswith(MACHINERY)
+
+
 def _serves_machinery(frame: FrameType | None) -> bool:
     """Is this the standard library at work for the scheduler, as `WeakSet` is for `threading`?"""
     while frame and frame.f_code is not invoke.__code__:
-        module = f"{frame.f_globals.get('__name__')}."
-        if module.startswith(MACHINERY):
+        if _is_machinery(frame):
             return frame.f_code.co_name not in JOB_RUNNERS
         if not is_standard(frame.f_code.co_filename):
             break

@@ -39,7 +39,7 @@ def rehearse(searcher: OrderSearcher) -> None:
         later = [second, searcher.play_order(positions[::-1])]
     tracer.is_needed = any(run.has_threads for run in later)
     repeated = set(_list_places(tracer, later))
-    for file, line in (place for place in places if place not in repeated):
+    for (file, line), _ in (place for place in places if place not in repeated):
         # Most frameworks prepare something. To declare that must not also cover the application.
         name = "first_use:framework" if classify_file(file) == "framework" else "first_use"
         reason = f"{shorten_path(file)}:{line} has run only once, "
@@ -48,14 +48,17 @@ def rehearse(searcher: OrderSearcher) -> None:
         searcher.findings.omit(Unchecked.ORDER, name, reason, remedy)
 
 
-def _list_places(tracer: AccessTracer, runs: Sequence[Run]) -> Iterator[Place]:
-    """The lines of the project, and those of libraries that await or write what is shared."""
+def _list_places(tracer: AccessTracer, runs: Sequence[Run]) -> Iterator[tuple[Place, int]]:
+    """The sites of the project, and those of libraries that await or write what is shared.
+
+    Each has its number, since only a part of a line may run once: `pool = pool or Pool()`.
+    """
     writers = {site for run in runs if run.recording for site in run.recording.writers}
     for site in tracer.executed:
         file = site.place.file
         # `re`, `logging` and others add finished results to a dict, in nearly every test.
         is_memo = is_standard(file) and site.rule not in (sites.use_global, sites.use_attribute)
         if classify_file(file) == "project" or (site in writers and not is_memo):
-            yield site.place
+            yield site.place, site.number
     for run in runs:
-        yield from (x.place for x in run.schedule.events if x.place and x.kind is Kind.AWAIT)
+        yield from ((x.place, 0) for x in run.schedule.events if x.place and x.kind is Kind.AWAIT)

@@ -74,7 +74,7 @@ def _list_fields(value: Any, path: Path, outer: set[int]) -> Iterator[tuple[Path
     # The project's classes also count if they inherit `==` from `dict` or `object`.
     has_fields = not equality and _is_of_project(type(value))
     if isinstance(value, Mapping):
-        parts = list(value.items())
+        parts = [*value.items(), *(((key,), key) for key in value)]
     elif isinstance(value, list | tuple | deque):
         parts = list(enumerate(value))
     elif isinstance(value, set | frozenset):
