@@ -42,7 +42,7 @@ RESUMED_STATES = 1 << 15  # at once
 
 
 class DistributedTlaExploration(TlaExploration):
-    may_split = False  # the machines empty their heaps again and again
+    may_split = may_archive = False  # the machines empty their heaps again and again
 
     def __init__(self, opened: OpenModel, cluster: RayCluster) -> None:
         super().__init__(opened.model, opened.evaluator, opened.model.check_deadlock)

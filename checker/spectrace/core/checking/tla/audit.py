@@ -133,6 +133,9 @@ class TlaEngine:
         return None if is_deadlock or words[h.VIOLATED] else rows
 
     def evaluate(self, rows: Rows, wanted: int) -> int:
+        return wanted & (not all(map(self._satisfy_invariant, self._machine.restore_rows(rows))))
+
+    def _satisfy_invariant(self, rows: Rows) -> bool:
         states = np.arange(len(rows), dtype=np.int32)
         no_steps = np.zeros(0, np.int64)
         holds = np.zeros(len(rows), np.bool_)  # it stays false from an evaluation error on
@@ -141,7 +144,7 @@ class TlaEngine:
             context = self._context.address
             STEPS.evaluate_formula(context, unit, rows, states, no_steps, holds)
             self._machine.raise_error()
-        return wanted & (not holds.all())
+        return bool(holds.all())
 
     def predict(self, path: Path) -> int | None:
         invariants = [prop for prop in self._reference.properties if prop.kind == "invariant"]

@@ -59,6 +59,7 @@ class NativeModelSearch:
         options = self.options
         exploration.on_actions = options.on_actions
         exploration.depth_first = options.depth_first
+        exploration.may_archive &= not options.profile
         conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0))
         try:
             limits = options.limits

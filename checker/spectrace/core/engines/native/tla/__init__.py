@@ -20,6 +20,7 @@ compile, and whatever looks like an error, it leaves to the reference evaluator.
 - search.py, saving.py, run.py: the search. graph.py: its graph, for temporal properties.
 - witnesses.py: finds the predicates that no stored state satisfies.
 - sequential.py: the search that goes depth first, or gives the spec exact statistics.
+- archive.py: the values of stored states, where collections grow in each step.
 - disk.py, levels.py, serialiser.py: the search from disk in which values leave memory too.
 
 Most TLA+ specs do not fit fixed types: they mix kinds of values, or keep bags as functions.
@@ -59,10 +60,10 @@ Most TLA+ specs do not fit fixed types: they mix kinds of values, or keep bags a
   behaviour. Without symmetry, a view that only lists variables needs no key: these come first in
   the row.
 
-In memory the heap only grows, and `--save` appends it to the file `values`. When memory is full,
-rows without keys go to sorted levels (../searching/external.py) for as long as the heap is small.
-All others go to disk.py, which empties the heap again and again. So whatever holds ids must be
-reset by `Machine.forget_values`.
+Without an archive, the heap of a search in memory only grows, and `--save` appends it to the file
+`values`. When memory is full, rows without keys go to sorted levels (../searching/external.py) for
+as long as the heap is small. All others go to disk.py, which empties the heap again and again, as
+an archive does. So whatever holds ids must be reset by `Machine.forget_values`.
 
 Fixed types for the stored states were rejected: new shapes of values appear late in a search, and
 each would restart it. Bits for the messages of a set were rejected, since their number is unknown

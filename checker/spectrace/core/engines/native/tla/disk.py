@@ -168,9 +168,13 @@ class TlaDiskSearch(SpilledSearch):
             with self._machine.borrow() as context:
                 for pieces in search.hand_over():
                     for rows in pieces:
-                        self._copy_rows(rows, parents, context)
+                        for restored in self._machine.restore_rows(rows):
+                            self._copy_rows(restored, parents, context)
                     self.levels.end_level()
+            self._machine.archive = None
 
+        if self._machine.archive:
+            self._machine.archive.empty_heap = self._forget_values
         self._machine.heap.words[h.FULL] = 0
         with self._halt(self._end):
             return catch_limits(store)

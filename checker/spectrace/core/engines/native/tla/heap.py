@@ -303,6 +303,9 @@ class Heap:
         # While the shards move, two tables are in use.
         return self.words[h.TOP] + sum(8 << bits for bits in set(self._shard_bits.tolist()))
 
+    def count_objects(self) -> int:
+        return int(self._locks[:, 0].sum())
+
     @property
     def atom_bytes(self) -> int:
         """The memory of strings and big numbers, which `truncate` does not free."""

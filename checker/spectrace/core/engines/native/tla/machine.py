@@ -26,10 +26,12 @@ from numpy.typing import NDArray
 
 from spectrace.core.base.deadline import MemoryLimitExceeded
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.kernels.heap.archive_fields import MEMO_ARCHIVE
 from spectrace.core.engines.native.kernels.heap.register_fields import BANK, RANDOM
 from spectrace.core.engines.native.searching.memory import PAGER, address_of
 from spectrace.core.engines.native.searching.worker import Kernel, Rows, Worker
 from spectrace.core.engines.native.tla.analysis import Analysis, operator_of
+from spectrace.core.engines.native.tla.archive import Archive
 from spectrace.core.engines.native.tla.composition import reads_state_itself
 from spectrace.core.engines.native.tla.definitions import expand_builtin
 from spectrace.core.engines.native.tla.fallback import Fallback
@@ -154,6 +156,8 @@ class Machine:
         if pager := PAGER.get():  # memos stay in memory
             memory = min(memory, pager.memory)
         self.heap.words[h.IS_SHARED] = int(threads > 1)
+        self.archive: Archive | None = None
+        """If there is one, stored rows have its ids, and code can read only restored ones."""
         self.initial_generated: int | None = None
         """How many initial states TLC generates, once they have been listed."""
         self.failed_initial: State | None = None
@@ -513,10 +517,15 @@ class Machine:
 
     @property
     def used_bytes(self) -> int:
-        """The memory of the heap and the memos."""
+        """The memory of the heap, the archive and the memos."""
         contexts = list(self.fallback.contexts.values())
         own_bytes = sum(context.words[h.MEMO_BYTES] for context in contexts)
-        return self.heap.used_bytes + self.heap.atom_bytes + self._shared_bytes + own_bytes
+        return self.value_bytes + self._shared_bytes + own_bytes
+
+    @property
+    def value_bytes(self) -> int:
+        archived = self.archive.used_bytes if self.archive else 0
+        return self.heap.used_bytes + self.heap.atom_bytes + archived
 
     def _take_context(self) -> Context:
         try:
@@ -554,7 +563,9 @@ class Machine:
             context.words[h.REPORTED] = 0
             context.words[h.UNCHECKED] = 0
             self._returns.append(weakref.finalize(part, self._idle.append, context))
-        part.memo.view(np.int64, h.MEMO_CONTEXT + 1)[h.MEMO_CONTEXT] = self._leases[part].address
+        memo = part.memo.view(np.int64, MEMO_ARCHIVE + 1)
+        memo[h.MEMO_CONTEXT] = self._leases[part].address
+        memo[MEMO_ARCHIVE] = self.archive.address if self.archive else 0
         self.heap.words[h.SEARCH_HALT] = address_of(part.halt)
         self._search_halt = part.halt  # keeps that address valid after the search
 
@@ -658,18 +669,28 @@ class Machine:
 
     # rows
 
+    def restore_rows(self, rows: Rows) -> Iterable[Rows]:
+        """Stored rows as code can read them, in pieces. Each is valid until the next is read."""
+        return self.archive.restore(rows) if self.archive else [rows]
+
     def decode_row(self, row: Rows) -> State:
+        if self.archive:
+            ((row,),) = self.archive.restore(row[None])
         return self.fallback.decode_state(row[self.key_words :].view(np.uint32).tolist())
 
     def encode_row(self, state: State, level: int) -> Rows | None:
         """The row of a state; None if its view has no value."""
         row = np.zeros(self.words, np.uint64)
+        if self.archive:
+            self.archive.make_room()
         with self.borrow() as context:
             ids = self.fallback.encode_state(state, context)
             ids += [encode_number(level)] * self.has_level
             row[self.key_words :].view(np.uint32)[: len(ids)] = ids
             status = STEPS.complete_row(context.address, address_of(row))
         self.raise_error()
+        if self.archive and not status:
+            self.archive.store(row[None])
         return None if status else row
 
 

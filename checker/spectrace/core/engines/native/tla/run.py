@@ -23,7 +23,7 @@ from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.search_runner import SearchRunner, seconds_until
 from spectrace.core.engines.native.searching.checkpoint import SORTED, SearchFolder
 from spectrace.core.engines.native.searching.findings import SearchCounters, SearchEvent
-from spectrace.core.engines.native.searching.memory import address_of
+from spectrace.core.engines.native.searching.memory import address_of, is_paging
 from spectrace.core.engines.native.searching.search import (
     MemorySearch,
     SearchOutcome,
@@ -92,6 +92,8 @@ class TlaExploration(SearchRunner):
 
     may_split = True
     """May the search start again with some variables in parts?"""
+    may_archive = True
+    """May it start an archive? Then code can read its rows only through `Machine.restore_rows`."""
 
     def __init__(
         self,
@@ -114,6 +116,7 @@ class TlaExploration(SearchRunner):
         self.disk_folder: SearchFolder | None = None  # once the search has run there
         self._split_after: int | None = None  # while the layout may still change
         self._is_trial = False
+        self._is_saved = False
         self._reported = 0  # states, before the search has started again
         self._peak_bytes = 0  # before the search moved to disk
 
@@ -138,6 +141,7 @@ class TlaExploration(SearchRunner):
         self.end = None if limits.time_limit is None else perf_counter() + limits.time_limit
         self._memory = memory_budget(limits)
         threads = limit_threads(threads)
+        self._is_saved = folder is not None
         is_resumed = bool(folder and folder.resumes)
         variables = len(self.model.variables)
         partitions = read_partitions(folder, variables) if folder and is_resumed else []
@@ -313,6 +317,9 @@ class TlaExploration(SearchRunner):
         search = TlaMemorySearch(self.machine, kernel, limits, *others)
         search.split_after, search.is_trial = self._split_after, self._is_trial
         search.may_compress = not (self.model.temporal_properties or self.on_actions)
+        # A folder or a pager has only the heap, and the least permutation may depend on its ids.
+        search.may_archive = self.may_archive and search.may_compress
+        search.may_archive &= not (self._is_saved or self.model.symmetry or is_paging())
         return search
 
     def _prepare_spill(self, search: MemorySearch) -> bool:
@@ -336,6 +343,9 @@ class TlaExploration(SearchRunner):
         heap = self.machine.heap
         heap.words[h.LIMIT] = min(heap.words[h.LIMIT], max(MIN_HEAP_BYTES, self._memory // 2))
         is_small = heap.used_bytes < SMALL_HEAP * heap.words[h.LIMIT] and not heap.words[h.FULL]
+        if self.machine.archive:  # its rows are restored and serialised
+            is_small = False
+            kernel = self._make_kernel()
         limits, threads, progress, _, clock = self._disk_settings
         data = saved[1] if saved else None
         start = counters, SearchClock(*clock), progress
@@ -383,7 +393,7 @@ class TlaExploration(SearchRunner):
         self._searched = searched
         uncounted = 0 if self._serialised else machine.used_bytes
         peak = max(self._peak_bytes, searched.peak_memory_bytes + uncounted)
-        heap_bytes = 0 if self._serialised else machine.heap.used_bytes + machine.heap.atom_bytes
+        heap_bytes = 0 if self._serialised else machine.value_bytes
         per_state = searched.bytes_per_state + heap_bytes / max(1, searched.distinct)
         levels = self.search.level_sizes
         outcome = TlaOutcome(
@@ -444,16 +454,21 @@ class TlaExploration(SearchRunner):
         None after an evaluation error.
         """
         words = self.machine.words
+        if archive := self.machine.archive:
+            ((row,),) = archive.restore(row[None])
         count = FIRST_SUCCESSORS
         out = np.zeros((0, words), np.uint64)
         while count > len(out):
             out = np.zeros((count, words), np.uint64)
             count = STEPS.list_steps(context.address, address_of(row), address_of(out), count)
             self.machine.raise_error()
+        if archive and count > 0:
+            archive.store(out[:count])
         return None if count < 0 else out[:count].copy()
 
     @with_deep_stack
     def build_graph(self, state_atoms: Sequence[Term], action_atoms: Sequence[Term]) -> TlaGraph:
         """The graph of a search in memory."""
         assert isinstance(self.search, TlaMemorySearch)
+        assert not self.machine.archive
         return TlaGraph(self.machine, self.search, state_atoms, action_atoms, self._searched)

@@ -17,11 +17,13 @@ from spectrace.core.engines.native.searching.checkpoint import SavedLevels
 from spectrace.core.engines.native.searching.search import FIRST_SLICE, MemorySearch, SearchOutcome
 from spectrace.core.engines.native.searching.states import StateStore
 from spectrace.core.engines.native.searching.worker import Rows
+from spectrace.core.engines.native.tla.archive import Archive, adapt_kernel
 from spectrace.core.engines.native.tla.machine import Machine
 from spectrace.core.engines.native.tla.partition import Partition
 from spectrace.core.engines.native.tla.splitting import choose_partitions
 from spectrace.core.engines.profiles import ActionCounts
 from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.memory import UNLIMITED, address_space_left
 
 EXIT_SECONDS = 1.0  # for finishing the level in which the spec evaluates `TLCSet("exit", TRUE)`
 OPTIMISING_GROWTH = 1.2  # of a search between two reports, after which busy code is looked for
@@ -32,10 +34,20 @@ REHEARSED_STATES = 10_000
 TRIAL_SECONDS = 1.0  # a search that has taken longer does not start again to split variables
 LATE_FACTOR = 5  # nor one with so many times `split_after` states
 MIN_REMAINING = 0.5  # nor one with less work to do, as a multiple of the work that is done
+# A search starts an archive when it is this deep and its heap has this many bytes: in all, for each
+# state, and for each object.
+ARCHIVE_DEPTH = 200
+ARCHIVE_BYTES = 1 << 22
+ARCHIVE_STATE_BYTES = 1 << 11
+ARCHIVE_OBJECT_BYTES = 1 << 7
+SLICE_HEAP_BYTES = 1 << 21  # that a slice of many levels should add, since it cannot empty the heap
 
 
 class TlaMemorySearch(MemorySearch):
     """Also halts when the heap is full. The `settings` are those of `MemorySearch`."""
+
+    may_archive = False
+    """May it start an archive (archive.py)? Set it before `run`."""
 
     def __init__(self, machine: Machine, *settings: Any) -> None:
         super().__init__(*settings)
@@ -43,6 +55,7 @@ class TlaMemorySearch(MemorySearch):
         self._context = machine.fallback.evaluator.context
         self._exit_time: float | None = None
         self._optimised_at = 0  # expanded states
+        self._slice_levels = ARCHIVE_DEPTH
         self.split_after: int | None = None
         """If it is set, the search stops after so many states to split variables, if any."""
         self.is_trial = False
@@ -81,7 +94,46 @@ class TlaMemorySearch(MemorySearch):
 
     @property
     def _last_level(self) -> int:
-        return self.partition.depth if self._context.exit_requested else super()._last_level
+        if self._context.exit_requested:
+            return self._depth
+        if self.may_archive:
+            return min(super()._last_level, self._depth + self._slice_levels - 1)
+        return super()._last_level
+
+    def _advance(self) -> int:
+        if not self.may_archive:
+            return super()._advance()
+        machine = self._machine
+        if machine.archive:
+            machine.archive.make_room()
+        elif self._needs_archive():
+            self._start_archive()
+        top = machine.heap.words[h.TOP]
+        status = super()._advance()
+        added = max(1, machine.heap.words[h.TOP] - top)
+        fitting = self._slice_levels * SLICE_HEAP_BYTES // added
+        self._slice_levels = max(1, min(fitting, 2 * self._slice_levels, k.MAX_ENDS))
+        return status
+
+    def _needs_archive(self) -> bool:
+        """Does it look like a trace spec whose collections grow?"""
+        heap = self._machine.heap
+        return (
+            self._depth >= ARCHIVE_DEPTH
+            and heap.words[h.TOP] >= max(ARCHIVE_BYTES, ARCHIVE_STATE_BYTES * self._distinct)
+            and heap.words[h.TOP] >= ARCHIVE_OBJECT_BYTES * heap.count_objects()
+            and heap.has_room
+            and address_space_left() == UNLIMITED
+        )
+
+    def _start_archive(self) -> None:
+        machine = self._machine
+        order = machine.fallback.evaluator.order
+        machine.archive = Archive(machine.heap, order, machine.words, machine.forget_values)
+        self.split_after = None  # choosing parts would read the rows
+        self.kernel = adapt_kernel(self.kernel)
+        for worker in self._workers:
+            worker.use(self.kernel)
 
     def _end_level(self, level: int) -> StopCause | None:
         stopped = super()._end_level(level)

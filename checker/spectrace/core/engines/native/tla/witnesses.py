@@ -53,13 +53,15 @@ def find_witnesses(
                     hits = np.flatnonzero(truths[:done])
                     if len(hits) or done < len(states):
                         witnesses[predicate] = rows[first + min(hits, default=done)].copy()
+                        if machine.archive:
+                            machine.archive.store(witnesses[predicate][None])
                         units.pop(predicate, None)
         return chunk.stop
 
     swept = 0
     due = ROUND  # the number of states after which busy code is optimised next
     with closing(Pool(threads)) as pool, search.halting():
-        for rows in _list_rounds(_sample(search) if is_sample else search.states()):
+        for rows in _list_rounds(machine, _sample(search) if is_sample else search.states()):
             run_in_chunks(pool, range(len(rows)), partial(sweep, rows))
             machine.raise_error()
             search.check_halt(True)
@@ -83,7 +85,7 @@ def _sample(search: StateStore) -> Iterator[Rows]:
     yield from search.thin_out(STRIDES[1])
 
 
-def _list_rounds(blocks: Iterable[Rows]) -> Iterator[Rows]:
+def _list_rounds(machine: Machine, blocks: Iterable[Rows]) -> Iterator[Rows]:
     for block in blocks:
         for first in range(0, len(block), ROUND):
-            yield np.ascontiguousarray(block[first : first + ROUND])
+            yield from machine.restore_rows(np.ascontiguousarray(block[first : first + ROUND]))

@@ -24,4 +24,5 @@ values A, A. An operator builds such a list of ids on its thread's stack, and th
 - steps.py, memos.py, symmetry.py: the steps of a model. serial.py: values as bytes, for the disk.
 - comparability.py: whether an absent value can be compared with the elements of a set.
 - parts.py: sets and functions that a state holds in parts.
+- archive.py: long collections as trees of chunks, which similar ones share.
 """

@@ -1,0 +1,109 @@
+"""Keeps the values of stored states in a form in which similar ones share most of their memory.
+
+A trace spec may add an element to a set in each step. Machine code needs each of these sets as one
+array, so a heap with all of them is quadratic in the steps. When a search finds that it stores such
+values, it starts an *archive*. That has long lists as trees of shared chunks
+(../kernels/heap/archive.py), and from then on rows hold its ids. The heap is only a workspace: a
+row is *restored* before code reads it, and the heap is emptied whenever it has grown.
+
+The objects that the heap had at the start stay there, and keep their ids in rows. So the rows that
+are already stored remain valid, and each value still has one id.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+
+import numpy as np
+
+from spectrace.core.base.deadline import MemoryLimitExceeded
+from spectrace.core.engines.native.kernels.heap import archive_fields as a
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.kernels.kernel_code import get_kernels
+from spectrace.core.engines.native.searching.memory import address_of
+from spectrace.core.engines.native.searching.worker import Kernel, Rows
+from spectrace.core.engines.native.tla.heap import STEPS, Context, Heap, reserve
+from spectrace.core.tla.semantics.order import Order
+
+ARCHIVE = get_kernels("heap/archive")
+
+WORKSPACE_BYTES = 1 << 23  # by which the heap may grow before it is emptied, at least
+
+
+def adapt_kernel(kernel: Kernel) -> Kernel:
+    """The same functions for rows with the ids of the archive."""
+    return replace(
+        kernel, successors=ARCHIVE.address("successors"), screen=ARCHIVE.address("screen")
+    )
+
+
+class Archive:
+    """`make_room` and `restore` may be called only while no machine code is running.
+
+    words: the length of a row, which must have nothing but ids.
+    empty_heap: drops the objects of the heap from an offset on.
+    """
+
+    def __init__(
+        self, heap: Heap, order: Order, words: int, empty_heap: Callable[[int], None]
+    ) -> None:
+        self.empty_heap = empty_heap
+        self._heap = heap
+        self._kept_bytes = self._emptied_top = heap.close_blocks()
+        limit = heap.words[h.LIMIT]
+        self._lists = Heap(order, limit)
+        self._lists.words[h.TOP] = self._kept_bytes  # so that its ids differ from the kept ones
+        self._own_context = Context(self._lists, 0, 0, 0, is_thrifty=True)
+        self._context = Context(heap, 0, 0, 0, is_thrifty=True)
+        self._tables = [reserve(limit // 2, huge_pages=False) for _ in range(2)]
+        self._fields = fields = np.zeros(a.WORDS, np.int64)
+        fields[a.CONTEXT] = self._own_context.address
+        fields[a.FIRST_ID] = self._kept_bytes // 2
+        fields[a.ARCHIVED_IDS], fields[a.RESTORED_IDS] = (table.address for table in self._tables)
+        fields[a.ROW_IDS] = 2 * words
+        fields[a.SUCCESSORS] = STEPS.address("successors")
+        fields[a.SCREEN] = STEPS.address("screen")
+        self.address = address_of(fields)
+
+    @property
+    def used_bytes(self) -> int:
+        return self._lists.used_bytes - self._kept_bytes
+
+    @property
+    def workspace_bytes(self) -> int:
+        """It grows with the work that follows the emptying of the heap, as far as there is room."""
+        wanted = max(WORKSPACE_BYTES, self.used_bytes // 2)
+        return min(wanted, (self._heap.words[h.LIMIT] - self._emptied_top) // 4)
+
+    def make_room(self) -> None:
+        """Empties the heap if it has grown enough. Restored rows are then invalid."""
+        if self._heap.words[h.TOP] <= self._emptied_top + self.workspace_bytes:
+            return
+        for table, heap in zip(self._tables, (self._heap, self._lists), strict=True):
+            table.clear(0, (heap.words[h.TOP] - self._kept_bytes) // 2)
+        self.empty_heap(self._kept_bytes)
+        self._emptied_top = self._heap.words[h.TOP]
+
+    def store(self, rows: Rows) -> None:
+        """Replaces the ids of the heap in some rows. Raises MemoryLimitExceeded."""
+        if len(rows):
+            self._convert(a.ARCHIVED_IDS, rows, h.MAX_HEAP_BYTES)
+
+    def restore(self, rows: Rows) -> Iterator[Rows]:
+        """Yields the rows with the ids of the heap. Each piece is valid until the next is read.
+
+        Raises MemoryLimitExceeded.
+        """
+        rest = np.array(rows, order="C")
+        while len(rest):
+            self.make_room()
+            count = self._convert(a.RESTORED_IDS, rest, self._emptied_top + self.workspace_bytes)
+            yield rest[:count]
+            rest = rest[count:]
+
+    def _convert(self, table: int, rows: Rows, max_top: int) -> int:
+        count: int = ARCHIVE.convert_rows(self._context.address, self.address, table, rows, max_top)
+        if not count:
+            raise MemoryLimitExceeded
+        return count

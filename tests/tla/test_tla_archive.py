@@ -1,0 +1,201 @@
+"""A search with an archive finds what the reference finds, and needs little memory for it."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from unittest import mock
+
+import numpy as np
+import pytest
+from fuzz.thresholds import COMPRESSED, THREADS, lowered
+from tiers import chunks
+from tla_text import evaluator_for, module_text
+
+import spectrace
+from spectrace.core.base.limits import Limits
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.searching.checkpoint import SearchFolder
+from spectrace.core.engines.native.tla import archive, search
+from spectrace.core.engines.native.tla.machine import Machine, Tuning
+from spectrace.core.engines.native.tla.run import TlaExploration
+from spectrace.core.engines.python import tla as reference
+
+# The first value of a variable `v`, and the ways in which a step changes it.
+COLLECTIONS = {
+    "{}": [
+        r"v \cup {[id |-> (line * 37) % 101, to |-> k]}",
+        r"v \cup {[id |-> line, to |-> i] : i \in 1..9}",
+        r"{m \in v : m.id % 17 # line % 17}",
+    ],
+    "<<>>": [
+        "Append(v, {line + k})",
+        r"[i \in 1..20 |-> {}] \o v",
+        "IF v = <<>> THEN v ELSE Tail(v)",
+        r"Append(v, 1..Len(v))",
+    ],
+    '("" :> <<>>)': [
+        "(ToString(line) :> <<k, FALSE>>) @@ v",
+        r"[key \in DOMAIN v |-> Append(v[key], 2000000000)]",
+    ],
+    r"[n \in 0..2 |-> [log |-> <<>>, seen |-> {}]]": [
+        "[v EXCEPT ![line % 3].log = Append(@, line)]",
+        r"[v EXCEPT ![k].seen = @ \cup {<<line, i>> : i \in 1..7}]",
+        "[v EXCEPT ![0] = v[1], ![1] = v[0]]",
+    ],
+}
+MODULE = r"""
+VARIABLES line, a, b
+Init == line = 0 /\ a = {first[0]} /\ b = {first[1]}
+A(v, k) == {changes[0]}
+B(v, k) == {changes[1]}
+Step(k) == line < {length} /\ line' = line + 1 /\ a' = A(a, k) /\ b' = B(b, k)
+Fork == line % {fork} = 3 /\ Step(1)
+Back == line = {length} /\ line' = {back} /\ a' = {first[0]} /\ b' = {first[1]}
+Stay == line % 5 = 0 /\ UNCHANGED <<line, a, b>>
+Next == Step(0) \/ Fork \/ Back \/ Stay
+Short == line < {length} - 1
+Typed == line >= 0 /\ ToString(a) # ""
+Shown == <<line, b>>
+Computed == <<line, <<a>> \o <<b>>>>
+Shallow == TLCGet("level") < {length} + 9
+"""
+SEEN = r"""
+VARIABLES line, sent, log, index
+Init == line = 0 /\ sent = {} /\ log = <<>> /\ index = (0 :> 0)
+Read == /\ line < LENGTH /\ line' = line + 1
+        /\ sent' = sent \cup {[id |-> (line * 7919) % 10007]}
+        /\ log' = Append(log, line)
+        /\ index' = (-line :> line) @@ index
+Late == Len(log) = LENGTH - 7 /\ UNCHANGED <<line, sent, log, index>>
+Never == Cardinality(sent) > line /\ UNCHANGED <<line, sent, log, index>>
+Next == Read \/ Late \/ Never
+Inv == Len(log) = line /\ Cardinality(sent) = line
+"""
+BARE = "INIT Init NEXT Next CHECK_DEADLOCK FALSE "
+
+
+def draw_model(rng: random.Random) -> tuple[str, str]:
+    """Forks give the same state on several paths, and `Back` leads to old states."""
+    first = rng.choices(list(COLLECTIONS), k=2)
+    changes = []
+    for value in first:
+        options = rng.choices(COLLECTIONS[value], k=3)
+        cases = (f"line % 3 = {n} -> ({change})" for n, change in enumerate(options))
+        changes.append("CASE " + " [] ".join(cases))
+    sizes = {
+        "length": rng.randrange(20, 45),
+        "fork": rng.choice([13, 20]),
+        "back": rng.randrange(2),
+    }
+    module = MODULE.format(first=first, changes=changes, **sizes)
+    settings = [
+        rng.choice(["", "", "VIEW Shown", "VIEW Computed"]),
+        rng.choice(["", "", "CONSTRAINT Shallow"]),
+        rng.choice(["", "INVARIANT Typed", "INVARIANT Short"]),
+    ]
+    return module_text(module), BARE + " ".join(settings)
+
+
+@contextmanager
+def archiving_from(depth: int, workspace: int = 0) -> Iterator[None]:
+    sizes = dict.fromkeys(("ARCHIVE_BYTES", "ARCHIVE_STATE_BYTES", "ARCHIVE_OBJECT_BYTES"), 0)
+    with (
+        mock.patch.multiple(search, ARCHIVE_DEPTH=depth, SLICE_HEAP_BYTES=workspace, **sizes),
+        mock.patch.object(archive, "WORKSPACE_BYTES", workspace),
+    ):
+        yield
+
+
+class Cramped(TlaExploration):
+    """Its archive is full soon after it was started."""
+
+    def _make_search(self, *settings):
+        found = super()._make_search(*settings)
+        start = found._start_archive
+
+        def start_cramped() -> None:
+            start()
+            lists = self.machine.archive._lists
+            lists.words[h.LIMIT] = lists.used_bytes + 600
+
+        found._start_archive = start_cramped
+        return found
+
+
+def compare(seed: int, path: Path) -> None:
+    rng = random.Random(seed)
+    module, config = draw_model(rng)
+    expected = reference.search(evaluator_for(module, config), reference.TlaSearchOptions())
+    evaluator = evaluator_for(module, config)
+    is_cramped = seed % 3 == 2
+    kind = Cramped if is_cramped else TlaExploration
+    tuning = Tuning(busy_runs=rng.choice([1, 10**6]))
+    folder = SearchFolder(path, False, {}, {}, "test")
+    with (
+        archiving_from(rng.randrange(1, 9), rng.choice([0, 3000])),
+        lowered(THREADS | COMPRESSED),
+        mock.patch.object(search.TlaMemorySearch, "may_optimise", True),
+        closing(kind(evaluator.model, evaluator, False, tuning)) as exploration,
+    ):
+        limits = Limits(max_memory=1 << 27)
+        outcome = exploration.run(limits, rng.choice([1, 4]), disk=lambda: folder)
+        assert exploration.serialised_search if is_cramped else exploration.machine.archive
+        states = list(exploration.states())
+    if "Short" in config:  # the reference stops within the level
+        assert outcome.kind == "invariant", seed
+        assert states[: len(expected.states)] == expected.states, seed
+        assert outcome.states[-1] == expected.states[-1], seed
+    else:
+        assert (states, outcome.generated) == (expected.states, expected.generated), seed
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("chunk", chunks(20))
+def test_random_growing_specs(chunk: int, tmp_path: Path) -> None:
+    for seed in range(6 * chunk, 6 * chunk + 6):
+        compare(seed, tmp_path / str(seed))
+
+
+@pytest.mark.slow
+def test_a_value_has_one_id_whatever_was_archived_before() -> None:
+    evaluator = evaluator_for(module_text("VARIABLE x Init == x = 0 Next == x' = x"), BARE)
+    machine = Machine(evaluator.model, evaluator, 1 << 28, 1, Tuning())
+    machine.compile()
+    machine.archive = archive.Archive(machine.heap, evaluator.order, 1, machine.forget_values)
+    rng = random.Random(0)
+    items = [rng.choice([0, 0, rng.randrange(40)]) for _ in range(3000)]
+    values = [(0,) * length for length in range(300)]
+    for _ in range(150):
+        position = rng.randrange(len(items))
+        items[position : position + rng.randrange(3)] = [rng.randrange(40)] * rng.randrange(3)
+        values += [tuple(items), tuple(items[:position]), frozenset(enumerate(items[:99]))]
+    with mock.patch.object(archive, "WORKSPACE_BYTES", 0):
+        rows = {value: machine.encode_row((value,), 1) for value in values}
+        for value in rng.sample(values, len(values)):
+            assert np.array_equal(machine.encode_row((value,), 1), rows[value])
+            assert machine.decode_row(rows[value]) == (value,)
+
+
+def check_seen(folder: Path, length: int, **options) -> spectrace.Result:
+    (folder / "Test.tla").write_text(module_text(SEEN.replace("LENGTH", str(length))))
+    (folder / "Test.cfg").write_text(BARE + "INVARIANT Inv")
+    return spectrace.check(folder / "Test.tla", engine="compiled", swarm=False, **options)
+
+
+@pytest.mark.slow
+def test_the_audit_and_the_warnings_read_archived_states(tmp_path: Path) -> None:
+    plain = check_seen(tmp_path, 300, audit=False)
+    with archiving_from(5, 20_000):
+        result = check_seen(tmp_path, 300)
+    assert (result.verdict, result.internal_errors) == ("holds", {})
+    assert result.audit and result.not_checked == plain.not_checked
+    assert "Never" in str(result.not_checked) and "Late" not in str(result.not_checked)
+
+
+@pytest.mark.slow
+def test_growing_collections_fit_into_little_memory(tmp_path: Path) -> None:
+    result = check_seen(tmp_path, 5000, audit=False, disk=False, max_memory=64 << 20)
+    assert (result.verdict, result.distinct_states) == ("holds", 5001)  # whole values take 250 MB
