@@ -231,3 +231,18 @@ def test_a_missing_key_with_a_value_is_listed():
 def test_a_null_reply_is_found_in_the_error_beside_a_status():
     lost = {"op": "read", "key": "a", "status": 400, "error": "unknown key a"}
     assert check(WRITE, READ, lost, null_reply=["unknown key"]).verdict == "reject"
+
+
+@pytest.mark.parametrize(
+    ("update", "lost", "dropped"),
+    [
+        ({"op": "add", "value": 4}, {"op": "contains", "value": 4}, 1),
+        ({"op": "push", "value": 4}, {"op": "peek"}, 1),
+        ({"op": "push", "value": 4}, {"op": "pop"}, 0),
+        ({"op": "txn", "value": [["w", "a", 4]]}, {"op": "txn", "value": [["r", "a", None]]}, 1),
+        ({"op": "txn", "value": [["w", "a", 4]]}, {"op": "txn", "value": [["w", "a", 5]]}, 0),
+    ],
+)
+def test_a_lost_operation_counts_as_dropped_if_it_only_reads(update, lost, dropped):
+    result = check(update, lost | {"status": "timeout"})
+    assert result.data()["totals"] == {"operations": 2, "dropped": dropped}

@@ -381,3 +381,63 @@ def test_an_empty_log_among_several_is_listed():
     Path("x.log").write_text(json.dumps(rest("x", vc={"x": 1})) + "\n")
     Path("y.log").write_text("\n")
     assert list_open(spectrace.validate("Desk.tla", ["x.log", "y.log"])) == ["event y.log"]
+
+
+@both_languages
+def test_the_arguments_of_a_step_with_a_negative_count_are_unread(spec):
+    binding = 'event = [{ do = "Pay{n}(c = who, sum = 1)" }]'
+    result = validate([{"n": 1, "who": "x"}, {"n": -1, "who": "x"}], binding, spec)
+    assert list_open(result) == ["field who"]
+
+
+@both_languages
+@pytest.mark.parametrize("steps", ["Pay{n}(c = 'x')", "Pay(c = 'x')*"])
+def test_the_limit_of_states_holds_within_a_line(spec, steps):
+    binding = f'states = 3\nrepeat = 9\nevent = [{{ do = "{steps}" }}]\nafter.cash = "cash"'
+    result = validate([{"n": 4, "cash": 390}], binding, spec)
+    assert result.verdict == "inconclusive"
+    assert "the rounds of one line lead to more than 3 states" in result.data()["why"]
+
+
+@both_languages
+@pytest.mark.parametrize(
+    "expression", ["sum(a * b for a, b in zip(counts, worths))", "sum(worths[:len(counts)])"]
+)
+@pytest.mark.parametrize(("n", "listed"), [(7, False), (6, True)])
+def test_items_that_are_cut_off_are_unread(spec, expression, n, listed):
+    binding = f"""event = [{{ do = "Pay(c = 'x', sum = {expression})" }}]"""
+    lines = [{"counts": [1] * count, "worths": [2] * 7} for count in (7, n)]
+    assert ("field worths[]" in list_open(validate(lines, binding, spec))) == listed
+
+
+@both_languages
+@pytest.mark.parametrize(("more", "listed"), [({}, []), ({"fee": 1}, ["field body.fee"])])
+def test_the_parts_of_json_in_a_text_are_counted(spec, more, listed):
+    binding = """ignore = ["json(body).level == 'debug'"]
+event = [{ do = "Pay(c = 'x', sum = json(body).sum)" }]"""
+    bodies = [{"level": "info", "sum": 2}, {"level": "info", "sum": 3, **more}]
+    result = validate([{"body": json.dumps(body)} for body in bodies], binding, spec)
+    assert list_open(result) == listed
+    assert result.data()["totals"] == {"values": 4 + len(more), "compared": 4, "dropped": 0}
+
+
+@both_languages
+@pytest.mark.parametrize(("second", "listed"), [(5, []), (6, ["field initial cash"])])
+def test_an_initial_value_that_is_replaced_is_listed(spec, second, listed):
+    binding = """event = [
+  { when = "has(start)", set = { cash = "start" } },
+  { do = "Pay(c = 'x', sum = sum)" },
+]"""
+    lines = [{"start": 5}, {"start": second}, {"sum": 1}]
+    assert list_open(validate(lines, binding, spec)) == listed
+
+
+@both_languages
+def test_a_logged_set_with_an_element_twice_is_listed(spec):
+    meet = "action Meet(c: Clerk, d: Clerk)\n    met[c] += {d}\n"
+    Path("desk.spec").write_text(
+        SPEC + "var met: map Clerk -> set[Clerk] = {c: {} for c in Clerk}\n" + meet
+    )
+    binding = """event = [{ do = "Meet(c = 'x', d = 'y')" }]\nafter.met = "{'x': met, 'y': []}" """
+    assert list_open(validate([{"met": ["y", "y"]}], binding, spec)) == ["field duplicates"]
+    assert list_open(validate([{"met": ["y"]}], binding, spec)) == []

@@ -181,6 +181,16 @@ def _list_computed_filters(loop: ast.comprehension) -> Iterator[str]:
             yield f"all(({text}) for {ast.unparse(loop.target)} in ({ast.unparse(loop.iter)}))"
 
 
+def _list_cuts(node: ast.AST) -> Iterator[str]:
+    """For each list in `zip(xs, ys)` or `xs[:n]`, the condition that it loses items."""
+    match node:
+        case ast.Call(ast.Name("zip"), [_, _, *_] as lists):
+            lengths = [f"len({ast.unparse(x)})" for x in lists]
+            yield from (f"{x} > min({', '.join(lengths)})" for x in lengths)
+        case ast.Subscript(whole, ast.Slice() as part) if set(free_names(part)) - {"i"}:
+            yield f"len({ast.unparse(whole)}) > len({ast.unparse(node)})"
+
+
 @lru_cache(maxsize=1024)
 def _list_branches(text: str) -> list[tuple[str, int]]:
     """The conditions and filters of an expression, each with the number of loops that it needs."""
@@ -188,9 +198,11 @@ def _list_branches(text: str) -> list[tuple[str, int]]:
     branches = []
     for node in nodes:
         if isinstance(node, ast.ListComp | ast.SetComp | ast.DictComp | ast.GeneratorExp):
-            branches += [(x, 1) for x in _list_computed_filters(node.generators[0])]
+            loop = node.generators[0]
+            branches += [(x, 1) for x in _list_computed_filters(loop)]
+            branches += [(x, 0) for part in ast.walk(loop.iter) for x in _list_cuts(part)]
         else:
-            branches += [(x, 0) for x in _list_conditions(node)]
+            branches += [(x, 0) for x in (*_list_conditions(node), *_list_cuts(node))]
             nodes += ast.iter_child_nodes(node)
     return branches
 

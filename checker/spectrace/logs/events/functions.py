@@ -75,6 +75,12 @@ class Missing:
 MISSING = Missing()
 
 
+class ParsedText(str):
+    """A text for which `json` returns a given value. That value need not be JSON."""
+
+    value: Any
+
+
 def present(x: Any) -> Any:
     """The value itself. Raises MissingOperand if it is missing."""
     if isinstance(x, Missing):
@@ -111,7 +117,7 @@ class ExpressionBudget:
             "get": lambda x, default: default if isinstance(x, Missing) else x,
             "matches": _matches,
             "split": self.with_charge(_split),
-            "json": self.with_charge(_json),
+            "json": self.with_charge(parse_json),
             "tla": self.with_charge(lambda text: read_tla_text(_text(text))),
             "keys": self.with_charge(list),
             "enumerate": self.with_charge(lambda x: list(enumerate(x))),
@@ -292,7 +298,9 @@ def _split(text: Any, by: Any) -> list[str]:
     return _text(text).split(present(by))
 
 
-def _json(text: Any) -> Any:
+def parse_json(text: Any) -> Any:
+    if type(text) is ParsedText:
+        return text.value
     return json.loads(limit_json(_text(text)), parse_float=parse_float)
 
 

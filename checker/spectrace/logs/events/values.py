@@ -28,6 +28,10 @@ class FieldDecoder(ABC):
         self.readable_fields: set[tuple[str, str | None]] = set()
 
     @abstractmethod
+    def find_repeated_set(self) -> Any:
+        """A list with an element twice that was taken for a set, or None."""
+
+    @abstractmethod
     def read(self, t: Any, given: Any) -> Value:
         """Converts a logged value to the type `t`. Raises UnreadableValue."""
 

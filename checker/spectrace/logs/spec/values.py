@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from spectrace.core.interface.errors import suggest_name
@@ -40,6 +41,7 @@ class Decoder(PlainReader, FieldDecoder):
         FieldDecoder.__init__(self)
         self.key_sort: str | None = None
         self.keys_read: set[str] = set()
+        self._repeated_set: Any = None
 
     def check_notations(self, binding: TomlFile) -> None:
         """Raises UsageError if `[values.TYPE]` names an unknown type or value."""
@@ -95,6 +97,8 @@ class Decoder(PlainReader, FieldDecoder):
 
     def of(self, t: types.Type) -> Converter:
         convert = super().of(t)
+        if isinstance(t, types.Set):
+            convert = partial(self._convert_set, convert)
         if self.reads_logs and not isinstance(t, types.Int | types.Option):
             convert = _with_notations(t, convert)
         written = self._find_notations(t)
@@ -106,6 +110,16 @@ class Decoder(PlainReader, FieldDecoder):
             return convert(given) if spelling is None else self._literal(t, written[spelling])
 
         return translate
+
+    def _convert_set(self, convert: Converter, given: Any) -> Value:
+        elements = convert(given)
+        # Different names may stand for one value, as with `read_as_keys`.
+        if len(elements) < len(given) and len({*map(repr, given)}) < len(given):
+            self._repeated_set = given
+        return elements
+
+    def find_repeated_set(self) -> Any:
+        return self._repeated_set
 
     def _find_notations(self, t: types.Type) -> dict[str, str] | None:
         element = t.elem if isinstance(t, types.Option) else t

@@ -51,6 +51,9 @@ class TlaDecoder(FieldDecoder):
     def read(self, t: Type, given: Any) -> Value:
         return self.machine.read(t, _omit_missing(given))
 
+    def find_repeated_set(self) -> Any:
+        return self.machine.reader.repeated_set
+
     def field(self, event: Any, t: Type, encoded: Any, text: str) -> Value:
         if t is None and type(encoded) in (str, int):  # the usual case, which cannot fail
             return self.machine.read_scalar(encoded)

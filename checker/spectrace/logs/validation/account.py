@@ -123,6 +123,9 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
     for warning in (*result.look_alikes, *result.validation.list_name_warnings()):
         remedy = f"write each name in one way, {DECLARE}"
         yield NotChecked(Unchecked.FIELD, "spelling", warning, remedy, warning=warning)
+    if repeated := rules.decoder.find_repeated_set():
+        reason = f"{truncate(repr(repeated), 60)} has an element twice, and was taken for a set"
+        yield NotChecked(Unchecked.FIELD, "duplicates", reason, f"log each element once, {DECLARE}")
     yield from rules.reader.skipped.values()
     if len(logs) > 1 and not result.binding.states_order:
         reason = "the files are taken to follow one another"
@@ -274,7 +277,7 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
                 reason = f"all its lines go to the earlier rule for `{earlier.rule.when}`"
                 supply(subject, reason, at, kind=Unchecked.EVENT)
             elif kind.ignored_by:
-                reason = f"all its lines are ignored by `{kind.ignored_by}`"
+                reason = f"all its lines are ignored, the first by `{kind.ignored_by}`"
                 is_named = f"rule {subject}" in binding.not_checked  # so its author has seen it
                 supply(subject, reason, at, kind=Unchecked.RULE if is_named else Unchecked.EVENT)
             else:

@@ -7,6 +7,7 @@ During a diagnosis, each mismatch leaves a note.
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Iterator
+from itertools import chain, islice
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
@@ -177,9 +178,12 @@ class PlanRunner:
             raise UsageError(f"{event.place}: the number of steps is missing, or not a number")
         runs = [progress]
         for i in range(rounds):
-            runs = [after for run in runs for after in self._run_round(attempt, run, item, i)]
+            longer = (after for run in runs for after in self._run_round(attempt, run, item, i))
+            runs = list(islice(longer, 2))
             if len(runs) > 1:
-                runs = list(self._merge_equal(attempt, runs).values())
+                # The last round is not limited, as the logged values are about to narrow it.
+                by_key = self._merge_equal(attempt, chain(runs, longer), is_limited=i + 1 < rounds)
+                runs = list(by_key.values())
                 # If all have sent too much, all will fail. A few go on to leave their notes.
                 runs = self._without_unreported(attempt, runs) or runs[:MAX_KEPT]
             if not runs:
@@ -200,7 +204,7 @@ class PlanRunner:
         limit = self.binding.repeat
         for i in range(limit + 1):
             longer = (after for run in runs for after in self._run_round(attempt, run, item, i))
-            by_key = self._merge_equal(attempt, longer)
+            by_key = self._merge_equal(attempt, longer, is_limited=i > 0)
             new = [run for key, run in by_key.items() if rounds_differ or key not in seen]
             seen.update(by_key)
             runs = self._without_unreported(attempt, new)
@@ -212,13 +216,16 @@ class PlanRunner:
         self.statistics.cut = f"more than {limit} rounds of `*` (`repeat` in the binding)"
 
     def _merge_equal(
-        self, attempt: Attempt, runs: Iterable[EventProgress]
+        self, attempt: Attempt, runs: Iterable[EventProgress], is_limited: bool
     ) -> dict[Hashable, EventProgress]:
         """One run for each key of `_identify`, with the calls of all runs that it stands for."""
         merged: dict[Hashable, EventProgress] = {}
         for run in runs:
             key = self._identify(attempt, run)
             equal = merged.get(key)
+            if is_limited and not equal and len(merged) >= self.binding.states:
+                self._cut(f"the rounds of one line lead to more than {len(merged):,} states")
+                return dict(islice(merged.items(), MAX_KEPT))  # these may still explain the line
             merged[key] = replace(run, calls=run.calls | equal.calls) if equal else run
         return merged
 
@@ -311,6 +318,9 @@ class PlanRunner:
             if violation.error:
                 self._note_error(violation.error)
         return violation is not None
+
+    def _cut(self, why: str) -> None:
+        self.statistics.cut = f"{why} (`states` in the binding)"
 
     def _note_error(self, error: ModelError) -> None:
         if error.is_limit:

@@ -58,6 +58,7 @@ class InitialSetting:
     assign: Setter
     field: str
     want: Getter
+    text: str  # of the path
     value: Expression | None = None  # gives the value in place of a field
 
 
@@ -210,6 +211,7 @@ class BindingRules:
         self.ignored: Counter[str] = Counter()
         # a call and the arguments that were given → the first such event
         self.given: dict[tuple[Any, ...], LogEvent] = {}
+        self._initial_values: dict[tuple[Any, ...], Value] = {}  # by the path and its names
         self.ignore = [(text, self.reader.read(text)) for text in binding.ignore]
         # for each of these, the names that it reads and that no ignored line has had
         self.absent = {text: self.reader.list_fields(text) for text in binding.ignore}
@@ -267,7 +269,7 @@ class BindingRules:
     def _setting(self, lhs: str, rhs: Any) -> InitialSetting:
         path = self.phrase_reader.expr(lhs)
         assign = self.phrase_reader.setter(path, lhs)
-        return InitialSetting(path, assign, str(rhs), self.reader.read(rhs))
+        return InitialSetting(path, assign, str(rhs), self.reader.read(rhs), lhs)
 
     def _silent_rule(self, s: SilentSteps) -> SilentRule:
         if not s.do:
@@ -441,6 +443,17 @@ class BindingRules:
             decoded.kind.watched_calls.difference_update(calls)
         decoded.kind.with_optional_steps += not decoded.has_optional_step
         decoded.has_optional_step = True
+
+    def note_settings(self, decoded: DecodedEvent) -> None:
+        """Records an initial value that replaces another, which no step has then seen."""
+        for setting, value in decoded.sets:
+            target = setting.text, *map(decoded.env.get, sorted(setting.path.names))
+            if self._initial_values.setdefault(target, value) != value:
+                reason = "two lines give it different values, and only the last counts"
+                remedy = "narrow the rule with `set`, or list it in `not_checked`"
+                subject = f"initial {setting.text}"
+                entry = NotChecked(Unchecked.FIELD, subject, reason, remedy, decoded.event.place)
+                self.reader.skipped.setdefault(subject, entry)
 
     def note_foreign(self, e: LogEvent, subject: str) -> None:
         """Records that an optional step was left out for an argument that it can never have."""

@@ -178,6 +178,8 @@ class LogSearch(PlanRunner):
             self._note("early", frontier[0])
             return None
         decoded.late = kind.is_initial and self.is_late(e)
+        if decoded.sets:
+            self.rules.note_settings(decoded)
         return decoded
 
     def list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
@@ -249,9 +251,6 @@ class LogSearch(PlanRunner):
             read = [name for name in self.machine.variables if name not in footprints.unread]
             self._read_variables = basis, read
         return self._read_variables[1]
-
-    def _cut(self, why: str) -> None:
-        self.statistics.cut = f"{why} (`states` in the binding)"
 
     # ── steps that left no line ──
 

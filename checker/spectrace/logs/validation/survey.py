@@ -27,6 +27,7 @@ from spectrace.core.interface.machine import ModelError, UnreadableValue
 from spectrace.core.interface.runtime import replace
 from spectrace.logs.events.event import LogEvent, merge_lines
 from spectrace.logs.events.expressions import Fields, Getter
+from spectrace.logs.validation.embedded import repack, unpack
 from spectrace.logs.validation.rules import BindingRules, DecodedEvent
 
 MAX_KEYS = 200  # of one object; one with more is a map, whose further keys are like the others
@@ -176,6 +177,7 @@ class FieldSurvey:
         self._shapes: dict[Hashable, Shape] = {}
         self.samples: list[tuple[DecodedEvent, int, Shape]] = []  # with the index of the line
         self._words = _list_selecting_words(rules.binding.text)
+        self.unpacks = "json(" in rules.binding.text  # other bindings need not pay for that
 
     def add(self, decoded: DecodedEvent, event: LogEvent) -> Shape:
         """Counts the values of an event, and returns the shape of its last line."""
@@ -190,7 +192,7 @@ class FieldSurvey:
         return self._add_line(decoded, event, len(lines) - 1, kind)
 
     def _add_line(self, decoded: DecodedEvent, event: LogEvent, n: int, kind: Hashable) -> Shape:
-        data = event.lines[n].data
+        data = unpack(event.lines[n].data) if self.unpacks else event.lines[n].data
         key = kind, len(data), n == 0
         shape = known = self._shapes.get(key)
         if shape is None:
@@ -213,7 +215,9 @@ class FieldSurvey:
             for decoded, n, shape in self.samples:
                 probe = LineProbe(decoded.event, n, self.list_uses(decoded), readers)
                 data = decoded.event.lines[n].data
-                parts = _judge_parts(data, shape, progress[shape], probe.is_changed_by, "")
+                matters = probe.is_changed_by_unpacked if self.unpacks else probe.is_changed_by
+                data = unpack(data) if self.unpacks else data
+                parts = _judge_parts(data, shape, progress[shape], matters, "")
                 judged += [JudgedValues(*part, decoded) for part in parts]
         return judged
 
@@ -247,6 +251,9 @@ class LineProbe:
             self._latest = reader
             likely[:] = dict.fromkeys([reader, *likely])
         return reader is not None
+
+    def is_changed_by_unpacked(self, place: Hashable, line: Fields) -> bool:
+        return self.is_changed_by(place, repack(line, self._lines[self._n]))
 
     def _find_changed(self, indexes: Collection[int], line: Fields) -> int | None:
         # The two lines do not alternate, since [fields] are cached for only one.

@@ -111,6 +111,7 @@ class PlainReader:
         self._is_strict = is_strict
         self._model_values = frozenset(evaluator.model.model_values)
         self._translations: dict[str, Value] = {}
+        self.repeated_set: Any = None  # a pattern that has matched a set with an element twice
         self._read_cached = lru_cache(maxsize=4096, typed=True)(self._read_written)
 
     @cached_property
@@ -240,7 +241,11 @@ class PlainReader:
 
     def _matches_set(self, given: Any, value: frozenset[Value], fits: Callable[..., bool]) -> bool:
         if len(given) > len(value) and not self._is_strict:
-            given = list({repr(element): element for element in given}.values())
+            distinct = list({repr(element): element for element in given}.values())
+            is_match = len(distinct) == len(value) and self._matches_set(distinct, value, fits)
+            if is_match:
+                self.repeated_set = given
+            return is_match
         if len(given) != len(value):
             return False
         with suppress(ConversionError):  # pairing takes quadratic time

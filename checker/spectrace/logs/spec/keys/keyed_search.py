@@ -164,7 +164,7 @@ class KeyedSearch:
                 found, reading = reader.read(event, kind, signature)
                 key = key if signature else found
             if reading.decoded:
-                if not (reading.shape and self._is_simple) or kind.branches:
+                if not (reading.shape and self._is_simple) or kind.branches or self.survey.unpacks:
                     reading.shape = self.survey.add(reading.decoded, event)
                 elif reading.shape.count(event.data):
                     self.survey.keep(reading.decoded, event, 0, reading.shape)
