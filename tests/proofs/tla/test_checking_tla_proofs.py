@@ -168,6 +168,20 @@ def test_the_configurations_have_the_values_of_the_theorem(prove):
     assert all('Name = "n"' in text for text in texts)
 
 
+@pytest.mark.slow
+def test_the_configurations_declare_what_they_leave_out(prove, monkeypatch):
+    monkeypatch.setattr(sample_states, "MAX_STATES", 5)
+    module = r"""CONSTANT Node VARIABLE up Init == up = {}
+        Never == up = {} /\ up # {} /\ up' = up
+        Next == Never \/ \E n \in Node : up' = up \cup {n}
+        Safe == up \subseteq Node /\ (~(up \subseteq Node) => up = {})"""
+    config = "CONSTANT Node = {a, b, c, d}\n\\* not_checked: Never\n"
+    path, *configs = prove(module, config, write=True, audit=False).tlc_files
+    assert "RandomSubset" in Path(path).read_text()
+    for name in configs:
+        assert spectrace.check(path, config=name, engine="python", strict=True).exit == 0
+
+
 def test_a_file_of_the_user_is_not_replaced(prove):
     Path("M_inductive.cfg").write_text("INIT Mine")
     result = prove(COUNTER, "CONSTANT N = 2", write=True, audit=False)

@@ -117,7 +117,10 @@ class _CheckWriter:
             start = self._define("Start", " \\/ ".join([f"({init})", arbitrary, *near]))
             scope = "every state" if sampler.is_complete else "a sample of the states"
             lines = [MARK, f"\\* TLC takes one step from {scope} in which {invariant} holds."]
-            lines += ["\\* not_checked: action"] * bool(index)  # some need larger sizes
+            intended = [*self.model.intended, f"property {invariant}"]  # a lemma may be vacuous
+            intended += ["action"] * bool(index)  # some need larger sizes
+            intended += ["states RandomSubset"] * (not sampler.is_complete)
+            lines += [f"\\* not_checked: {', '.join(intended)}"]
             lines += ["CONSTANTS", *(f"  {entry}" for entry in self._list_entries(values))]
             lines += [f"INIT {start}", f"NEXT {step}", f"INVARIANT {invariant}"]
             lines += [*self._list_sections(), f"ACTION_CONSTRAINT {stop}"]
