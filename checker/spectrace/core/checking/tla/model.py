@@ -17,6 +17,7 @@ from spectrace.core.checking.tla.search import ModelSearch, complete_search
 from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.models.loading.tla import OpenModel, reject_unsupported
 from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.report.tla.account import UNTESTED_SYMMETRY
 from spectrace.core.report.tla.check import TlaReport
 from spectrace.core.tla.effects import EffectRule
 from spectrace.core.tla.replay import Inspector, ReplayError, is_level, rehearse, silence
@@ -99,6 +100,8 @@ class TlaModel(CheckedModel[TlaConclusion]):
     ) -> TlaConclusion:
         if self.opened.model.init is not None:
             complete_search(self.opened.evaluator, conclusion, options.limits, end)
+        if conclusion.holds and self.opened.model.symmetry and not options.audit:
+            conclusion.result.omit(UNTESTED_SYMMETRY)
         if conclusion.holds and not conclusion.result.depth:
             self.opened.check_constant_conditions()
         return conclusion

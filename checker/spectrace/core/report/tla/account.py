@@ -20,6 +20,9 @@ from spectrace.core.tla.semantics.model import Action, Formula, Model
 from spectrace.core.tla.semantics.terms import walk
 
 ASSERTIONS = ("TLC!Assert", "TLCExt!AssertEq", "TLCExt!AssertError")
+UNTESTED_SYMMETRY = intend(
+    Unchecked.AUDIT, "SYMMETRY", "not tested in this run", "run `check` with its audit"
+)
 
 
 def list_omitted_formulas(model: Model, used: Collection[Formula | None]) -> Iterator[NotChecked]:
