@@ -79,7 +79,11 @@ invariant Later: true
 invariant Unfinished: forall n in 0..2. x == n implies true
 liveness Starts: eventually x == 0
 liveness Leaves: forall n in 1..2. x == n implies eventually x == 0
+liveness Same: forall n in 1..2. x == n leads_to x == n
+liveness Weaker: x == 1 and not broken leads_to x == 2 or x == 1
 
+liveness Stays: not broken leads_to always not broken
+liveness Stronger: start == 1 leads_to start == 1 and x == 2
 liveness Arrives: forall n in 0..1. eventually x == n
 liveness Meets: eventually x == start
 liveness Moves: start == 1 implies eventually x == 1
@@ -94,6 +98,8 @@ def test_properties_that_no_action_can_break(tmp_path, engine):
     assert {x.subject: x.reason for x in result.not_checked if x.kind == "property"} == {
         "Later": "holds vacuously: it is true whatever values the variables have",
         "Unfinished": "holds vacuously: it is true whatever values the variables have",
+        "Same": "holds vacuously: its goal is already true whenever it is due",
+        "Weaker": "holds vacuously: its goal is already true whenever it is due",
         "Starts": "holds vacuously: its goal is already true in every initial state",
         "Leaves": "holds vacuously: the left side of its `implies` is not true in any initial state",
     }

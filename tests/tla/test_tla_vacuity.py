@@ -151,6 +151,16 @@ CLAIMS = {
     r'[]~(ToString(x) = "one" /\ y = 0)': 'the string "one"',
     r'[](Cardinality({n \in {x, y} : ToString(n) = "one"}) < 2)': 'the string "one"',
     r'[](ToString(x) = "one" => y = 1)': "is never true",
+    r'[]([at |-> "one"] \notin {[at |-> ToString(x)]})': 'the string "one"',
+    r'[](ToString(x) \in {"one", ToString(2)} => y = 0)': 'the string "one"',
+    r'[](ToString(x) = "one" \/ x = 2 => y = 0)': 'the string "one"',
+    r'[](Off \/ ToString(x) # "one")': 'the string "one"',
+    r"[](\A m \in {x} : m = 7 => m < 0)": "vacuously: the premise `m = 7` is never true",
+    r"[](\A m \in {x} : \A n \in 5..m : n < 0)": r"`\A n \in 5..m` is always empty",
+    r"[](y = 0 /\ \A m \in 1..2 : m = 7 => m < 0)": None,
+    r'[](ToString(x) \in {"0", "1", "2", "three"})': None,
+    r'[](~Off \/ ToString(x) # "one")': None,
+    r'[](\A m \in {[at |-> x]} : IF "to" \in DOMAIN m THEN m.to = 1 ELSE m.at < 3)': None,
     r'[]~(ToString(x) = "1" /\ y = 1)': None,
     r'[](ToString(x) = "one" \/ y = 0)': None,
     r"[](x = 1 => ~Off)": None,
@@ -199,6 +209,13 @@ def test_fairness_that_excludes_behaviours(check, fairness, claim, reason, engin
     result = check(body, CONSTANTS + "SPECIFICATION Spec PROPERTY Claim", engine)
     assert list_entries(result) == ["Claim"] * bool(reason)
     assert all(reason in entry.reason for entry in result.not_checked)
+
+
+def test_a_switch_hides_only_the_strings_under_it(check):
+    claim = r'Claim == (Off => ToString(x) # "one") /\ ToString(x) # "two"'
+    result = check(f"{DIAL}Next == Turn {claim}", CONSTANTS + STEPS + "INVARIANT Claim")
+    (entry,) = (each for each in result.not_checked if not each.intended)
+    assert 'the string "two"' in entry.reason
 
 
 @pytest.mark.parametrize(("label", "entries"), [("Enter", ["Alone"]), ("enter", [])])

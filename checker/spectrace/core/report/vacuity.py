@@ -26,7 +26,7 @@ from spectrace.core.spec.typed.ir import Expr, If, Quant
 from spectrace.core.spec.typed.model import Model, Property, Temporal
 from spectrace.core.spec.typed.operators.table import TRUE, apply
 from spectrace.core.spec.typed.temporal import TemporalOp
-from spectrace.core.spec.typed.traversal import reads
+from spectrace.core.spec.typed.traversal import conjuncts, reads
 from spectrace.core.spec.typed.types import BOOL
 
 
@@ -35,11 +35,15 @@ def list_trivial(instance: Instance, result: Result) -> Iterator[NotChecked]:
     model = instance.model
     claims = {x.name: x.expr for x in model.properties if x.kind != "lemma"}
     claims |= {x.name: x.then or x.first for x in model.temporal if not x.formula}
+    circular = {x.name for x in model.temporal if _is_circular(x)}
     places = {x.name: model.source.locate(x.span) for x in _list_properties(model)}
     for prop in _list_properties(instance):
         place = places.get(prop.name)
         if prop.name in claims and _is_placeholder(claims[prop.name]):
             yield describe_constant(prop.name, place)
+        elif prop.name in circular:
+            about = prop.name, place, result
+            yield describe_reached(*about, "its goal", is_whole=True, is_initial=False)
         elif isinstance(prop, Temporal) and (entry := _examine_start(prop, instance, result)):
             yield replace(entry, place=place)
 
@@ -70,6 +74,20 @@ def _is_placeholder(claim: Expr) -> bool:
         case If():
             return _is_placeholder(claim.then) and _is_placeholder(claim.orelse)
     return claim == TRUE
+
+
+def _is_circular(prop: Temporal) -> bool:
+    """Is it written like `P and Q leads_to P`, whose left side contains its goal?"""
+    if prop.kind != "leads_to" or prop.then is None:
+        return False
+    given = list(conjuncts(prop.first))
+
+    def is_given(goal: Expr) -> bool:
+        if isinstance(goal, If) and goal.then == TRUE and goal not in given:  # a disjunction
+            return is_given(goal.cond) or is_given(goal.orelse)
+        return all(part in given for part in conjuncts(goal))
+
+    return is_given(prop.then)
 
 
 def _is_never_initial(condition: Expr, prop: Temporal, instance: Instance) -> bool:

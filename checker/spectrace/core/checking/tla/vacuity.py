@@ -136,8 +136,9 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
             entries = list(report.list_vacuous(name, parts, is_used[parts]))
             if not entries and is_placeholder(parts.root):
                 entries = [describe_constant(name, properties[name][0].location.place)]
-            misspelt = report.list_misspelt(name, spellings[name], is_used[spellings[name]])
-            conclusion.result.omit(*entries or misspelt)
+            if all(entry.intended for entry in entries):
+                entries += report.list_misspelt(name, spellings[name], is_used[spellings[name]])
+            conclusion.result.omit(*entries)
 
 
 def _examine(

@@ -203,7 +203,11 @@ class VacuityReport:
     ) -> Iterator[NotChecked]:
         # `Kind[n] = "x"`, with a constant Kind, says what the configuration has chosen.
         unused = [x for x in is_used if not is_used[x] and x.route.level is not Level.CONSTANT]
-        places = {spellings.find_string(x.uses[0]): x.location.place for x in unused}
+        places = {
+            string: part.location.place
+            for part in unused
+            for string in spellings.list_strings(part.uses[0])
+        }
         for string, place in places.items():
             reason = f'it looks for the string "{string}", which no action mentions'
             yield NotChecked(Unchecked.PROPERTY, name, reason, "correct its spelling", place)

@@ -42,6 +42,7 @@ _WITHOUT_ROUTES = (
     Kind.WEAK_FAIRNESS,
     Kind.STRONG_FAIRNESS,
 )
+_WRITTEN_OUT = (Kind.RECORD, Kind.TUPLE, Kind.SET)
 
 
 @dataclass(eq=False)
@@ -183,6 +184,7 @@ class Premises(Parts):
                 terms.append(make(Kind.ALWAYS, formula.term))
             else:
                 terms.append(formula.term)
+        self._varying = _find_varying_names(terms)
         super().__init__(make(Kind.AND, *terms))
         later = [x.operands[0] for x in walk(terms) if x.kind in (Kind.ALWAYS, Kind.EVENTUALLY)]
         self.initial = set(self.listed).difference(*map(self._routes_within, later))
@@ -207,7 +209,7 @@ class Premises(Parts):
             return None
         if is_denial(claim):
             return None
-        if term.level is Level.CONSTANT:
+        if term.level is Level.CONSTANT and term.free.isdisjoint(self._varying):
             return None  # it claims nothing about states
         has_more_names = claim.kind is Kind.FORALL and claim.location is term.location
         return None if has_more_names else term.location
@@ -234,19 +236,26 @@ class Premises(Parts):
 
 
 class Spellings(Parts):
-    r"""The equations in a property that have a string which `Init` and `Next` do not mention.
+    r"""The comparisons in a property that have a string which `Init` and `Next` do not mention.
 
     `~(pc[1] = "CS" /\ pc[2] = "CS")` has no premise, but no bug breaks it if the label is `cs`.
-    Strings can be computed, so such an equation needs a witness like any other part.
+    Strings can be computed, so such a comparison needs a witness like any other part.
+    One that the property asserts, as in `pc[1] \in {"cs", "CS"}`, only allows a further value.
     """
 
     def __init__(self, root: Term, mentioned: set[Term]) -> None:
         self._mentioned = mentioned
+        self._negated = _find_negated(root)
         super().__init__(root)
 
-    def find_string(self, equation: Term) -> str | None:
-        unknown = (x for x in equation.operands if x not in self._mentioned)
-        return next((x.data for x in unknown if x.kind is Kind.STRING), None)
+    def list_strings(self, comparison: Term) -> list[str]:
+        """Its unknown strings, also in the records, tuples and sets that it writes out."""
+        return [string for side in comparison.operands for string in self._list_unknown(side)]
+
+    def _list_unknown(self, value: Term) -> list[str]:
+        if value.kind is Kind.STRING and value not in self._mentioned:
+            return [value.data]
+        return self.list_strings(value) if value.kind in _WRITTEN_OUT else []
 
     def list_positions(self, term: Term) -> Sequence[int]:
         is_opaque = _is_refined_action(term) or term.kind in _WITHOUT_ROUTES
@@ -254,16 +263,25 @@ class Spellings(Parts):
 
     def _locate(self, term: Term, position: int) -> Location | None:
         operand = term.operands[position]
-        # One of several allowed values, as in `x = "a" \/ x = "b"`, need not occur.
-        if operand.kind is not Kind.EQUAL or term.kind is Kind.OR or not operand.free:
+        if operand.kind not in (Kind.EQUAL, Kind.IN) or operand not in self._negated:
             return None
-        return operand.location if self.find_string(operand) else None
+        if operand.operands[1].kind is Kind.DOMAIN:  # it asks for an optional field
+            return None
+        return operand.location if operand.free and self.list_strings(operand) else None
 
     def _end_route(self, part: Term) -> Term:
+        left, right = part.operands
+        if part.kind is Kind.IN and right.kind is Kind.SET and not self._list_unknown(left):
+            doubtful = filter(self._list_unknown, right.operands)
+            return make(Kind.IN, left, make(Kind.SET, *doubtful))
         return part
 
     def _extend_route(self, term: Term, position: int, route: Term) -> Term:
-        return _for_some(term, route) if term.kind in BINDERS and position else route
+        if term.kind in BINDERS and position:
+            return _for_some(term, route)
+        # A constant that makes the comparison irrelevant counts as a witness.
+        excuses = [x for x in _list_shortcuts(term, position) if not x.free]
+        return make(Kind.OR, *excuses, route) if excuses else route
 
 
 def locate_operands(term: Term) -> Sequence[Location | None]:
@@ -321,6 +339,53 @@ def cut_body(quantifier: str) -> str:
         if character == ":" and not depth:
             return quantifier[:position]
     return quantifier
+
+
+def _list_shortcuts(term: Term, position: int) -> list[Term]:
+    """The conditions under which the value of a formula does not depend on one of its operands."""
+    others = [operand for n, operand in enumerate(term.operands) if n != position]
+    if term.kind is Kind.OR:
+        return others
+    if term.kind is Kind.AND:
+        return [make(Kind.NOT, other) for other in others]
+    if term.kind in (Kind.IF, Kind.IMPLIES) and position:
+        return [make(Kind.NOT, others[0]) if position == 1 else others[0]]
+    return []
+
+
+def _find_varying_names(claims: Sequence[Term]) -> set[Term]:
+    r"""The bound names whose sets depend on the state, like m in `\A m \in msgs`."""
+    names: set[Term] = set()
+    for term in walk(claims):
+        if term.kind in BINDERS:
+            domain = term.operands[0]
+            if domain.level is not Level.CONSTANT or domain.free & names:
+                names.add(term.data)
+    return names
+
+
+def _find_negated(claim: Term) -> set[Term]:
+    """The subformulas whose being false may help to make a claim true."""
+    seen: set[tuple[Term, bool]] = set()
+    unsigned: list[Term] = []  # such as the condition of an IF, which counts both ways
+    pending = [(claim, False)]
+    while pending:
+        if (item := pending.pop()) in seen:
+            continue
+        seen.add(item)
+        term, is_negated = item
+        first, rest = term.operands[:1], term.operands[1:]
+        if term.kind in (Kind.NOT, Kind.IMPLIES):
+            pending.append((first[0], not is_negated))
+        elif term.kind in (Kind.IF, Kind.FORALL, Kind.EXISTS):
+            unsigned += first
+        elif term.kind in (Kind.AND, Kind.OR, Kind.ALWAYS, Kind.EVENTUALLY):
+            rest = term.operands
+        else:
+            unsigned += term.operands
+            continue
+        pending += [(operand, is_negated) for operand in rest]
+    return {term for term, is_negated in seen if is_negated}.union(walk(unsigned))
 
 
 def _is_refined_action(term: Term) -> bool:
