@@ -36,6 +36,7 @@ from spectrace.logs.validation.rules import (
 )
 
 MAX_KEPT = 16  # candidates kept for a diagnosis when none explains the event
+TOO_MANY_RUNS = "the rounds of one line lead to more than"
 
 
 class TooManyInstances(UsageError):
@@ -220,11 +221,13 @@ class PlanRunner:
     ) -> dict[Hashable, EventProgress]:
         """One run for each key of `_identify`, with the calls of all runs that it stands for."""
         merged: dict[Hashable, EventProgress] = {}
+        # Once runs were dropped, no rejection is certain, and a diagnosis would make them again.
+        limit = MAX_KEPT if TOO_MANY_RUNS in self.statistics.cut else self.binding.states
         for run in runs:
             key = self._identify(attempt, run)
             equal = merged.get(key)
-            if is_limited and not equal and len(merged) >= self.binding.states:
-                self._cut(f"the rounds of one line lead to more than {len(merged):,} states")
+            if is_limited and not equal and len(merged) >= limit:
+                self._cut(f"{TOO_MANY_RUNS} {self.binding.states:,} states")
                 return dict(islice(merged.items(), MAX_KEPT))  # these may still explain the line
             merged[key] = replace(run, calls=run.calls | equal.calls) if equal else run
         return merged
