@@ -269,6 +269,19 @@ def test_a_key_under_another_name(write: Any, capsys: Any) -> None:
     assert verdict(write([{**r, "resource": r["shard"]} for r in [*rows, seen]])) == "accept"
 
 
+def test_a_rejection_names_the_unread_fields_and_gives_no_hint_against_them(write: Any) -> None:
+    rows = [{"op": "add", "Amount": 1 + n % 2, "start": n, "end": n} for n in range(4)]
+    text = str(linearizable(write([*rows, {"op": "read", "result": 6, "start": 9, "end": 9}])))
+    assert "REJECT" in text and "no operation reads `Amount`" in text
+    assert "--initial" not in text and "`key`" not in text
+
+
+def test_an_error_names_the_fields_as_the_line_has_them(write: Any) -> None:
+    with pytest.raises(UsageError) as raised:
+        linearizable(write([{"op": "read", "val": 6, "started_at": 1, "finished_at": 2}]))
+    assert "`started_at`, `finished_at`" in raised.value.hint
+
+
 def test_a_table_with_columns_for_cas(write: Any) -> None:
     text = """client,op,key,expected,new,success,start,end
 1,write,x,,1,True,1,2

@@ -476,8 +476,10 @@ def test_files_are_merged_by_time_if_the_binding_says_so(run: Any) -> None:
         assert run(logs, IDS, RULES, "[order]\nmerge = true\n", head=head).exit == 0
         assert run(logs, IDS, RULES, head=head).exit == 14
     untimed = [[{k: v for k, v in x.items() if k != "ts"} for x in file] for file in files]
-    with pytest.raises(UsageError, match="neither a number nor a date"):
+    with pytest.raises(UsageError, match="this line has no `ts`"):
         run(untimed, IDS, RULES, "[order]\nmerge = true\n", head=head)
+    with pytest.raises(UsageError, match="neither a number nor a date"):
+        run([[up("b", 1, ts="soon")], one], IDS, RULES, "[order]\nmerge = true\n", head=head)
     assert run(untimed[0][:2], IDS, RULES, "[order]\nmerge = true\n", head=head).exit == 0
 
 

@@ -36,9 +36,21 @@ class AccountedResult(ReportedResult):
     @property
     def not_checked(self) -> list[NotChecked]:
         """What the history and the object have, and the check has not used."""
-        return mark_intended(
-            self._entries, [*self.intended, *self.history.intended], DeclaredIn.FLAG
-        )
+        return self._mark(self._entries)
+
+    def _mark(self, entries: Iterable[NotChecked]) -> list[NotChecked]:
+        return mark_intended(entries, [*self.intended, *self.history.intended], DeclaredIn.FLAG)
+
+    def _list_unread_fields(self) -> list[str]:
+        """Those that may have caused a rejection, and that the user has not declared."""
+        unread = (self._spell(x) for x in list_unused(self.history) if x.kind is Unchecked.FIELD)
+        return sorted({entry.subject for entry in self._mark(unread) if not entry.intended})
+
+    def _spell(self, entry: NotChecked) -> NotChecked:
+        """The entry with the name that its field has in the file."""
+        if entry.kind not in (Unchecked.FIELD, Unchecked.CLOCK):
+            return entry
+        return replace(entry, subject=self.history.spellings.get(entry.subject, entry.subject))
 
     def _settle(
         self, keys: list[Any], initial: InitialValues, doubts: Iterable[NotChecked] = ()
@@ -56,12 +68,7 @@ class AccountedResult(ReportedResult):
             account.supply(entry)
         for entry in entries:  # these say more
             account.use(entry.kind, entry.subject)
-        self._entries = [
-            replace(x, subject=history.spellings.get(x.subject, x.subject))
-            if x.kind in (Unchecked.FIELD, Unchecked.CLOCK)
-            else x
-            for x in dict.fromkeys([*entries, *account.list_unused()])
-        ]
+        self._entries = list(map(self._spell, dict.fromkeys([*entries, *account.list_unused()])))
 
     def _count_totals(self) -> dict[str, int]:
         """All operations, and those that cannot affect the verdict."""

@@ -17,7 +17,7 @@ from spectrace.histories.objects.linearize import (
     Subhistory,
     steps,
 )
-from spectrace.histories.objects.operations import History
+from spectrace.histories.objects.operations import ClientOperation, History
 from spectrace.histories.objects.plain_register import AcceptedKey
 from spectrace.histories.objects.spec_object import (
     SpecObject,
@@ -161,7 +161,8 @@ class HistoryResult(AccountedResult):
         is_scalar = value not in (None, MISSING, "") and not isinstance(value, bool | list | dict)
         if self.initial.given or not reads or not is_scalar:
             return None
-        if any(kind(p.f) == "append" for p in part.operations):
+        others = (p for p in part.operations if p is not operation)
+        if any(kind(p.f) == "append" or _may_compute(p, operation) for p in others):
             return None
         written = [
             p.given[-1] if kind(p.f) == "cas" and isinstance(p.given, list) else p.given
@@ -359,6 +360,9 @@ class HistoryResult(AccountedResult):
             *section("concurrent operations, still pending:", pending),
             *section("the search gets further without any one of:", blocking),
         ]
+        if names := ", ".join(f"`{name}`" for name in self._list_unread_fields()):
+            hint = "an argument belongs in `value`, and a reply in `result`"
+            lines += ["", f"no operation reads {names}; {hint}"]
         if witness.first:
             key = "" if witness.key is None or isinstance(witness.key, list) else f"{witness.key}="
             hint = f"if it was there at first, say --initial {key}{witness.first}, or --any-initial"
@@ -367,6 +371,11 @@ class HistoryResult(AccountedResult):
             hint = f"if {names} tells which one, name that field `key`"
             lines += ["", f"all operations are on one object; {hint}"]
         return lines
+
+
+def _may_compute(other: ClientOperation, read: ClientOperation) -> bool:
+    """May an operation such as `add` have made the value of a read, without naming it?"""
+    return not kind(other.f) and other.f != read.f and other.call < read.ret
 
 
 def _locate_first(part: Subhistory | AcceptedKey) -> tuple[int, int]:

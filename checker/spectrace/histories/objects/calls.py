@@ -122,7 +122,7 @@ def _operation(data: dict[str, Any], line: LogLine, process: Any) -> ClientOpera
     if f is None and from_micro_operations(given):
         f = "txn"
     if not isinstance(f, str):
-        fields = ", ".join(f"`{k}`" for k in data)
+        fields = line.format_fields()
         if name := first_name(data, NAMES):
             hint = "each line is a call; a table has no rows of units, totals or notes"
             raise UsageError(

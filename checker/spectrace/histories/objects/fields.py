@@ -270,12 +270,12 @@ def arguments(data: dict[str, Any], is_cas: bool) -> Any:
 
 
 def find_unread_keys(rows: list[dict[str, Any]]) -> list[str]:
-    """Unrecognized fields that could be keys, because a few values recur in many lines."""
+    """Unrecognized fields that could be keys, because each call has one of a few values."""
     known = {*KNOWN, *OTHER_FIELDS, "index"}
     candidates = []
     for name in dict.fromkeys(k for data in rows for k in data if k not in known):
         values = [data[name] for data in rows if isinstance(data.get(name), str | int)]
-        if 1 < len({*values}) <= len(values) / 2:
+        if len(values) == len(rows) and 1 < len({*values}) <= len(values) / 2:
             candidates.append(name)
     return candidates
 

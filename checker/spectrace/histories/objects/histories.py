@@ -147,7 +147,7 @@ def _read(
         meanings.apply(history, spans)
     _rank_times(history, spans, clock.margin)
     if not history.operations and not history.failed:
-        fields = ", ".join(f"`{k}`" for k in lines[0].data)
+        fields = lines[0].format_fields()
         shapes = "a line has `op`, `start` and `end`; or `op` and `type`, which is `invoke` or `ok`"
         raise UsageError(
             f"{name}: the history has no operations",
@@ -156,7 +156,7 @@ def _read(
     if not whole:
         split_keys(history.operations, history.aborted)
     if all(operation.key is None for operation in history.operations):
-        history.unread = tuple(find_unread_keys(columns.rows))
+        history.unread = tuple(find_unread_keys([op.at.data for op in history.operations]))
     return history
 
 
@@ -174,6 +174,7 @@ def _normalize_lines(lines: list[LogLine]) -> list[NotChecked]:
     for line in lines:
         written = line.data
         line.data = normalize_fields(written)
+        line.written_names = line.written_names or tuple(written)
         if len(line.data) == len(written):
             continue
         last = {field_name(key): key for key in written}

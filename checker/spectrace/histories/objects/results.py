@@ -103,7 +103,7 @@ def doubtful_result(operation: ClientOperation) -> UsageError:
 
 def missing_result(operation: ClientOperation) -> UsageError:
     """The error for an operation whose result is needed, and is not in its line."""
-    names = ", ".join(f"`{k}`" for k in (operation.done or operation.at).data)
+    names = (operation.done or operation.at).format_fields()
     hint = f"name it `result` or `output`; the line has {names}"
     return UsageError(f"{place_of(operation)}: the result of `{operation.f}` is missing", hint)
 

@@ -138,7 +138,7 @@ class CallReader(ABC):
                 n: canonical(operation.at.data[n]) for n, _ in parameters if n in operation.at.data
             }
             if len(given) < len(parameters):
-                fields = ", ".join(f"`{k}`" for k in operation.at.data)
+                fields = operation.at.format_fields()
                 names = ", ".join(n for n, _ in parameters)
                 raise UsageError(
                     f"{operation.at.place}: the argument of `{operation.f}` ({names}) is missing",

@@ -319,6 +319,9 @@ class Ordering:
         is_absent = written is MISSING or (self.by_time and written is None)
         if is_absent and (self.by_time or event.node is None):
             return last
+        if written is MISSING:
+            what = f"{event.place}: this line has no `{self.binding.order.time}`"
+            raise UsageError(what, "`time` in [order] names the field that orders the lines")
         if t is None:
             raise UsageError(
                 f"{event.place}: `{self.binding.order.time}` is neither a number nor a date",

@@ -63,10 +63,15 @@ class LogLine:
     file: str
     number: int
     data: dict[str, Any]
+    written_names: tuple[str, ...] = ()  # if the fields of `data` were renamed
 
     @property
     def place(self) -> str:
         return f"{self.file}:{self.number}"
+
+    def format_fields(self) -> str:
+        """The names of the fields, as the file has them."""
+        return ", ".join(f"`{name}`" for name in self.written_names or self.data)
 
 
 _LATEST_LOG: ContextVar[Log | None] = ContextVar("latest_log", default=None)
