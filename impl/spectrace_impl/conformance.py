@@ -8,7 +8,7 @@ all code. `spectrace/core/models/requests.py` defines the terms, and documents t
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Iterator
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator
 from dataclasses import replace
 from typing import Any
 
@@ -141,7 +141,7 @@ class FollowedService:
         bound = dict(name_values(action, (), (message, message[-1]), choices))
         name = action.name
         causes: list[Call | None] = [] if (action.process, name) in self.called else [None]
-        for call in opened.waiting:
+        for call in _drop_repeated(opened.waiting):
             is_its_action = self._locate(call) == node and self.requests[call.name].action == name
             if is_its_action and self.admits(opened, call):
                 known = self.find_parameters(call, before)
@@ -178,7 +178,9 @@ class FollowedService:
         except EvaluationError as fault:
             raise self._describe_fault(call, fault) from None
         endings = [*call.endings, _to_ending(outcome)] if outcome else call.endings
-        return call._replace(endings=tuple(dict.fromkeys(endings)))
+        call = call._replace(endings=tuple(dict.fromkeys(endings)))
+        # Without a reply to compare, later values would only pile up.
+        return call._replace(is_taken=True) if call.has_reply and not call.expects_reply else call
 
     def _run(self, call: Call, step: str, bound: State, before: State, after: State) -> Call:
         """A call after a step of its node. If the call was waiting, that step is its action."""
@@ -216,7 +218,8 @@ class FollowedService:
         if status == "unknown":  # a node may always stop waiting, and yet take the call later
             if call and not call.is_taken and self.requests[call.name].action:
                 others += (call._replace(id=None),)
-            withheld = {call.name} if call and call.has_reply else set()
+            is_early = call and (call.has_reply or call.progress)
+            withheld = {(call.name, call.has_reply)} if call and is_early else set()
             return replace(opened, calls=others, given_up=opened.given_up | withheld)
         if call is None:
             why = "it was never made, has had its reply, or was lost in a crash"
@@ -300,20 +303,35 @@ class FollowedService:
         return Outcome(Status.OK, self.interface.values.write(*typed), typed)
 
     def list_omissions(
-        self, given_up: Collection[str], needs_replies: bool = True
+        self, given_up: Collection[tuple[str, bool]], needs_replies: bool = True
     ) -> Iterator[NotChecked]:
         remedy = "let the code answer it, or list it in `not_checked`"
         for name in self.requests:
             if needs_replies and name not in self._answered:
                 yield NotChecked(Unchecked.RESULT, f"request {name}", "never answered", remedy)
-            elif name in given_up:
+            elif (name, True) in given_up:
                 reason = "the code has given up a call whose reply was ready"
                 yield NotChecked(Unchecked.RESULT, f"request {name}", reason, remedy)
+            if (name, False) in given_up:
+                reason = "the code has given up a running call, where the settings go on waiting"
+                how = "add that case to `unknown` in the settings, or list it in `not_checked`"
+                yield NotChecked(Unchecked.RESULT, f"abandoned {name}", reason, how)
         if self.interface.object and self._missing:
             yield omit(f"the history lacks {', '.join(self._missing)}", "report these requests too")
         elif needs_replies and self.interface.object and not self._linearizable:
             yield omit("no history with a reply was checked", "let the code answer some requests")
         yield from self._omissions
+
+
+def _drop_repeated(calls: list[Call]) -> Iterable[Call]:
+    """Keeps the oldest of equal calls that no reply will tell apart.
+
+    If each of them could be the cause of a step, there would be a candidate for each subset.
+    """
+    oldest: dict[Call, Call] = {}
+    for call in calls:
+        oldest.setdefault(call if call.expects_reply else call._replace(id=None), call)
+    return oldest.values()
 
 
 def _to_ending(outcome: Outcome) -> Ending:

@@ -190,6 +190,34 @@ def test_giving_up_a_due_reply_is_listed():
 
 
 @pytest.mark.slow
+def test_giving_up_a_running_request_is_listed():
+    def write(self, v, reply):
+        if self.code.dirty or not self.code.writes:
+            return self.code.write(v, reply)
+        self.code.write(v, Ignored())
+        return reply.unknown()
+
+    assert list_subjects(spectrace.drive(vary(write=write), **FAST)) == {"abandoned write"}
+
+
+@pytest.mark.slow
+def test_a_call_that_was_given_up_does_not_hide_lost_requests():
+    def setup(self):
+        Nodes.setup(self)
+        self.code.hold = lambda retry, reply: (reply.unknown(), setattr(self, "is_stuck", True))
+
+    def read(self, reply):
+        if not self.is_stuck:
+            self.code.read(reply)
+
+    def write(self, v, reply):
+        return reply.refused() if self.code.dirty else self.code.write(v, reply)
+
+    driver = vary(setup=setup, is_stuck=False, ask_primary=read, write=write)
+    assert list_subjects(spectrace.drive(driver, **FAST)) == {"unanswered read"}
+
+
+@pytest.mark.slow
 def test_held_requests_that_the_code_loses_are_listed():
     result = spectrace.drive(vary(early="drop"), **FAST)
     assert result.verdict == "accept"

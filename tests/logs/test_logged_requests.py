@@ -89,12 +89,36 @@ def test_a_read_that_is_not_concurrent_sees_no_running_write(validate, tmp_path)
         ("read 5, copied, acked", "unanswered read", 20),
         ("copied, acked, write 5 a, stored", "unanswered write", 0),
         ("copied, acked, write 5 a, stored, copied, acked, unknown 5", "request write", 20),
+        ("copied, acked, write 5 a, stored, unknown 5", "abandoned write", 20),
+        (
+            "write 5 a, copied, acked, write 6 b, stored, copied, get 7, ok 7 b",
+            "unanswered write",
+            20,
+        ),
     ],
 )
 def test_a_missing_reply_fails_strictly_if_the_node_could_go_on(validate, end, subject, exit):
     result = validate(f"{RIGHT}, {end}", strict=True)
     assert [entry.subject for entry in result.not_checked] == [subject]
     assert result.exit == exit
+
+
+@pytest.mark.parametrize("ending", ["", "unknown"])
+def test_equal_calls_without_replies_do_not_multiply_the_candidates(validate, ending):
+    calls = [f"write {n} a" for n in range(12)]
+    calls += [f"{ending} {n}" for n in range(12) if ending]
+    steps = ["stored, copied, acked"] * 6
+    log = ", ".join([*calls, "write 99 a", *steps, "ok 99, get 98, ok 98 b"])
+    result = validate(log, "states = 50\n" + BINDING)
+    assert result.verdict == "reject" and "should be a" in str(result), str(result)
+
+
+def test_a_call_without_a_reply_is_kept_for_a_step_that_needs_it(validate):
+    lost = [f"write {n} a" for n in range(12)]
+    given_up = ["write 99 a, stored, copied, acked, unknown 99"] * 6
+    for steps, verdict in ((18, "accept"), (19, "reject")):
+        log = ", ".join([*lost, *given_up, *["stored, copied, acked"] * (steps - 6)])
+        assert validate(log).verdict == verdict
 
 
 def test_single_processes_that_count_for_themselves_need_their_names_in_the_id(validate):

@@ -27,8 +27,8 @@ class Evidence:
     """The timers that have fired late."""
     left_waiting: set[str] = field(default_factory=set)
     """The requests that idle code has not taken although the spec no longer held them back."""
-    given_up: set[str] = field(default_factory=set)
-    """The requests that the code has given up while their reply was due."""
+    given_up: set[tuple[str, bool]] = field(default_factory=set)
+    """What the code has given up in every candidate, as in `OpenCalls`."""
     outputs: int = 0
     initial_outputs: int = 0
     """Those before the first step of the test."""

@@ -244,16 +244,15 @@ class ServingCandidates(Candidates):
     def _list_ready(self, link: Link) -> set[str]:
         """The requests of the calls that are first in line at their nodes, and not held back."""
         assert link.calls
-        first: dict[Hashable, Call] = {}
+        first: dict[Hashable, str | None] = {}
         for call in link.calls.waiting if is_within_bound(link) else ():
-            first.setdefault(self._find_input(call).owner, call)
-        return {
-            call.name
-            for call in first.values()
-            if call.id is not None
-            and self.requests.service.admits(link.calls, call)
-            and self._find_input(call) in call_spec(self.graph.expand, link.node)
-        }
+            input = self._find_input(call)
+            is_admitted = self.requests.service.admits(link.calls, call)
+            if not (is_admitted and input in call_spec(self.graph.expand, link.node)):
+                first.setdefault(input.owner, None)
+            elif call.id is not None:  # one that was given up is no reason to wait behind it
+                first.setdefault(input.owner, call.name)
+        return {name for name in first.values() if name}
 
     def check_history(self) -> None:
         """Checks the history of the clients, which all candidates share."""

@@ -61,6 +61,8 @@ class Call(NamedTuple):
     """While it is running: the parameters of its action, and the node's variables after that."""
     endings: tuple[Ending, ...] = ()
     """A waiting read has one for each moment at which the node may have taken it."""
+    expects_reply: bool = True
+    """False if no line of the log refers to its id again."""
 
     @property
     def has_reply(self) -> bool:
@@ -75,8 +77,8 @@ class OpenCalls:
     calls: tuple[Call, ...] = ()
     past: Any = field(default=None, compare=False, repr=False)
     """The history of the clients as a linked list, which only `Service` reads."""
-    given_up: frozenset[str] = frozenset()
-    """The requests of which a call was given up although it had a reply."""
+    given_up: frozenset[tuple[str, bool]] = frozenset()
+    """The request and `has_reply` of each call that was given up although it ran or had a reply."""
 
     @property
     def waiting(self) -> list[Call]:
@@ -125,7 +127,7 @@ class Service(Protocol):
         """The `position` of a reply that the `object` does not allow, and the reason."""
 
     def list_omissions(
-        self, given_up: Collection[str], needs_replies: bool = True
+        self, given_up: Collection[tuple[str, bool]], needs_replies: bool = True
     ) -> Iterator[NotChecked]:
         """What the replies and histories so far have left unchecked.
 

@@ -12,6 +12,7 @@ other orders of events affect them like any variable, and need no case of their 
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -94,6 +95,7 @@ class RequestRules(SpecRules):
         self._unmatched = {id(section): section for section in sections}
         self.supplied: dict[Action, set[str]] = {}  # the parameters that all calls have given
         self.has_unread_value = False
+        self.replied: set[Hashable] | None = None  # from `find_replied`; None while a log grows
 
     def _list_arguments(self, section: RequestSection) -> dict[str, str]:
         """The field for each argument of a request; for `self`, only if `args` has it."""
@@ -146,7 +148,17 @@ class RequestRules(SpecRules):
             self.require_names(e, frozenset(["self"]), env)
             values["self"] = env["self"]
         me = values.pop("self", None)
-        return Call(section.name, me, tuple(values.items()), self._read_id(e, env, section.id))
+        call = Call(section.name, me, tuple(values.items()), self._read_id(e, env, section.id))
+        return call._replace(expects_reply=self.replied is None or call.id in self.replied)
+
+    def find_replied(self, events: Iterable[LogEvent]) -> set[Hashable]:
+        """The ids of the replies up to the first mistake, at which the search will end too."""
+        ids = set[Hashable]()
+        with suppress(UsageError):
+            for e in filter(self.kind, events):
+                items = self._read_line(e, self.phrase_reader.env(e))
+                ids.update(item.id for _, item in items if isinstance(item, LoggedReply))
+        return ids
 
     def _list_items(self, e: LogEvent, section: ReplySection) -> list[Fields]:
         if section.each is None:
@@ -216,6 +228,12 @@ class RequestRules(SpecRules):
         except TooManyOpenValues:  # only a line could tell the parameter that the node chooses
             return True
 
+    def _is_overtaken(self, call: Call, opened: OpenCalls) -> bool:
+        """Does a call wait because its node is busy with a later one of the same request?"""
+        later = opened.calls[opened.calls.index(call) + 1 :]
+        is_begun = any(x.progress and (x.name, x.me) == (call.name, call.me) for x in later)
+        return is_begun and not call.is_taken and not self.service.admits(opened, call)
+
     def list_omissions(self, last: State) -> Iterator[NotChecked]:
         left_open = read_calls(last)
         yield from self.service.list_omissions(left_open.given_up)
@@ -228,7 +246,8 @@ class RequestRules(SpecRules):
             entry = NotChecked(Unchecked.RESULT, f"unanswered {name}", reason, remedy)
             # Any log can end while a call is under way, but one that could go on may be lost.
             is_ready = any(call.has_reply or self._can_take(call, last) for call in calls)
-            yield replace(entry, intended=not is_ready)
+            is_lost = is_ready or any(self._is_overtaken(call, left_open) for call in calls)
+            yield replace(entry, intended=not is_lost)
         for section in self._unmatched.values():
             place = f"{self.binding.file}:{section.at}"
             remedy = "correct it, or list it in `not_checked`"
@@ -264,6 +283,26 @@ class RequestSearch(SpecSearch):
 
     def _key(self, config: Config) -> Hashable:
         return super()._key(config), read_calls(config.state)
+
+    def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
+        """Drops candidates that have only used up more of the calls that get no reply.
+
+        Such a call can explain a later step while it waits, and is of no use once it has ended.
+        """
+        plain_key = super()._key
+
+        def key(config: Config) -> Hashable:
+            opened = read_calls(config.state)
+            active = tuple(call for call in opened.calls if call.expects_reply or call.progress)
+            return plain_key(config), active, opened.given_up
+
+        def subsumes(a: Config, b: Config) -> bool:
+            assert self.tracker.subsumes
+            more, fewer = ({call.id for call in read_calls(x.state).waiting} for x in (a, b))
+            return more >= fewer and self.tracker.subsumes(a, b)
+
+        tracker = replace(self.tracker, key=key, subsumes=subsumes)
+        return tracker.distinct(super().happen(configs, decoded))
 
     def explain(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
         """The request of a line comes before its steps, and its replies after them."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Hashable, Iterator
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
@@ -43,6 +43,7 @@ if TYPE_CHECKING:
 class SpecValidation(Validation):
     instance: Instance
     _wrong_reply: tuple[int, str] | None = None  # see `RequestSearch`
+    _replied: set[Hashable] | None = None  # see `RequestRules`
 
     def __init__(
         self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None
@@ -62,7 +63,11 @@ class SpecValidation(Validation):
 
     def run(self, follow: bool = False) -> LogResult:
         """Validates the logs, and then the history of their requests."""
-        self._wrong_reply = None
+        self._wrong_reply = self._replied = None
+        if self.binding.request and not follow:
+            scan = self.search(False)
+            assert isinstance(scan, RequestSearch)
+            self._replied = scan.rules.find_replied(scan.order.events(self.logs))
         result = super().run(follow)
         if result.verdict != "accept" or not isinstance(result.rules, RequestRules):
             return result
@@ -103,6 +108,7 @@ class SpecValidation(Validation):
         search = (RequestSearch if self.binding.request else SpecSearch)(rules, order, thorough)
         if isinstance(search, RequestSearch):
             search.wrong_reply = self._wrong_reply
+            search.rules.replied = self._replied
         if infers_duplicates and not network_is_read:
             search.delivery.inferred = Duplicates(machine, [a.origin for a in duplications])
         return search
