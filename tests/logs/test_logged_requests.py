@@ -121,6 +121,11 @@ def test_a_call_without_a_reply_is_kept_for_a_step_that_needs_it(validate):
         assert validate(log).verdict == verdict
 
 
+def test_lines_can_be_ignored_beside_requests(validate):
+    binding = "ignore = [\"e == 'noise'\"]\n" + BINDING
+    assert validate(f"noise, {RIGHT}", binding).verdict == "accept"
+
+
 def test_single_processes_that_count_for_themselves_need_their_names_in_the_id(validate):
     nodes = "PPBBP"
     lines = [x | {"node": n} for x, n in zip(parse("read 1, looked, get 1, ok 1, ok 1"), nodes)]

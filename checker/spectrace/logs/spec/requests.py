@@ -92,7 +92,7 @@ class RequestRules(SpecRules):
         branches += [reader.read_leniently(section.when) for section in sections]
         for kind in (*self.kinds, *self._stepless):
             kind.branches += branches
-        self._unmatched = {id(section): section for section in sections}
+        self._unused_sections = {id(section): section for section in sections}
         self.supplied: dict[Action, set[str]] = {}  # the parameters that all calls have given
         self.has_unread_value = False
         self.replied: set[Hashable] | None = None  # from `find_replied`; None while a log grows
@@ -118,7 +118,7 @@ class RequestRules(SpecRules):
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
         decoded = super().decode(e, kind)
         for section, item in self._read_line(e, decoded.env):
-            self._unmatched.pop(id(section), None)
+            self._unused_sections.pop(id(section), None)
             decoded.calls += (item,)
         return decoded
 
@@ -248,7 +248,7 @@ class RequestRules(SpecRules):
             is_ready = any(call.has_reply or self._can_take(call, last) for call in calls)
             is_lost = is_ready or any(self._is_overtaken(call, left_open) for call in calls)
             yield replace(entry, intended=not is_lost)
-        for section in self._unmatched.values():
+        for section in self._unused_sections.values():
             place = f"{self.binding.file}:{section.at}"
             remedy = "correct it, or list it in `not_checked`"
             yield NotChecked(Unchecked.RULE, section.title, "no line matches it", remedy, place)
