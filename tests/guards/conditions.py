@@ -1,0 +1,128 @@
+"""Names the conditions of a module, and compiles it with a switch on some of them.
+
+A condition `c` becomes `(not FLIPS[yes]) if c else FLIPS[no]`, where `yes` and `no` number its two
+outcomes. `FLIPS` is a `defaultdict(bool)`, which does two jobs without calling any Python code:
+
+- A look-up leaves its key behind, so the keys are the outcomes that a test has reached.
+- After `FLIPS[yes] = True`, the condition is false wherever it would be true. That is a mutant.
+
+So one compilation serves all mutants, and no file is changed.
+"""
+
+from __future__ import annotations
+
+import ast
+import builtins
+import hashlib
+from collections import Counter, defaultdict
+from collections.abc import Container, Iterator
+from importlib.machinery import SourceFileLoader
+from pathlib import Path
+from types import CodeType
+from typing import Any
+
+FLIPS: defaultdict[int, bool] = defaultdict(bool)
+FLIPS_NAME = "__flips__"  # the builtin through which the compiled code finds `FLIPS`
+
+Function = ast.FunctionDef | ast.AsyncFunctionDef
+
+
+def list_functions(node: ast.AST, prefix: str = "") -> Iterator[tuple[str, Function]]:
+    """The functions and methods of a module. An inner function is a part of the outer one."""
+    for child in ast.iter_child_nodes(node):
+        if isinstance(child, Function):
+            yield prefix + child.name, child
+        elif isinstance(child, ast.ClassDef):
+            yield from list_functions(child, f"{prefix}{child.name}.")
+
+
+def is_predicate(function: Function) -> bool:
+    return isinstance(function.returns, ast.Name) and function.returns.id == "bool"
+
+
+def list_conditions(function: Function) -> Iterator[ast.expr]:
+    """The expressions of which only the truth matters, with their operands."""
+    for node in ast.walk(function):
+        if isinstance(node, ast.If | ast.IfExp):
+            yield from _with_operands(node.test)
+        elif isinstance(node, ast.comprehension):
+            for test in node.ifs:
+                yield from _with_operands(test)
+    if is_predicate(function):
+        for node in function.body:
+            if isinstance(node, ast.Return) and node.value:
+                yield from _with_operands(node.value)
+
+
+def _with_operands(condition: ast.expr) -> Iterator[ast.expr]:
+    match condition:
+        case ast.UnaryOp(ast.Not(), operand):
+            yield from _with_operands(operand)
+        case ast.BoolOp(_, operands):
+            yield condition
+            for operand in operands:
+                yield from _with_operands(operand)
+        case _:
+            yield condition
+
+
+def name_conditions(tree: ast.Module, file: str) -> dict[ast.expr, str]:
+    """A name for each condition. It has no line number, so it outlasts edits elsewhere."""
+    names = {}
+    counts: Counter[str] = Counter()
+    for function_name, function in list_functions(tree):
+        for condition in list_conditions(function):
+            name = f"{file} {function_name}: {ast.unparse(condition)}"
+            counts[name] += 1
+            names[condition] = name if counts[name] == 1 else f"{name} #{counts[name]}"
+    return names
+
+
+def number_outcome(name: str, outcome: bool) -> int:
+    """The key in `FLIPS` for one outcome of the condition with this name."""
+    return int.from_bytes(hashlib.sha256(name.encode()).digest()[:5]) * 2 + outcome
+
+
+class Switches(ast.NodeTransformer):
+    """Puts a switch on each of the named conditions."""
+
+    def __init__(self, names: dict[ast.expr, str]) -> None:
+        self.names = names
+
+    def visit(self, node: Any) -> Any:
+        self.generic_visit(node)
+        if node not in self.names:
+            return node
+        yes = self._look_up(node, outcome=True)
+        no = self._look_up(node, outcome=False)
+        return ast.copy_location(ast.IfExp(node, ast.UnaryOp(ast.Not(), yes), no), node)
+
+    def _look_up(self, condition: ast.expr, outcome: bool) -> ast.expr:
+        key = ast.Constant(number_outcome(self.names[condition], outcome))
+        return ast.Subscript(ast.Name(FLIPS_NAME, ast.Load()), key, ast.Load())
+
+
+def compile_with_switches(path: Path, file: str, wanted: Container[str]) -> CodeType:
+    """The code of a module, with a switch on each condition whose name is wanted."""
+    tree = ast.parse(path.read_bytes())
+    names = {node: name for node, name in name_conditions(tree, file).items() if name in wanted}
+    tree = ast.fix_missing_locations(Switches(names).visit(tree))
+    return compile(tree, str(path), "exec", dont_inherit=True)
+
+
+def install_switches(files: dict[Path, str], wanted: Container[str]) -> None:
+    """From now on, imports compile these files with switches, and use no bytecode for them.
+
+    This changes the loader, since a finder would be overtaken by those that spectrace installs.
+    files: for each path, the file's name in the names of conditions.
+    """
+    get_plain_code = SourceFileLoader.get_code
+
+    def get_code(loader: SourceFileLoader, module: str) -> CodeType | None:
+        path = Path(loader.path)
+        if path in files:
+            return compile_with_switches(path, files[path], wanted)
+        return get_plain_code(loader, module)
+
+    setattr(builtins, FLIPS_NAME, FLIPS)
+    SourceFileLoader.get_code = get_code

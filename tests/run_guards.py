@@ -1,0 +1,102 @@
+"""Disables each condition that guards a verdict, and lists those without which all tests pass.
+
+See "Guards" in README.md. Arguments that are not listed here go to pytest, and select the tests.
+"""
+
+import argparse
+import importlib
+import os
+import re
+import sys
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+
+import pytest
+from guards.campaign import CAUGHT, Campaign, Limits
+from guards.conditions import install_switches
+from guards.rule import Mutant, find_mutants
+
+ROOT = Path(__file__).resolve().parent.parent
+PACKAGES = [ROOT / "checker" / "spectrace", ROOT / "impl" / "spectrace_impl"]
+# Modules that need an optional package or another system, or that run when they are imported.
+NOT_PRELOADED = re.compile(r"/(kernels|distributed|editors|clients|old_name)/|__main__|windows")
+
+
+def parse_arguments() -> tuple[argparse.Namespace, list[str]]:
+    parser = argparse.ArgumentParser(description=__doc__, allow_abbrev=False)
+    parser.add_argument("--only", default="", metavar="REGEX", help="mutants with such a name")
+    parser.add_argument("--output", type=Path, default=Path("findings/guards"), metavar="FOLDER")
+    parser.add_argument("--each", type=float, default=10.0, metavar="SECONDS", help="for a mutant")
+    parser.add_argument("--cpu", type=float, default=float("inf"), metavar="SECONDS", help="in all")
+    return parser.parse_known_args()
+
+
+def list_modules() -> dict[Path, str]:
+    """The files of the product, with their paths from the root."""
+    paths = sorted(path for package in PACKAGES for path in package.rglob("*.py"))
+    return {path: path.relative_to(ROOT).as_posix() for path in paths}
+
+
+def find_part(file: str) -> str:
+    folders = file.split("/")
+    return "impl" if folders[0] == "impl" else folders[2]
+
+
+def prepare(output: Path, mutant: Mutant | None) -> None:
+    if mutant is None:
+        preload_modules()
+    else:
+        separate_cache(output, mutant)
+
+
+def preload_modules() -> None:
+    """Imports the product once, instead of in every fork."""
+    for file in list_modules().values():
+        if not NOT_PRELOADED.search(file):
+            _, *names = file.removesuffix(".py").removesuffix("/__init__").split("/")
+            with suppress(ImportError):  # an optional package is missing
+                importlib.import_module(".".join(names))
+
+
+def separate_cache(output: Path, mutant: Mutant) -> None:
+    """Gives a mutant its own keys in the cache, if it changes code whose results are cached.
+
+    The keys contain a hash of some folders of the sources, which a mutant leaves as they are. So a
+    folder with the mutant's name is added to these.
+    """
+    from spectrace.core.spec.typed import cache_keys
+
+    path = ROOT / mutant.file
+    core = Path(cache_keys.CHECKER_FOLDER)
+    is_hashed = any(path.is_relative_to(core / folder) for folder in cache_keys.FOLDERS)
+    if is_hashed or path.parent == core / "engines":
+        folder = output / "mutant"
+        folder.mkdir(exist_ok=True)
+        (folder / "name.json").write_text(f'"{mutant.key}"')
+        cache_keys.FOLDERS += (str(folder),)
+        cache_keys.code_version.cache_clear()
+
+
+def run(arguments: argparse.Namespace, selection: list[str]) -> int:
+    output = arguments.output.resolve()
+    output.mkdir(parents=True, exist_ok=True)
+    os.environ["SPECTRACE_CACHE_DIR"] = str(output / "cache")  # mutants write to it
+
+    modules = {path: file for path, file in list_modules().items() if "/kernels/" not in file}
+    mutants = [mutant for path, file in modules.items() for mutant in find_mutants(path, file)]
+    # All guards get a switch, so that the coverage also serves a later run with another `--only`.
+    files = {ROOT / mutant.file: mutant.file for mutant in mutants}
+    install_switches(files, {mutant.condition for mutant in mutants})
+
+    chosen = [mutant for mutant in mutants if re.search(arguments.only, mutant.name)]
+    limits = Limits(arguments.each, arguments.cpu)
+    campaign = Campaign(chosen, output, limits, partial(prepare, output))
+    options = ["-n0", "--tb=no", "-p", "no:cacheprovider", f"--basetemp={output / 'tmp'}"]
+    status = pytest.main([*options, *selection], [campaign])
+    print("\n".join(campaign.report(find_part)))
+    return status or any(campaign.find_state(x) not in CAUGHT for x in chosen)
+
+
+if __name__ == "__main__":
+    sys.exit(run(*parse_arguments()))
