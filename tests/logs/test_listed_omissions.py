@@ -1,0 +1,25 @@
+"""`extract` and `watch` list what they have passed over."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import spectrace
+
+RULES = r"""line = '^(?P<time>\d+) (?P<text>.*)$'
+[[event]]
+match = { text = '^flush$' }
+give = { ev = "'flush'" }
+"""
+
+
+def test_lines_without_a_rule_are_listed_as_intended(tmp_path: Path) -> None:
+    (tmp_path / "rules.toml").write_text(RULES)
+    (tmp_path / "log").write_text("1 flush\n2 idle\n")
+    [entry] = spectrace.extract(tmp_path / "rules.toml", [tmp_path / "log"]).not_checked
+    assert (entry.title, entry.intended) == ("event unmatched", True)
+
+
+def test_a_watcher_without_any_step_says_so() -> None:
+    watcher = spectrace.watch("two_phase_commit")
+    assert "none was reported" in [entry.reason for entry in watcher.not_checked]

@@ -1,0 +1,119 @@
+"""`race` refuses calls that it cannot judge, and lists what a pass leaves out."""
+
+import asyncio
+import threading
+from functools import partial
+
+import pytest
+
+import spectrace
+from spectrace.races.specless import orders
+from spectrace.testing import DriverError
+
+race = partial(spectrace.race, saved=False, shrink=False)
+
+
+class Counter:
+    def __init__(self):
+        self.count = 0
+        self.lock = threading.Lock()
+        self.opened = threading.Event()
+
+    def add(self):
+        with self.lock:
+            self.count += 1
+
+    def take_ticket(self):
+        with self.lock:
+            self.count += 1
+            return self.count
+
+    def read(self):
+        return self.count
+
+
+def list_subjects(result):
+    assert result.verdict == "accept", str(result)
+    return {entry.subject for entry in result.not_checked}
+
+
+def test_a_false_invariant_is_a_rejection():
+    result = race(Counter, Counter.add, Counter.add, invariant=lambda counter: counter.count == 3)
+    assert result.verdict == "reject" and "the invariant is false" in str(result)
+
+
+def test_too_many_orders_are_refused(monkeypatch):
+    monkeypatch.setattr(orders, "MAX_ORDERS", 1)
+    with pytest.raises(DriverError, match="these calls have 2 orders"):
+        race(Counter, Counter.add, Counter.take_ticket)
+
+
+def test_a_call_that_always_raises_is_refused():
+    with pytest.raises(DriverError, match=r"in every order, .* AttributeError"):
+        race(Counter, Counter.add, lambda counter: counter.misspelt(), observe=Counter.read)
+
+
+def test_calls_that_wait_for_each_other_are_refused():
+    def meet(barrier):
+        barrier.wait()
+
+    with pytest.raises(DriverError, match="in every order of the calls, one stays waiting"):
+        race(lambda: threading.Barrier(2), meet, meet)
+
+
+def test_an_order_in_which_a_call_waits_is_no_failure():
+    def enter(counter):
+        counter.opened.wait()
+        counter.add()
+
+    result = race(Counter, enter, lambda counter: counter.opened.set(), observe=Counter.read)
+    assert (result.verdict, result.orders) == ("accept", 1)
+
+
+@pytest.mark.parametrize(
+    ("call", "observe", "subjects"),
+    [
+        (Counter.take_ticket, None, set()),
+        (Counter.take_ticket, lambda _: None, {"state"}),
+        (Counter.add, None, {"state"}),
+    ],
+    ids=["varying results", "nothing observed", "one result"],
+)
+def test_a_pass_without_a_compared_state(call, observe, subjects):
+    assert list_subjects(race(Counter, call, call, observe=observe)) == subjects
+
+
+def test_a_pass_without_a_complete_bound_is_listed():
+    def add_often(counter):
+        for _ in range(5):
+            counter.add()
+
+    result = race(Counter, add_often, Counter.add, observe=Counter.read, schedules=2)
+    assert "schedules" in list_subjects(result)
+
+
+def test_a_plain_call_beside_an_async_one_is_listed():
+    async def add_later(counter):
+        await asyncio.sleep(0)
+        counter.count += 1
+
+    result = race(Counter, add_later, add_later, Counter.add, observe=Counter.read, schedules=5)
+    assert "plain_calls" in list_subjects(result)
+
+
+def test_a_timer_that_outlasts_the_patience_is_listed():
+    def add_much_later(counter):
+        counter.add()
+        threading.Timer(60, counter.add).start()
+
+    result = race(Counter, add_much_later, Counter.add, observe=Counter.read, schedules=5)
+    assert "delayed_work" in list_subjects(result)
+
+
+def test_a_callback_that_outlasts_the_patience_is_listed():
+    async def add_much_later(counter):
+        await asyncio.sleep(0)
+        asyncio.get_running_loop().call_later(60, counter.add)
+
+    result = race(Counter, add_much_later, add_much_later, observe=Counter.read, schedules=5)
+    assert "delayed_work" in list_subjects(result)

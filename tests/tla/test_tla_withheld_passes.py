@@ -1,0 +1,58 @@
+"""A search of a TLA+ model lists what it leaves out, and merges only states that are equivalent."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+import spectrace
+
+MODULE = r"""---- MODULE Lamps ----
+EXTENDS Integers, FiniteSetsExt, TLC
+CONSTANT Lamp, a, b
+VARIABLE lit
+Init == lit = {}
+Next == \E lamp \in Lamp : lit' = lit \cup {lamp}
+%s
+====
+"""
+
+
+@pytest.fixture
+def check(tmp_path: Path) -> Any:
+    def call(definitions: str, settings: str, **options: Any) -> spectrace.Result:
+        (tmp_path / "Lamps.tla").write_text(MODULE % definitions)
+        head = "CONSTANTS Lamp = {a, b} a = a b = b INIT Init NEXT Next"
+        (tmp_path / "Lamps.cfg").write_text(f"{head} {settings}")
+        return spectrace.check(tmp_path / "Lamps.tla", engine="python", **options)
+
+    return call
+
+
+def list_reasons(result: spectrace.Result) -> list[str]:
+    return [entry.reason for entry in result.not_checked]
+
+
+def test_steps_that_an_action_constraint_excludes_are_listed(check: Any) -> None:
+    result = check("Slow == Cardinality(lit') < 2", "ACTION_CONSTRAINT Slow")
+    assert (result.verdict, result.exhaustive) == ("holds", False)
+    assert "beyond the constraint" in list_reasons(result)
+
+
+def test_a_constraint_without_any_state_is_listed(check: Any) -> None:
+    result = check("Lit == lit # {}", "CONSTRAINT Lit")
+    assert any("no initial state within the constraints" in x for x in list_reasons(result))
+
+
+def test_a_reduction_is_listed_as_unused_with_a_temporal_property(check: Any) -> None:
+    result = check("Stays == [](lit = Lamp => [](lit = Lamp))", "PROPERTY Stays", reduce=True)
+    assert "temporal properties need all states" in list_reasons(result)
+
+
+@pytest.mark.parametrize("swaps", ["1", "{1}", "{1 :> 3 @@ 3 :> 1}", "{a :> b @@ b :> b}"])
+def test_a_symmetry_must_consist_of_permutations_of_model_values(check: Any, swaps: str) -> None:
+    result = check(f"Swaps == {swaps}", "SYMMETRY Swaps")
+    assert result.verdict == "spec_fault"
+    assert "SYMMETRY needs a set of permutations of model values" in result.message
