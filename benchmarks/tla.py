@@ -431,13 +431,18 @@ def main() -> int:
         if not models:
             sys.exit(f"there are no such models in {options.folder}")
         print(f"{'':<12} {'verdict':<18} {COLUMNS}")
-        os.environ["SPECTRACE_CACHE_DIR"] = str(Path(scratch) / "cache")  # times are of first runs
+        # Times are of first runs, so `--reduce` must not find the code of the run without it.
+        cache, reduced_cache = Path(scratch) / "cache", Path(scratch) / "reduced cache"
+        os.environ["SPECTRACE_CACHE_DIR"] = str(cache)
         if options.table:  # or the first row of each call would pay for compiling the kernels
             measure([*spectrace_command(), "check", str(WARM_UP), "--no-deadlock"])
+            shutil.copytree(cache, reduced_cache)
         answers = Answers(folder, options)
         for model in models:
+            os.environ["SPECTRACE_CACHE_DIR"] = str(cache)
             ours = answers.get(run_spectrace, model)
             tlc = answers.get(run_tlc, model) if options.tlc else model.recorded
+            os.environ["SPECTRACE_CACHE_DIR"] = str(reduced_cache)
             reduced = answers.get(run_reduced, model) if options.reduce else Answer()
             comparisons.append(Comparison(model, ours, tlc, reduced))
             print(format_row(comparisons[-1]), flush=True)

@@ -1,5 +1,6 @@
 """`check --reduce` finds the symmetric sets of a TLA+ model, and changes no answer."""
 
+import re
 from itertools import permutations
 from random import Random
 
@@ -11,7 +12,7 @@ from spectrace.core.checking.tla.symmetry_hint import suggest_symmetry
 from spectrace.core.engines.python import tla as reference
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.models.loading.tla_options import TlaOptions
-from spectrace.core.tla.reduction.operators import SYMMETRIC
+from spectrace.core.tla.reduction import operators
 from spectrace.core.tla.semantics.library import find_implementation
 from spectrace.core.tla.semantics.symmetry import permute
 from spectrace.core.tla.semantics.values import ModelValue
@@ -20,7 +21,7 @@ ENGINES = pytest.mark.parametrize(
     "engine", ["python", pytest.param("compiled", marks=pytest.mark.slow)]
 )
 MODULE = r"""---- MODULE Docks ----
-EXTENDS Integers, SequencesExt, BagsExt, Json, TLCExt
+EXTENDS Integers, SequencesExt, BagsExt, Json, TLCExt, Relation
 CONSTANTS Dock, Flag, Home, Pairs
 VARIABLES load, raised, bell
 Busy == {{d \in Dock : load[d] > 0}}
@@ -59,6 +60,7 @@ SPECIAL = [
     FULLEST('TLCModelValue("a")'),
     r"\E d \in Busy : <<d, load[d]>> \in {Home} \X Nat",
     r"[n \in Nat |-> Home][bell] \in Busy",
+    r"Busy \notin SUBSET (Dock \ {Home})",
 ]
 ORDERED = [
     FULLEST(r"CHOOSE d \in Busy : TRUE"),
@@ -76,6 +78,13 @@ ORDERED = [
     r"\A d \in (CHOOSE S \in kSubset(1, Busy) : TRUE) : " + FULLEST("d"),
     "FoldFunction(LAMBDA n, r : n, 0, load) = Min(Range(load))",
     "FoldFunctionOnSet(LAMBDA n, r : n + 0 * r, 0, load, Dock) = Min(Range(load))",
+    "FoldSeq(LAMBDA n, r : n, 0, load) = Min(Range(load))",
+    "FoldSet(LAMBDA d, n : n + (IF n = 0 THEN load[d] ELSE 0), 0, Dock) = Max(Range(load))",
+    r"LET First[S \in SUBSET Dock] == CHOOSE d \in S : TRUE IN " + FULLEST("First[Busy]"),
+    r"LET RECURSIVE Top(_) Top(n) == IF n = 0 THEN CHOOSE d \in Busy : TRUE ELSE Top(n - 1) IN "
+    + FULLEST("Top(bell + 1)"),
+    r"ENABLED (raised' \in {Busy} /\ " + FULLEST(r"CHOOSE d \in raised' : TRUE") + ")",
+    r"\E d \in Busy : TLCFP(d) = 1756872259",  # that of `a`
     r'\E d \in Busy : ToString(d) = "a"',
     r'\E d \in Busy : ToJson(<<d>>) = ToJson(<<"a">>)',
 ]
@@ -83,6 +92,7 @@ UNATTRIBUTED = [  # these cost the other set too
     r"\E d \in Dock : 2 \div load[d] > 0",
     r'~\A d \in Dock : ~Assert(load[d] > 0, "empty")',
     FULLEST('TLCModelValue(IF bell < 2 THEN "a" ELSE "b")'),
+    r"~IsReflexive([pair \in Busy \X Busy |-> FALSE], Dock)",
 ]
 HARMLESS = [
     r"\E P \in Pairs : P \subseteq Busy",
@@ -221,8 +231,14 @@ def test_actions_without_errors_keep_the_sets(engine, tmp_path):
 
 
 @ENGINES
-def test_the_audit_finds_an_error_that_no_guard_covers(engine, tmp_path):
-    test = r'[d \in Dock |-> IF d \in Busy THEN 1 ELSE "none"] # [d \in Dock |-> 0]'
+@pytest.mark.parametrize(
+    "test",
+    [
+        r'[d \in Dock |-> IF d \in Busy THEN 1 ELSE "none"] # [d \in Dock |-> 0]',
+        r"load \notin [Dock -> {n \in Nat : 2 \div n > 2}]",
+    ],
+)
+def test_the_audit_finds_an_error_that_no_guard_covers(test, engine, tmp_path):
     assert compare(write_model(tmp_path, test), engine, audit=True).verdict == "spec_fault"
 
 
@@ -295,7 +311,13 @@ def test_flags_that_do_not_combine(flag, tmp_path):
 
 
 def test_the_listed_operators_exist():
-    assert all(map(find_implementation, SYMMETRIC))
+    assert all(map(find_implementation, operators.SYMMETRIC))
+
+
+def test_the_random_models_draw_each_guarded_operator():
+    for key in operators._KNOWN - operators.SYMMETRIC:
+        name = key.partition("!")[2].removesuffix(" in order")
+        assert any(re.search(rf"\b{name}\(", test) for test in ORDERED), key
 
 
 @ENGINES

@@ -32,8 +32,8 @@ _SYMMETRIC_BY_MODULE = {
         LongestCommonPrefix Suffixes SeqMod FoldLeft FoldRight FoldLeftDomain FoldRightDomain
         FlattenSeq Zip Interleave SubSeqs AllSubSeqs""",
     "BagsExt": "BagAdd BagRemove BagRemoveAll SumBag ProductBag",
-    "Relation": """IsReflexive IsIrreflexive IsSymmetric IsAntiSymmetric IsAsymmetric IsTransitive
-        TransitiveClosure ReflexiveTransitiveClosure IsConnected""",
+    # Its predicates stop at the first pair that decides, and a later pair may be undefined.
+    "Relation": "TransitiveClosure ReflexiveTransitiveClosure",
     "Graphs": """IsDirectedGraph Transpose SimplePath AreConnectedIn IsStronglyConnected
         ConnectionsIn IsTreeWithRoot HasCycle IsDag Successors Predecessors Ancestors Descendants
         InDegree OutDegree Roots Leaves""",
