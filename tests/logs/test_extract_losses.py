@@ -167,3 +167,43 @@ def test_batches_are_sorted_by_all_digits_of_their_times(extract: Any) -> None:
     assert [e["n"] for e in events] == [1, 2, 3]
     logs = [f'{{"ts": "2027-01-02T03:04:05.00000000{n}Z", "n": {n}}}' for n in (2, 1)]
     assert [e["n"] for e in extract("[[event]]\ngive = { n = 'n' }", *logs).events] == [1, 2]
+
+
+LINE = "line = '^(?P<time>\\d+) (?P<text>.*)$'\n"
+UNTIMED = "line = '^(?P<text>.*)$'\n"
+PUT = "[[event]]\nmatch = { text = '^put (?P<n>\\d+)$' }\ngive = { n = 'n' }\n"
+PAIR = "[[pair]]\nsend = \"at == 'a:1'\"\nreceive = \"at == 'b:1'\"\nsent = 'n'\nreceived = 'n'"
+LOGFMT = "logfmt = 'line'\n[[event]]\nwhen = 'has(n)'\ngive = { n = 'n' }"
+
+
+@pytest.mark.parametrize(
+    ("rules", "logs", "listed"),
+    [
+        (LINE + PUT, ["1 put 1\n2 put -1"], ["event form"]),
+        (LINE + PUT, ["1 put 1\n2 put it off\n3 get -1"], []),
+        (LINE + PUT + "when = 'int(n) > 0'", ["1 put 1\n2 put None"], ["event form"]),
+        (LINE + PUT + "when = 'int(n) > 0'", ["1 put 1\n2 put 0"], []),
+        (LINE + PUT.replace("n = 'n'", "ev = '1'"), ["1 put 1"], ["field n"]),
+        (LINE + PUT + "[[event]]\nmatch = { text = 'up' }", ["1 put 1\n2 up"], ["event up"]),
+        (UNTIMED + PUT, ["put 1", "put 2"], ["event order"]),
+        (UNTIMED + PUT, ["put 1\nput 2"], []),
+        (UNTIMED + PUT.replace("n = 'n'", "vc = \"{'a': int(n)}\""), ["put 1", "put 2"], []),
+        (LINE + PUT + PAIR, ["1 put 1", "2 put 2"], ["event pair"]),
+        (LINE + PUT + PAIR, ["1 put 1", "2 put 1"], []),
+        (LOGFMT, ["ts=1 n=1 ts=1 n=2"], ["event repeated n"]),
+        (LOGFMT, ["ts=1 n=1 n=1\nts=2 m=1 m=2"], []),
+        (
+            "each = 'xs'\n[[event]]\ngive = { n = 'n' }",
+            ['{"xs": [{"ts": 1, "n": 1}]}\n{"xs": []}'],
+            [],
+        ),
+    ],
+)
+def test_a_loss_is_listed_and_reaches_the_header(
+    extract: Any, rules: str, logs: list[str], listed: list[str]
+) -> None:
+    result = extract(rules, *logs)
+    lost = [entry for entry in result.not_checked if not entry.intended]
+    assert [entry.title for entry in lost] == listed
+    header = json.loads(result.text.splitlines()[0])
+    assert list(header.get("not_extracted", {})) == [entry.subject for entry in lost]

@@ -27,7 +27,7 @@ from spectrace.core.interface.reports import escape_controls
 from spectrace.logs.events.expression_errors import ExpressionError
 from spectrace.logs.events.expressions import MISSING, key_of
 from spectrace.logs.events.extract_report import ExtractionReport
-from spectrace.logs.events.extract_rules import ExtractionRule, ExtractionRules
+from spectrace.logs.events.extract_rules import ExtractionRule, ExtractionRules, widen_groups
 from spectrace.logs.events.line_groups import (
     LineGroups,
     PlainLine,
@@ -42,6 +42,7 @@ from spectrace.logs.files.encodings import DAMAGED, open_text
 from spectrace.logs.files.lines import NOT_EXTRACTED, Log, json_text
 from spectrace.logs.files.times import tiebreak
 
+CAUSAL = ("vc", "mid")  # the fields that order events without times
 SEVERE_LEVEL = re.compile(r"\b(WARN(ING)?|ERROR|CRITICAL|FATAL|warn(ing)?|error)\b")
 ROTATED = re.compile(
     r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?"
@@ -83,11 +84,15 @@ def extract_events(
             raise UsageError(f"there is nothing in {', '.join(names)}")
         if not any(logs):
             raise NoLineMatches(rules, [(r.name, r.sample) for r in readers]).error()
+        all_events = [event for events in logs for event in events]
         try:
-            _pair_messages(rules, [event for events in logs for event in events])
+            _pair_messages(rules, all_events, report)
         except ExpressionError as why:
             raise UsageError(f"{why.fields['at']}: {why}", why.hint) from None
-    named = {key_of(event.fields.get("node")) for events in logs for event in events}
+    untimed = (x.written_time is None and x.fields.keys().isdisjoint(CAUSAL) for x in all_events)
+    if sum(map(bool, logs)) > 1 and all(untimed):
+        report.note("order", "logs without times, which are taken to follow one another", names[0])
+    named = {key_of(event.fields.get("node")) for event in all_events}
     nodes = sorted(named - {MISSING}, key=str)
     header = {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
     if lost := [x for x in report.list_not_checked() if not x.intended]:
@@ -161,8 +166,12 @@ class _LogReader:
         self.report = report
         self.main_log = path  # for a rotated file: the log that it belongs to
         self.groups = LineGroups(rules)
-        self.kinds = [
-            (r, [(part, p.search, p.pattern) for part, p in r.match]) for r in rules.events
+        self.kinds = [(i, rule, rule.match) for i, rule in enumerate(rules.events)]
+        # Rules that also take a value of another form, such as the -1 that shows a bug.
+        self.wide_kinds = [
+            (i, rule, wide)
+            for i, rule, parts in self.kinds
+            if (wide := [(part, widen_groups(p)) for part, p in parts]) != parts
         ]
         self.tables: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
         self.time = 0.0
@@ -192,16 +201,17 @@ class _LogReader:
     ) -> Iterator[ExtractedEvent]:
         """The events in a record. What is left out is counted."""
         place = f"{self.name}:{record.number}"
-        objects = [] if record.groups is None else self.groups.objects(context | record.groups)
+        objects = None if record.groups is None else self.groups.objects(context | record.groups)
         if record.groups is not None and self.groups.has_broken_json:
             self.report.note("broken JSON", "lines with JSON that cannot be read", place)
-        if not objects:
+        if objects is None:
             self.report.unreadable.add(place, record.lines)
         is_used = False
-        for groups in objects:
+        for groups in objects or ():
             applicable = self._find_rule(groups, place)
             if applicable is None:
                 self.report.unmatched.add(place)
+                self._note_near_match(groups, place)
                 continue
             is_used = True
             index, fields = applicable
@@ -209,6 +219,9 @@ class _LogReader:
             if event := self._apply_rule(self.rules.events[index], fields, groups, place):
                 yield event
         if is_used:
+            if name := self.groups.repeated_name:
+                problem = f"lines with two values of `{name}`, of which the last is read"
+                self.report.note(f"repeated {name}", problem, place)
             return
 
         def would_match(text: str) -> bool:
@@ -223,24 +236,39 @@ class _LogReader:
             if any(would_match(SEVERE_LEVEL.sub(x, record.text, count=1)) for x in usual):
                 self.report.note("level", "lines that match only at a lower level", place)
 
+    def _note_near_match(self, groups: dict[str, Any], place: str) -> None:
+        try:
+            is_near = bool(self.wide_kinds and self._find_rule(groups, is_wide=True))
+        except ExpressionError:  # `when` fails on such a value
+            is_near = True
+        if is_near:
+            problem = "lines that match a rule except for the form of a number or word"
+            self.report.note("form", problem, place)
+
     def _find_rule(
-        self, groups: dict[str, Any], place: str = ""
+        self, groups: dict[str, Any], place: str = "", is_wide: bool = False
     ) -> tuple[int, dict[str, Any]] | None:
         """The index of the first rule that applies, and the groups with those of its patterns.
 
         `place`: the line, if conditions without a value are to be reported.
+        `is_wide`: find a rule that applies only with `widen_groups`.
         """
         is_text = type(groups) is PlainLine
-        for index, (rule, parts) in enumerate(self.kinds):
+        for index, rule, parts in self.wide_kinds if is_wide else self.kinds:
             if is_text and not rule.reads_text:
                 continue
-            fields = dict(groups)
-            for part, search, pattern in parts:
-                WATCHDOG.pattern = pattern
-                if (match := search(as_text(lookup(groups, part)))) is None:
+            fields = groups
+            for part, pattern in parts:
+                WATCHDOG.pattern = pattern.pattern
+                text = groups.get(part)
+                if type(text) is not str:
+                    text = as_text(lookup(groups, part))
+                if (match := pattern.search(text)) is None:
                     break
-                fields.update({k: v for k, v in match.groupdict().items() if v is not None})
+                fields = fields | {k: v for k, v in match.groupdict().items() if v is not None}
             else:
+                if is_wide and all(p.search(as_text(lookup(groups, x))) for x, p in rule.match):
+                    continue  # its `when` has refused the line
                 holds = rule.when(fields)
                 if holds:
                     return index, fields
@@ -367,7 +395,9 @@ def _has_missing(x: Any) -> bool:
     return any(map(_has_missing, x)) if isinstance(x, list) else x is MISSING
 
 
-def _pair_messages(rules: ExtractionRules, events: list[ExtractedEvent]) -> None:
+def _pair_messages(
+    rules: ExtractionRules, events: list[ExtractedEvent], report: ExtractionReport
+) -> None:
     """Gives each message and its receipt the same `mid`."""
     n = 0
     for pair in rules.pairs:
@@ -383,6 +413,9 @@ def _pair_messages(rules: ExtractionRules, events: list[ExtractedEvent]) -> None
                 event.after = queue.popleft()
                 n += 1
                 event.fields["mid"] = event.after.fields["mid"] = f"m{n}"
+        if receipts and not any(event.after for event in receipts):
+            problem = "a [[pair]] that finds no earlier send for any receipt"
+            report.note("pair", problem, receipts[0].fields["at"])
 
 
 def _merge(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:

@@ -45,10 +45,17 @@ class ExtractionReport:
             NotChecked(Unchecked.EVENT, x, text, remedy, warning=text) for x, text in warnings
         ]
         for index, rule in enumerate(self.rules.events):
+            place = self.rules.place_of(rule)
             if not self.matches[index]:
                 reason = "no line matches this rule"
-                place = self.rules.place_of(rule)
                 entries.append(NotChecked(Unchecked.RULE, rule.title, reason, remedy, place))
+            elif not (rule.give or rule.learn):
+                reason = "this rule has no `give` of its own, so its lines are left out"
+                entries.append(NotChecked(Unchecked.EVENT, rule.title, reason, remedy, place))
+            else:
+                reason = "a rule captures this group, and no expression reads it"
+                for name in rule.unread_groups:
+                    entries.append(NotChecked(Unchecked.FIELD, name, reason, remedy, place))
         if self.unreadable.count:
             reason = f"not in the format of a line: {self.unreadable}"
             entries.append(NotChecked(Unchecked.EVENT, "unreadable", reason, remedy))

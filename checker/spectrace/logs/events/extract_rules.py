@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 from typing import Any
@@ -50,6 +50,9 @@ TIMES = (
 # a negated class, an escape, a line break
 PATTERN_PART = re.compile(r"\[\^\]?(?:\\.|[^\]\\])*\]|\\.|\n", re.DOTALL)
 
+# what a named group holds if it is one number or word, as in `(?P<free>\d+)`
+WORD_GROUP = re.compile(r"(\(\?P<\w+>)(?:-\?)?(?:\\[dw]|\[[^\]^]+\])\+\)")
+
 BUILT_IN = {*WORDS, "missing", "_"}
 
 
@@ -64,6 +67,7 @@ class ExtractionRule:
     at: int = 0  # its line in the file
     reads_text: bool = False  # it also applies to whole lines that are not JSON
     title: str = ""  # its patterns and its condition, by which it is declared
+    unread_groups: list[str] = field(default_factory=list)  # of `match`; no expression reads them
 
 
 @dataclass
@@ -111,6 +115,11 @@ def spans_lines(pattern: Pattern) -> bool:
     """Does a pattern ask for a line break? `[^\\n]` does not."""
     parts = PATTERN_PART.findall(pattern.pattern)
     return "\\n" in parts or ("\n" in parts and not pattern.flags & re.VERBOSE)
+
+
+def widen_groups(pattern: Pattern) -> Pattern:
+    """The pattern in which a group for a number or a word takes any text without spaces."""
+    return re.compile(WORD_GROUP.sub(r"\1\\S+)", pattern.pattern), pattern.flags)
 
 
 class _RuleParser:
@@ -257,15 +266,20 @@ class _RuleParser:
             own = [*data.get("give", {}).values(), *learned, data.get("when")]
             expressions = [*common, *own, self.data.get("time")]
             matched = {part.split(".")[0] for part, _ in rule.match}
+            read = set[str]().union(*(_names_in(x, self.reader) for x in expressions))
+            rule.unread_groups = [
+                name
+                for _, p in rule.match
+                for name in p.groupindex
+                if name not in (*read, "time") and f"(?P={name})" not in p.pattern
+            ]
             if is_complete:
                 self.check_names(matched, of_line, rule.at, "group of `line` or `file`")
                 for expression in expressions:
                     names = _names_in(expression, self.reader)
                     self.check_names(names, known, expression, "group of any pattern")
             elif is_whole_line:
-                used = matched
-                if "line" not in matched:
-                    used = matched.union(*(_names_in(x, self.reader) for x in expressions))
+                used = matched if "line" in matched else matched | read
                 rule.reads_text = "line" in used and used <= known
 
     def check_pairs(self, rules: ExtractionRules, pairs: list[dict[str, Any]]) -> None:

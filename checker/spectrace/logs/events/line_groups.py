@@ -35,11 +35,12 @@ class LineGroups:
         self.line_patterns = [(p.match, p.pattern) for p in rules.line]
         self.reads_text = any(rule.reads_text for rule in rules.events)
         self.has_broken_json = False  # in the last line
+        self.repeated_name = ""  # of logfmt in the last line, as when two writers share a line
 
     def all(self, text: str, known: Fields) -> Iterator[Fields]:
         """The groups of each object in a line, added to `known`. Empty if it does not match."""
         if (groups := self.split(text)) is not None:
-            yield from self.objects({**known, **groups})
+            yield from self.objects({**known, **groups}) or ()
 
     def split(self, text: str) -> Fields | None:
         """The groups of `line` in a text; None if no pattern matches."""
@@ -53,15 +54,15 @@ class LineGroups:
         WATCHDOG.pattern = ""
         return None
 
-    def objects(self, groups: Fields) -> list[Fields]:
-        """The groups of a line with the fields of each object in it."""
+    def objects(self, groups: Fields) -> list[Fields] | None:
+        """The groups of a line with the fields of each object in it; None for another format."""
         if not self._add_fields(groups):
-            return [PlainLine(groups)] if self.reads_text else []
+            return [PlainLine(groups)] if self.reads_text else None
         if self.rules.each is None:
             return [groups]
         items = self.rules.each(groups)
         if not isinstance(items, list):
-            return []
+            return None
         return [{**groups, **x} if isinstance(x, dict) else {**groups, "item": x} for x in items]
 
     def _add_fields(self, groups: Fields) -> bool:
@@ -71,6 +72,7 @@ class LineGroups:
         """
         added = not self.rules.json and not self.rules.logfmt
         self.has_broken_json = False
+        self.repeated_name = ""
         for name in self.rules.json:
             fields = _object(lookup(groups, name))
             if fields is None:
@@ -79,7 +81,10 @@ class LineGroups:
             groups.update(fields)
             added |= bool(fields)
         for name in self.rules.logfmt:
-            pairs = {k: _value(v) for k, v in PAIR.findall(as_text(lookup(groups, name)))}
+            found = PAIR.findall(as_text(lookup(groups, name)))
+            pairs = {k: _value(v) for k, v in found}
+            if len(pairs) < len(found):
+                self.repeated_name = next((k for k, v in found if _value(v) != pairs[k]), "")
             groups.update(pairs)
             added |= bool(pairs)
         return added or bool(self.line_patterns)
