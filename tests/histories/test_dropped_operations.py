@@ -246,3 +246,32 @@ def test_a_null_reply_is_found_in_the_error_beside_a_status():
 def test_a_lost_operation_counts_as_dropped_if_it_only_reads(update, lost, dropped):
     result = check(update, lost | {"status": "timeout"})
     assert result.data()["totals"] == {"operations": 2, "dropped": dropped}
+
+
+def transact(*steps, status="ok"):
+    return {"op": "txn", "value": list(steps), "result": list(steps), "status": status}
+
+
+@pytest.mark.parametrize(
+    ("isolation", "status", "read", "listed"),
+    [
+        (None, "ok", ["r", "a", 4], []),
+        (None, "info", ["r", "a", 4], []),
+        (None, "fail", ["r", "a", None], ["event updates"]),
+        (None, "ok", ["r", "b", None], ["event unobserved"]),
+        ("serializable", "ok", ["r", "a", 4], []),
+        ("serializable", "info", ["r", "a", 4], []),
+        ("serializable", "ok", ["r", "a", None], ["event unobserved"]),
+        ("read-committed", "fail", ["r", "a", None], ["event unobserved"]),
+    ],
+)
+def test_transactions_have_to_read_what_others_wrote(isolation, status, read, listed):
+    lines = transact(["w", "a", 4], status=status), transact(read), transact(read)
+    result = check(*lines, isolation=isolation)
+    assert (result.verdict, list_open(result)) == ("accept", listed)
+
+
+@pytest.mark.parametrize(("key", "listed"), [("9f3c21ab-77e0", ["argument spelling"]), ("ab", [])])
+def test_hexadecimal_keys_that_differ_in_case_are_listed(key, listed):
+    lines = [line | {"key": x} for x in (key, key.upper()) for line in (WRITE, READ)]
+    assert list_open(check(*lines)) == listed

@@ -441,3 +441,18 @@ def test_a_logged_set_with_an_element_twice_is_listed(spec):
     binding = """event = [{ do = "Meet(c = 'x', d = 'y')" }]\nafter.met = "{'x': met, 'y': []}" """
     assert list_open(validate([{"met": ["y", "y"]}], binding, spec)) == ["field duplicates"]
     assert list_open(validate([{"met": ["y"]}], binding, spec)) == []
+
+
+@pytest.mark.parametrize("per", ["", 'per = "Clerk"\n'])
+@pytest.mark.parametrize(("ev", "listed"), [("Pay", []), ("noise", ["event y.log"])])
+def test_a_wholly_ignored_log_among_several_is_listed(per, ev, listed):
+    Path("tills.spec").write_text(
+        "protocol tills\nsort Clerk\nvar paid: map Clerk -> bool = {c: false for c in Clerk}\n"
+        "action Pay(c: Clerk)\n    paid[c] := true\n"
+    )
+    binding = """ignore = ["ev == 'noise'"]\norder.by = "file"
+event = [{ when = "ev == 'Pay'", do = "Pay(c = who)" }]"""
+    Path("b.toml").write_text((per or SIZES) + binding)
+    Path("x.log").write_text('{"ev": "noise"}\n{"ev": "Pay", "who": "x"}\n')
+    Path("y.log").write_text(json.dumps({"ev": ev, "who": "y"}) + "\n")
+    assert list_open(spectrace.validate("tills.spec", ["x.log", "y.log"], "b.toml")) == listed

@@ -15,12 +15,10 @@ from spectrace.core.interface.reports import (
     mark_intended,
 )
 from spectrace.histories.objects.account import list_assumed, list_unused
-from spectrace.histories.objects.caveats import list_doubtful_keys
+from spectrace.histories.objects.caveats import list_doubtful_keys, only_reads
 from spectrace.histories.objects.dropped_replies import list_dropped_replies
-from spectrace.histories.objects.fields import possible_actions
 from spectrace.histories.objects.initial_values import InitialValues
-from spectrace.histories.objects.operations import ClientOperation, History
-from spectrace.histories.objects.transactions import from_micro_operations, kind, transaction
+from spectrace.histories.objects.operations import History
 from spectrace.histories.objects.unread import list_unread_fields
 from spectrace.logs.api.text import Report, ReportedResult
 
@@ -73,7 +71,7 @@ class AccountedResult(ReportedResult):
     def _count_totals(self) -> dict[str, int]:
         """All operations, and those that cannot affect the verdict."""
         history = self.history
-        lost_reads = sum(not op.known and _only_reads(op) for op in history.operations)
+        lost_reads = sum(not op.known and only_reads(op) for op in history.operations)
         operations = len(history.operations) + history.failed
         return {"operations": operations, "dropped": history.failed + lost_reads}
 
@@ -88,10 +86,3 @@ class AccountedResult(ReportedResult):
         report = Report(spec, self.history.name, self.verdict, claim, details, warnings)
         report.not_checked = self.format_not_checked(verbose)
         return report
-
-
-def _only_reads(op: ClientOperation) -> bool:
-    if kind(op.f) != "txn":
-        return not {"read", "contains", "peek"}.isdisjoint(possible_actions(op.f))
-    txn = transaction(op.f, op.given) or from_micro_operations(op.given)
-    return txn is not None and txn.reads_only

@@ -7,7 +7,7 @@ from collections import Counter
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import Exit, UsageError, suggest_name
-from spectrace.core.interface.reports import Unchecked, format_count, format_seconds
+from spectrace.core.interface.reports import NotChecked, Unchecked, format_count, format_seconds
 from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, perf_counter
 from spectrace.histories.accounted import AccountedResult
 from spectrace.histories.isolation.anomalies import (
@@ -21,9 +21,14 @@ from spectrace.histories.isolation.anomalies import (
 from spectrace.histories.isolation.any_initial import find_anomaly_from_any_start
 from spectrace.histories.isolation.check import find_anomaly
 from spectrace.histories.isolation.runs import TooManyOrders
-from spectrace.histories.isolation.transactions import Transaction, key_text, read_transactions
+from spectrace.histories.isolation.transactions import (
+    Transaction,
+    has_observed_write,
+    key_text,
+    read_transactions,
+)
 from spectrace.histories.objects.initial_values import InitialValues
-from spectrace.histories.objects.operations import History, doubt
+from spectrace.histories.objects.operations import DECLARE, History, doubt
 from spectrace.logs.api.text import Report, section
 
 if TYPE_CHECKING:
@@ -273,6 +278,12 @@ def check_isolation(
     elif result.reason:
         result.verdict = "inconclusive"
     keys = [access.key for t in transactions for access in t.accesses]
-    result._settle(keys, initial, [doubt(Unchecked.ASSUMPTION, "initial", x) for x in assumptions])
+    doubts = [doubt(Unchecked.ASSUMPTION, "initial", x) for x in assumptions]
+    # Without real time, reads of the initial values fit even if every write is lost.
+    if result.verdict == "accept" and not has_observed_write(transactions):
+        reason = "no transaction reads a value that another one wrote"
+        remedy = f"let the clients read what they write, or {DECLARE}"
+        doubts.append(NotChecked(Unchecked.EVENT, "unobserved", reason, remedy))
+    result._settle(keys, initial, doubts)
     result.seconds = perf_counter() - started
     return result

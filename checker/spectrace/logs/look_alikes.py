@@ -12,15 +12,17 @@ from spectrace.core.interface.machine import DECIMAL, name_of, normalize
 
 GROUPED_DIGITS = re.compile(r"-?[1-9]\d{0,2}(?:[, ']\d{3})+(?:\.\d+)?", re.ASCII)
 USUAL = re.compile(r"[1-9]\d*|[A-Za-z_][!-~]*", re.ASCII)  # most names, which need no closer look
+HEXADECIMAL = re.compile(r"(?:0x)?[\da-fA-F-]{8,}", re.ASCII)  # also a UUID
 
 
 def find_look_alikes(names: Collection[str]) -> tuple[str, str] | None:
     """Two names that differ only in spaces, accents' encoding, notation, or a float's rounding."""
     spellings: dict[str, str] = {}
     for name in names:
-        if USUAL.fullmatch(name):
+        is_hexadecimal = not name.islower() and HEXADECIMAL.fullmatch(name)
+        if USUAL.fullmatch(name) and not is_hexadecimal:
             continue
-        text = unicodedata.normalize("NFKC", name).strip()
+        text = name.lower() if is_hexadecimal else unicodedata.normalize("NFKC", name).strip()
         if GROUPED_DIGITS.fullmatch(text):
             text = re.sub("[, ']", "", text)
         if DECIMAL.fullmatch(text):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
@@ -81,6 +82,22 @@ def read_transactions(history: History, whole: bool) -> list[Transaction]:
     history.omissions += resolve_outer_keys(operations, whole)
     written = list_written(history.operations)
     return [_read(number, operation, written) for number, operation in enumerate(operations)]
+
+
+def has_observed_write(transactions: list[Transaction]) -> bool:
+    """Does any read return a value, or a list with an item, that another transaction wrote?"""
+    writers: dict[Any, set[Transaction]] = defaultdict(set)
+    for writer in transactions:
+        for step, key, value in writer.accesses:
+            if step != "r" and value is not None:
+                writers[hashable(key), hashable(value)].add(writer)
+    return any(
+        writers.get((hashable(key), hashable(item)), set()) - {reader}
+        for reader in transactions
+        for step, key, value in reader.accesses
+        if step == "r"
+        for item in ([*value, value] if isinstance(value, list) else [value])
+    )
 
 
 def _read(number: int, operation: ClientOperation, written: set[str]) -> Transaction:

@@ -20,7 +20,7 @@ from spectrace.histories.objects.operations import (
     doubt,
     select_named,
 )
-from spectrace.histories.objects.transactions import from_micro_operations
+from spectrace.histories.objects.transactions import from_micro_operations, kind, transaction
 from spectrace.logs.look_alikes import find_look_alikes
 
 KEY_TYPES = {str, int, float}
@@ -51,12 +51,19 @@ def list_doubtful_keys(keys: Iterable[Any]) -> Iterator[NotChecked]:
         yield doubt(Unchecked.ARGUMENT, "spelling", f'{key} and "{key}" are taken for one key')
 
 
+def only_reads(op: ClientOperation) -> bool:
+    if kind(op.f) != "txn":
+        return not {"read", "contains", "peek"}.isdisjoint(possible_actions(op.f))
+    txn = transaction(op.f, op.given) or from_micro_operations(op.given)
+    return txn is not None and txn.reads_only
+
+
 def list_unobserved(parts: list[list[ClientOperation]]) -> Iterator[NotChecked]:
     """The updates of subhistories in which no reply can show one, so that any order fits.
 
     A random workload leaves some keys unread, so that is intended unless it holds for all of them.
     """
-    updated = [part for part in parts if not all(is_read(op.f) for op in part)]
+    updated = [part for part in parts if not all(map(only_reads, part))]
     unobserved = [part for part in updated if not _is_observed(part)]
     if unobserved:
         count = format_count(sum(map(len, unobserved)), "operation")
@@ -86,8 +93,8 @@ def _observes(operation: ClientOperation) -> bool:
 def list_doubts(history: History) -> Iterator[NotChecked]:
     """What a linearization does not show."""
     operations = history.operations
-    is_empty = all(is_query(op) and not op.answer for op in operations if op.known)
-    if is_empty and not all(map(is_query, [*operations, *history.aborted])):
+    is_empty = all(_finds_nothing(op) for op in operations if op.known)
+    if is_empty and not all(is_query(x) or only_reads(x) for x in (*operations, *history.aborted)):
         reason = "no update is known to have succeeded, and every read is empty or zero"
         yield NotChecked(Unchecked.EVENT, "updates", reason, f"let some succeed, or {DECLARE}")
     if _all_overlap(operations):
@@ -105,6 +112,13 @@ def list_doubts(history: History) -> Iterator[NotChecked]:
         reason = "it returns an element of a set twice, which was taken for once"
         subject = f"duplicates of {read.title}"
         yield doubt(Unchecked.RESULT, subject, reason, place=results.place_of(read))
+
+
+def _finds_nothing(op: ClientOperation) -> bool:
+    if kind(op.f) != "txn":
+        return is_query(op) and not op.answer
+    reply = from_micro_operations(op.answer)
+    return reply is not None and only_reads(op) and not any(value for *_, value in reply.steps)
 
 
 def _find_repeated_element(

@@ -100,9 +100,11 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
         reason = "a message that is not in the spec"
         yield NotChecked(Unchecked.EVENT, message, reason, f"map it in [message], {DECLARE}")
     for log in logs:
-        if result.verdict == "accept" and len(logs) > 1 and not log.at:
+        is_ignored = rules.ignored and log.name not in rules.used_files
+        if result.verdict == "accept" and len(logs) > 1 and (is_ignored or not log.at):
+            reason = "all lines of this log are ignored" if log.at else "this log has no lines"
             remedy = f"give the whole log of each node, {DECLARE}"
-            yield NotChecked(Unchecked.EVENT, log.name, "this log has no lines", remedy)
+            yield NotChecked(Unchecked.EVENT, log.name, reason, remedy)
         if log.truncated_line:
             place = f"{log.name}:{log.truncated_line}"
             reason = "this last line is cut off, and left out"

@@ -209,6 +209,7 @@ class BindingRules:
         self.decoder = self.phrase_reader.decoder
         self.unknown_messages: Counter[str] = Counter()
         self.ignored: Counter[str] = Counter()
+        self.used_files: set[str] = set()  # those with a line that is not ignored
         # a call and the arguments that were given → the first such event
         self.given: dict[tuple[Any, ...], LogEvent] = {}
         self._initial_values: dict[tuple[Any, ...], Value] = {}  # by the path and its names
@@ -330,6 +331,7 @@ class BindingRules:
             if when(e.data):
                 self._note_ignored(e, text)
                 return None
+        self.used_files.add(e.lines[0].file)
         for k in self._declared:
             if k.when(e.data):
                 return k
