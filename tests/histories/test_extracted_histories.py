@@ -6,8 +6,10 @@ import json
 from pathlib import Path
 from typing import Any
 
+import pytest
 from logs.test_log_layouts import events  # noqa: F401
 
+import spectrace
 from spectrace.histories.api import linearizable
 
 
@@ -41,3 +43,15 @@ def test_spans_as_a_history(events: Any, tmp_path: Path) -> None:  # noqa: F811
         assert [e["op"] for e in extracted] == ["write", "write", "read"]
         (tmp_path / "h").write_text("".join(json.dumps(e) + "\n" for e in extracted))
         assert linearizable(tmp_path / "h").verdict == verdict
+
+
+@pytest.mark.parametrize(("more", "listed"), [("", []), ("crashed", ["event unreadable"])])
+def test_only_what_extract_has_lost_is_listed(tmp_path: Path, more: str, listed: list[str]) -> None:
+    rules = r"""line = '^(?P<time>\d+) (?P<kind>\w+) (?P<op>\w+) (?P<n>\d+)$'
+    event = [{ give = { client = "1", type = "kind", op = "op", value = "int(n)" } }]"""
+    steps = [f"{kind} {op} 1" for op in ("write", "read", "read") for kind in ("invoke", "ok")]
+    (tmp_path / "r.toml").write_text(rules)
+    (tmp_path / "log").write_text("".join(f"{n} {x}\n" for n, x in enumerate(steps)) + more)
+    spectrace.extract(tmp_path / "r.toml", tmp_path / "log", output=tmp_path / "h")
+    result = linearizable(tmp_path / "h")
+    assert [entry.title for entry in result.not_checked if not entry.intended] == listed

@@ -199,10 +199,14 @@ def _read_declarations(header: LogLine) -> list[str]:
     return names
 
 
+def _is_header(data: dict[str, Any]) -> bool:
+    return "header" in data or (data.get("i"), data.get("ev")) == (1, "meta")  # that of `extract`
+
+
 def _ignore(history: History, lines: list[LogLine]) -> None:
     """Counts lines that belong to no operation. Headers, faults and steps of nodes are expected."""
     history.ignored += len(lines)
-    others = (x for x in lines if first(x.data, CLIENTS) != "nemesis" and "header" not in x.data)
+    others = (x for x in lines if first(x.data, CLIENTS) != "nemesis" and not _is_header(x.data))
     if not _is_record(history) and (line := next(others, None)):
         remedy = f"give it a kind or its times, or {DECLARE}"
         reason = "lines that belong to no operation"
