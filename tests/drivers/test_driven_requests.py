@@ -218,6 +218,22 @@ def test_a_call_that_was_given_up_does_not_hide_lost_requests():
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("ending", ["refused", "unknown"])
+@pytest.mark.parametrize("is_timed", [False, True])
+def test_code_that_takes_no_call_after_giving_one_up_is_listed(ending, is_timed):
+    async def write(self, v, reply):
+        if self.is_stuck:
+            if is_timed:
+                await asyncio.sleep(5)
+            return getattr(reply, ending)()
+        self.is_stuck = self.code.dirty
+        return reply.unknown() if self.is_stuck else self.code.write(v, reply)
+
+    driver = vary(is_stuck=False, write=write, early="refuse")
+    assert list_subjects(spectrace.drive(driver, **FAST)) == {"unanswered write"}
+
+
+@pytest.mark.slow
 def test_held_requests_that_the_code_loses_are_listed():
     result = spectrace.drive(vary(early="drop"), **FAST)
     assert result.verdict == "accept"

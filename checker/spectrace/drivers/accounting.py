@@ -97,8 +97,8 @@ def _enter_requests(account: Account, player: Player, is_replay: bool) -> None:
     if service:  # a trace need not have a reply to each request
         entries += service.list_omissions(player.evidence.given_up, needs_replies=not is_replay)
     for name in sorted(player.evidence.left_waiting):
-        reason = "the spec no longer holds a call back, but the code does not take it"
-        remedy = f"let it take or refuse the call, or {DECLARE}"
+        reason = "the code leaves a call untaken that the spec does not hold back"
+        remedy = f"let it take the call, or {DECLARE}"
         entries.append(NotChecked(Unchecked.RESULT, f"unanswered {name}", reason, remedy))
     for name in sorted(s.name for s in methods.requested if methods.has_method(s)):
         reason = "its method is never called, since a request takes this action"

@@ -26,7 +26,7 @@ class Evidence:
     late_timers: set[Signature] = field(default_factory=set)
     """The timers that have fired late."""
     left_waiting: set[str] = field(default_factory=set)
-    """The requests that idle code has not taken although the spec no longer held them back."""
+    """The requests that the code has not taken although the spec did not hold them back."""
     given_up: set[tuple[str, bool]] = field(default_factory=set)
     """What the code has given up in every candidate, as in `OpenCalls`."""
     outputs: int = 0

@@ -38,6 +38,8 @@ class ServingCandidates(Candidates):
         self.requests = self.graph.methods.requests
         self.made = []
         self._ended: set[tuple[AbstractInput, str]] = set()  # with the status of the reply
+        self._unhindered: set[Hashable] = set()  # calls that came behind only given-up ones
+        self._turned_away: list[tuple[Link, str]] = []  # such a request, where it was still ready
         for link in self.links:
             link.calls = OpenCalls()
 
@@ -55,6 +57,9 @@ class ServingCandidates(Candidates):
         self.links = [
             after for link in filter(is_within_bound, self.links) for after in self._receive(link)
         ]
+        number = len(self.made) - 1
+        if any(number in self._list_ready(link) for link in self.links):
+            self._unhindered.add(number)
 
     def _receive(self, link: Link) -> list[Link]:
         """The outcomes of the newest call. It may queue behind one that waits at its node."""
@@ -126,6 +131,17 @@ class ServingCandidates(Candidates):
 
     # ── replies ──
 
+    def compare(self, session: Session, observation: Mapping[str, Any] | None) -> None:
+        super().compare(session, observation)
+        self._note_turned_away()
+
+    def _note_turned_away(self) -> None:
+        """A call that was given up may delay later ones, but is no reason to turn them away."""
+        for link, name in self._turned_away:
+            if any(link is kept for kept in self.links):
+                self.evidence.left_waiting.add(name)
+        self._turned_away.clear()
+
     def _compare_replies(self, session: Session) -> None:
         while session.replies:
             number, status, value = session.replies.pop(0)
@@ -133,8 +149,11 @@ class ServingCandidates(Candidates):
             shown = show_plain(value)
             kept = []
             reason = ""
+            is_suspect = status != "ok" and number in self._unhindered
             for link in self.links:
                 assert link.calls
+                if is_suspect and number in self._list_ready(link):
+                    self._turned_away.append((link, self.made[number].name))
                 try:
                     link.calls = self.requests.service.reply(
                         link.calls, number, status, fits, shown
@@ -193,6 +212,7 @@ class ServingCandidates(Candidates):
             self._compare_replies(session)
             with suppress(Mismatch):  # the timers of other nodes may have changed the variables
                 self._select_by_variables(observed)
+                self._note_turned_away()
             self.evidence.left_waiting |= was_waiting & self._list_left_waiting()
             if is_idle:
                 self._add_unseen_steps(None)
@@ -238,21 +258,22 @@ class ServingCandidates(Candidates):
 
     def _list_left_waiting(self) -> set[str]:
         """The requests that are ready in every candidate that does not owe a reply."""
-        ready = [self._list_ready(x) for x in self.links if x.calls and not x.calls.due]
+        links = [link for link in self.links if link.calls and not link.calls.due]
+        ready = [set(self._list_ready(link).values()) for link in links]
         return set.intersection(*ready) if ready else set()
 
-    def _list_ready(self, link: Link) -> set[str]:
-        """The requests of the calls that are first in line at their nodes, and not held back."""
+    def _list_ready(self, link: Link) -> dict[Hashable, str]:
+        """The id and request of each call that is first in line at its node, and not held back."""
         assert link.calls
-        first: dict[Hashable, str | None] = {}
+        first: dict[Hashable, Call | None] = {}
         for call in link.calls.waiting if is_within_bound(link) else ():
             input = self._find_input(call)
             is_admitted = self.requests.service.admits(link.calls, call)
             if not (is_admitted and input in call_spec(self.graph.expand, link.node)):
                 first.setdefault(input.owner, None)
             elif call.id is not None:  # one that was given up is no reason to wait behind it
-                first.setdefault(input.owner, call.name)
-        return {name for name in first.values() if name}
+                first.setdefault(input.owner, call)
+        return {call.id: call.name for call in first.values() if call}
 
     def check_history(self) -> None:
         """Checks the history of the clients, which all candidates share."""
