@@ -99,6 +99,29 @@ Next == Roll \/ \E n \in {1, 2}: Put(n)
     assert [entry.subject for entry in result.not_checked] == ["Roll"]
 
 
+def test_a_function_of_tla_has_one_form_in_all_states(tmp_path):
+    text = r"""---- MODULE Grow ----
+EXTENDS TLC
+VARIABLE x
+Init == x = [ids |-> <<>>, names |-> <<>>, list |-> <<7>>]
+Put(n) == x' = [x EXCEPT !.ids = (n :> TRUE) @@ @, !.names = "a" :> TRUE]
+Next == \E n \in {1, 2}: Put(n)
+===="""
+    (tmp_path / "Grow.tla").write_text(text)
+    (tmp_path / "Grow.cfg").write_text("INIT Init\nNEXT Next\n")
+    result = spectrace.drive(tmp_path / "Grow.tla", write_tour=tmp_path)
+    values = [state["x"] for states in read_states(result) for state in states]
+    assert values[0] == {"ids": {"#map": []}, "names": {}, "list": [{"#bigint": "7"}]}
+    keys = {"".join(key["#bigint"] for key, _ in x["ids"]["#map"]) for x in values}
+    assert keys == {"", "1", "2", "12"}
+    members = {
+        "put": spectrace.testing.action("Put")(lambda self, n: None),
+        "checks_itself": True,
+    }
+    driver = type("Grow", (spectrace.testing.Driver,), members, spec=tmp_path / "Grow.tla")
+    assert spectrace.drive(driver, replay=result.files[0]).reproduced
+
+
 def test_a_tour_replaces_only_an_earlier_one(tmp_path):
     (tmp_path / "mine.itf.json").touch()
     spectrace.drive(MIRROR, write_tour=tmp_path, depth=1)

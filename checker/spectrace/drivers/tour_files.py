@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import cache
@@ -23,6 +24,7 @@ from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.machine import Key
 from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
 from spectrace.drivers.models.machine import DrivenModel, KeyPath
+from spectrace.drivers.models.tla import DrivenTla
 from spectrace.drivers.replay import ACTION, PICKS, convert_units, encode_step
 from spectrace.drivers.result import DriveResult
 from spectrace.drivers.runner import DriveOptions, Stopwatch
@@ -134,6 +136,10 @@ class TourEncoder:
         self._encode_state = cache(
             lambda key: convert_units(spec, spec.presenter.show(spec.make_trace((key, []))).itf())
         )
+        if isinstance(spec, DrivenTla):
+            states = [self._encode_state(key)["states"][0] for key in tour.edges]
+            for name in spec.variables:
+                unify_functions([(state, name) for state in states])
 
     def encode(self, path: KeyPath) -> str:
         first, edges = path
@@ -148,6 +154,32 @@ class TourEncoder:
         meta["description"] = f"a part of the tour of {self._title}"
         document = {"#meta": meta, "vars": [*plain["vars"], ACTION, PICKS], "states": states}
         return json.dumps(document) + "\n"
+
+
+def unify_functions(places: list[tuple[Any, Any]]) -> None:
+    """Gives the values at these places, each a container and a key, one form for typed readers.
+
+    In TLA+, a function on {1} is a sequence, and one on {2} is not. So a map that grows would be a
+    list in some states and a `#map` in others.
+    """
+    forms = {key for x, at in places if isinstance(x[at], dict) for key in x[at]}
+    has_records = any(not key.startswith("#") for key in forms)
+    parts = defaultdict(list)
+    for container, at in places:
+        value = container[at]
+        if isinstance(value, list) and "#map" in forms:
+            value = {"#map": [[{"#bigint": str(n)}, x] for n, x in enumerate(value, 1)]}
+        container[at] = {} if value == [] and has_records else value
+        match value:
+            case {"#map": pairs}:
+                parts["#map"] += [(pair, 1) for pair in pairs]
+            case {"#set": items} | (list() as items):
+                parts["#items"] += [(items, n) for n in range(len(items))]
+            case dict():
+                for field_name in value:
+                    parts[field_name].append((value, field_name))
+    for inner in parts.values():
+        unify_functions(inner)
 
 
 def write_files(
