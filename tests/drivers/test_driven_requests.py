@@ -335,7 +335,7 @@ def test_what_a_driver_leaves_out_of_its_requests_is_listed():
 
     result = spectrace.drive(vary(Plain, read=read), **FAST)
     requests = {"request write", "request read", "request get"}
-    assert list_subjects(result) == {*requests, "Linearizable", "Read", "read"}
+    assert list_subjects(result) == {*requests, "Linearizable", "Read", "read", "unanswered read"}
 
 
 @pytest.mark.slow

@@ -164,7 +164,7 @@ def unify_functions(places: list[tuple[Any, Any]]) -> None:
     """
     forms = {key for x, at in places if isinstance(x[at], dict) for key in x[at]}
     has_records = any(not key.startswith("#") for key in forms)
-    parts = defaultdict(list)
+    parts: dict[str, list[tuple[Any, Any]]] = defaultdict(list)
     for container, at in places:
         value = container[at]
         if isinstance(value, list) and "#map" in forms:
