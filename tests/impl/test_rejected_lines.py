@@ -221,3 +221,26 @@ def tally(tmp_path_factory: pytest.TempPathFactory) -> Judge:
 )
 def test_a_request_and_its_reply(tally: Judge, lines: list[Line], outcome: str) -> None:
     assert outcome in tally(START_REPLICA, *lines)
+
+
+# the clients of the store, which a record may have without saying how they are served
+
+GET = {"event": "invoke", "node": "client1", "number": 1, "op": "get", "args": ["a"]}
+RELAYED = GET | {"node": "gate", "client": "client1"}
+GOT = {"event": "return", "node": "client1", "number": 1}
+
+
+@pytest.mark.parametrize(
+    ("lines", "outcome"),
+    [
+        ([GET, GOT], "accept"),
+        ([GET, GET | {"number": 2}], "sends request 2 while request 1 is still pending"),
+        ([RELAYED | {"number": 2}, RELAYED], "client1 sends request 1 after request 2"),
+        ([GET | {"number": True}], "the client or the number of its request is missing"),
+        ([RELAYED | {"node": None}], "the client or the number of its request is missing"),
+        ([GOT | {"node": "gate", "client": "client1"}], "client1 has no pending request 1"),
+        ([GET, GOT | {"status": "ok"}], "a reply of the store has no `status`"),
+    ],
+)
+def test_a_request_to_the_store(post: Judge, lines: list[Line], outcome: str) -> None:
+    assert outcome in post(*lines)

@@ -88,6 +88,8 @@ def analyse(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., An
         ("Write", "Listen", "set", True),
         ("Write", "Restock", "set", False),
         ("Write", "on Note", "set", True),
+        ("Write", "Write", "bag", False),
+        ("Write", "Write", "fifo", True),  # the channel keeps their order
         ("on Note", "on Note", "set", False),
         ("on Note", "on Note", "bag", True),  # they compete for the copies
     ],

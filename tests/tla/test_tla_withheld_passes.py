@@ -6,8 +6,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tla_text import evaluator_for, module_text
 
 import spectrace
+from spectrace.core.tla.replay import Inspector, ReplayError
 
 MODULE = r"""---- MODULE Lamps ----
 EXTENDS Integers, FiniteSetsExt, TLC
@@ -56,3 +58,27 @@ def test_a_symmetry_must_consist_of_permutations_of_model_values(check: Any, swa
     result = check(f"Swaps == {swaps}", "SYMMETRY Swaps")
     assert result.verdict == "spec_fault"
     assert "SYMMETRY needs a set of permutations of model values" in result.message
+
+
+def test_a_replay_must_begin_in_an_initial_state() -> None:
+    module = module_text("VARIABLE x\nInit == x = 0\nNext == x' = x + 1")
+    evaluator = evaluator_for(module, "INIT Init NEXT Next")
+    inspector = Inspector(evaluator.model, evaluator)
+    states = inspector.replay([*evaluator.initial_states()]).states
+    [step] = inspector.iterate_steps(states[0], 1)
+    with pytest.raises(ReplayError, match="its first state is not initial"):
+        inspector.replay([step.state])
+
+
+def test_a_reduction_keeps_what_a_fold_can_tell_apart(check: Any) -> None:
+    """`+` is commutative, but the rest of this operator is not."""
+    weigh = (
+        "FoldSet(LAMBDA lamp, sum : sum + (IF sum = 0 /\\ lamp \\in lit THEN 1 ELSE 2), 0, Lamp)"
+    )
+    result = check(f"Weighed == {weigh} > 0", "INVARIANT Weighed", reduce=True)
+    assert result.verdict == "holds" and result.data()["symmetric_sorts"] == []
+
+
+def test_an_overridden_entry_of_the_configuration_is_listed(check: Any) -> None:
+    result = check("", "CONSTANT Lamp = {a}")
+    assert "configuration Lamp" in [entry.title for entry in result.not_checked]

@@ -32,6 +32,8 @@ MANY = "depends on more than one Key"
         ("invariant P: forall w: Worker. seen[w] != {}", MANY),
         ("invariant P: exists k: Key. n[k] == 0", "asks for some Key, not for each"),
         ("invariant P: {l.worker for l in leases} == {}", f"for l in leases}}` {MANY}"),
+        ("def is_own(own: Lease) = exists l in leases. l.worker == own.worker\n"
+         "invariant P: forall k: Key, w: Worker. is_own(Lease(k, w))", "to the others"),
         ("invariant P: {seen[w] for w in Worker} == {}", f"for w in Worker}}` {MANY}"),
         ("def all_clear() = {w: seen[w] == {} for w in Worker}\n"
          "invariant P: forall w: Worker. all_clear()[w]", f"for w in Worker}}` {MANY}"),
