@@ -293,3 +293,23 @@ def test_a_failed_import_does_not_block_the_other_thread():
             loaded.append(None)
 
     assert race(list, load, load, observe=len).exit == 0
+
+
+def test_the_keywords_of_a_partial_change():
+    def send_twice(send):
+        return send() == send()
+
+    setup = functools.partial(functools.partial, lambda timeout: timeout, timeout=1)
+    assert_race(setup, send_twice, lambda send: send.keywords.update(timeout=2))
+
+
+def test_a_native_constructor_reads_although_init_is_python():
+    class Snapshot(tuple):
+        def __init__(self, rows):
+            pass
+
+    def add_pair(rows):
+        rows.append(1)
+        rows.append(2)
+
+    assert_race(list, add_pair, Snapshot)

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.races.events import CALL, classify_file, find_package
 from spectrace.races.schedules import SWITCHES, Event, Kind, Origin, Place
-from spectrace.races.tasks import Task, local
+from spectrace.races.tasks import MIN_DELAY, Task, local
 
 # Their locks and queues only pass a call from thread to thread, so no switch there shows anything.
 RELAYS = {"asyncio", "anyio", "asgiref", "starlette", "fastapi", "aiosqlite", "http"}
@@ -70,6 +70,8 @@ class Findings:
         """Are the accesses of all Python code traced?"""
         self.awaits_delayed_work = False
         """Does the work that calls leave behind have to run within `patience`, or be listed?"""
+        self.longest_wait = 0.0
+        """How long calls have waited for a helper's sleep, if that is beyond the patience."""
         self.tries_locks = False
         """Does the code ask whether a lock is held, or give up waiting for one?"""
         self.server_clock: str | None = None
@@ -104,6 +106,11 @@ class Findings:
         self.has_server_timeout |= has_timeout
         if not self.server_clock and (has_timeout or uses_clock):
             self.server_clock = text
+
+    def note_wait(self, seconds: float) -> None:
+        """Such a sleep is no mere timeout, so from now on it may also end while others can run."""
+        if self.awaits_delayed_work:
+            self.longest_wait = max(self.longest_wait, round(seconds + MIN_DELAY, 3))
 
     def spend_real_time(self, seconds: float) -> bool:
         """A server's clock cannot be moved, so time really passes as long as that is affordable."""

@@ -30,7 +30,7 @@ from spectrace.drivers.aio.loop import INCARNATION, without_running_loop
 from spectrace.drivers.aio.patches import SharedContext
 from spectrace.races.adoption import adopt
 from spectrace.races.clocks import SKIPPED
-from spectrace.races.events import CALL, OWN_PACKAGE, find_package
+from spectrace.races.events import CALL, OWN_PACKAGE, classify_file, find_package
 from spectrace.races.patching import Patch, require_members, wrapping_all
 from spectrace.races.schedules import Kind, Place
 from spectrace.races.sockets import await_answer, is_readable
@@ -64,6 +64,8 @@ class Timing(NamedTuple):
     due: float
     """In virtual time."""
     delay: float
+    owner: Any = None
+    """The task that has set the timer."""
 
 
 class Loops:
@@ -88,12 +90,25 @@ class Loops:
         self.blocking: set[str] = set()
 
     def has_delayed_work(self, patience: float) -> bool:
-        """Is a timer of a call left, or one of `setup` whose delay exceeds the patience?"""
+        """Is a timer of a call left, or one of `setup` that is too long to fire?"""
+        return any(CALL in x._context or self._is_late(x, patience) for x in self._list_timers())
+
+    def list_dues(self) -> list[float]:
+        """When the delays end that calls have begun."""
+        timers = (x for x in self._list_timers() if CALL in x._context and _is_delay(x))
+        return [self.timers[id(timer)].due for timer in timers if id(timer) in self.timers]
+
+    def _list_timers(self) -> list[Any]:
         loops = {future.get_loop() for future in self.futures}
-        timers = [timer for loop in loops for timer in loop._scheduled if not timer.cancelled()]
-        timings = [self.timers.get(id(timer)) for timer in timers if _is_delay(timer)]
-        is_late = any(timing and timing.delay > patience for timing in timings)
-        return is_late or any(CALL in timer._context for timer in timers)
+        return [timer for loop in loops for timer in loop._scheduled if not timer.cancelled()]
+
+    def _is_late(self, timer: Any, patience: float) -> bool:
+        """A timeout counts only in the project, where it may be the period of a worker."""
+        _, delay, owner = self.timers.get(id(timer), Timing(0, 0))
+        if _is_delay(timer):
+            return delay > patience
+        place = owner and find_await(owner)
+        return bool(delay >= patience and place and classify_file(place.file) == "project")
 
     def note_blocking_step(self, task: Task, statement: str) -> None:
         if task not in self.blocking_steps or statement in IMPLIED_ENDS:
@@ -145,11 +160,13 @@ class Loops:
 
     def _add_alarm(self, task: Task, loop: Any, timer: Any, ring: Callable[[], None]) -> Any:
         scheduler = task.scheduler
-        due, delay = self.timers.get(id(timer), (timer.when() - self.epoch, scheduler.patience))
+        unknown = Timing(timer.when() - self.epoch, scheduler.patience)
+        due, delay, _ = self.timers.get(id(timer), unknown)
         sleeps = [each for each in loop._scheduled if _is_delay(each)]
         is_short = delay < scheduler.patience and task.can_switch()
         serves_call = any(CALL in each._context for each in sleeps)
         is_awaited = scheduler.has_calls or (serves_call and scheduler.findings.awaits_delayed_work)
+        meets_call = scheduler.has_calls or (scheduler.expects_calls and task.can_switch())
         return scheduler.add_event(
             task,
             ring,
@@ -158,7 +175,7 @@ class Loops:
             is_deadline=CALL in timer._context and not (is_short or timer in sleeps),
             is_sleeping=bool(sleeps) and (is_awaited or not scheduler.is_settling),
             is_call_asleep=self._wakes_caller(timer),
-            is_impatient=(is_short or timer in sleeps) and scheduler.has_calls,
+            is_impatient=(is_short or timer in sleeps) and meets_call,
             serves_call=serves_call,
         )
 
@@ -328,7 +345,7 @@ def _read_time(task: Task, original: Callable[..., Any], loop: Any) -> float:
 def _call_at(task: Task, original: Any, loop: Any, when: float, *args: Any, **kwargs: Any) -> Any:
     timer = original(loop, when, *args, **kwargs)
     loops, delay = task.scheduler.loops, round(when - loop.time(), 5)
-    loops.timers[id(timer)] = Timing(task.scheduler.now + delay, delay)
+    loops.timers[id(timer)] = Timing(task.scheduler.now + delay, delay, asyncio.current_task(loop))
     loops.epoch += TICK
     return timer
 

@@ -16,7 +16,7 @@ from typing import Any
 from spectrace.core.interface.reports import STOPS, format_count, format_seconds
 from spectrace.drivers.result import DriveResult, Failure
 from spectrace.races.events import HIDDEN, classify_file
-from spectrace.races.schedules import Event, Kind, Origin, Place
+from spectrace.races.schedules import RETURN, Event, Kind, Origin, Place
 from spectrace.races.tasks import FIRST_BACKGROUND
 
 TEXT_WIDTH = 100
@@ -107,7 +107,8 @@ def _find_series(event: Event) -> object:
 
 
 def _merge(events: list[Event]) -> Iterator[Event]:
-    """Leaves out the further steps of a thread on one line."""
+    """Leaves out the further steps of a thread on one line, and returns without a switch."""
+    events = events[:1] + [event for event in events[1:] if event.text != RETURN]
     for previous, event in zip([None, *events], events):
         is_same_line = previous and event.place and previous.place == event.place
         if not (is_same_line and not event.is_wait):

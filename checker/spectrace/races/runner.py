@@ -74,7 +74,7 @@ class ConcurrentRunner:
         self._waiting: Counter[str] = Counter()
         self._begun: set[str] = set()
         self._returned: set[str] = set()
-        self._has_parallel_jobs = self._has_threads = False
+        self._has_parallel_jobs = self._has_threads = self._has_delays = False
         self._stopwatch = Stopwatch(self.result.seconds, started, options.time_limit)
 
     def search(self, store: FailureStore | None) -> DriveResult:
@@ -174,6 +174,7 @@ class ConcurrentRunner:
             result.overlapping += 1
             self._sites |= sites
         self._has_threads |= run.has_threads
+        self._has_delays |= run.schedule.has_delay
         result.lacks_lines = self._has_threads and not self.searcher.tracer
         self._has_parallel_jobs |= run.has_parallel_jobs
         result.switches += run.schedule.switches
@@ -280,7 +281,7 @@ class ConcurrentRunner:
             text = f"{result.driver}: `switch_in` has `{unknown[0]}`, which is no imported module"
             raise DriverError(text, "write its name as in `import`")
         # If all accesses are seen, calls that need no switch are known to be atomic.
-        is_all_seen = findings.sees_all_accesses and self._has_threads
+        is_all_seen = findings.sees_all_accesses and (self._has_threads or self._has_delays)
         if not (result.overlapping or is_all_seen):
             raise self._describe_no_overlap()
         self._judge_comparisons()

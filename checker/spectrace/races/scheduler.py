@@ -41,7 +41,7 @@ from spectrace.races.findings import Findings, Limit
 from spectrace.races.loops import Loops
 from spectrace.races.native_code import start_profiling, stop_profiling
 from spectrace.races.native_writes import begin_counting, end_counting
-from spectrace.races.schedules import MAX_POINTS, Need, Schedule
+from spectrace.races.schedules import MAX_POINTS, NO_CALL, Need, Schedule
 from spectrace.races.sockets import Sockets
 from spectrace.races.tasks import (
     FIRST_BACKGROUND,
@@ -119,6 +119,8 @@ class Scheduler:
         """The `Recording` of this schedule's accesses, if it has one."""
         self.has_calls = False
         """Is there a call that has not ended?"""
+        self.expects_calls = findings.awaits_delayed_work
+        """May timers fire although no call runs, because a call of `race` has yet to arrive?"""
         self.alone: Task | None = None
         """A caller beside which no task can go on until its call ends, or a task is added."""
         self.is_spinning = False
@@ -167,7 +169,8 @@ class Scheduler:
     def order(self, source: object, target: object) -> None:
         """Notes that a thread hands something over, through a lock or a queue, or directly."""
         if self.recording:
-            self.recording.order(source, target)
+            with uncontrolled():  # or its use of `Counter` would be traced
+                self.recording.order(source, target)
 
     # threads and events
 
@@ -337,7 +340,8 @@ class Scheduler:
                 return first
             # However long a call sleeps, another one may arrive just as it wakes.
             is_call = first.is_call_asleep and self.findings.awaits_delayed_work
-            if is_call or _get_due(first) <= self._progress_at + self.patience:
+            horizon = max(self.patience, self.findings.longest_wait)
+            if is_call or _get_due(first) <= self._progress_at + horizon:
                 sleeping.append(first.number)
         # A framework that passes a call to another thread has not ended its work. So that thread
         # counts as the current one, and choosing it is no switch.
@@ -355,6 +359,8 @@ class Scheduler:
         chosen = self.schedule.choose(
             point, current, ready, sleeping, is_inside, need, last.is_spinning, is_handover
         )
+        if chosen in self.schedule.latecomers and self.tasks[chosen].call == NO_CALL:
+            self.schedule.is_pause_cut |= bool(timed or self._find_outside())
         return self.tasks[chosen]
 
     def _is_handing_over(self, last: Task, ready: list[int]) -> bool:
@@ -423,6 +429,9 @@ class Scheduler:
             return woken
         self._has_grace = False
         woken = self._pass_time(timed, is_awaited=True)
+        waited = _get_due(woken) - self._progress_at if woken and not woken.is_call_asleep else 0
+        if self.has_calls and waited > self.patience:
+            self.findings.note_wait(waited)
         if not woken and self._must_persist() and self.findings.has_server_timeout:
             return self._poll(seconds)
         if not woken and self._must_persist() and self.sockets.readers:

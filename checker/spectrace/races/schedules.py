@@ -18,6 +18,7 @@ LONG_PAUSE = 2_000  # choices, which are enough for several requests
 MAX_STREAK = 100  # points after which a thread lets the next one run, since it may be spinning
 LONG_STREAK = 5_000  # the same, where a long call has to be able to run without a break
 VISIT_BITS = 24
+RETURN = "return"  # the text of a step that only returns to native code
 
 
 def name_visit(site: int, visit: int) -> int:
@@ -146,6 +147,12 @@ class Schedule:
         Then one exception is enough to run a whole request in its window, with all its threads.
         """
         self._deferred: set[int] = set()
+        self.latecomers: Collection[int] = ()
+        """The threads that begin only when nothing else is ready, and no sleep can end."""
+        self.is_pause_cut = False
+        """Has one of them begun while work was left, and so perhaps in the middle of that?"""
+        self.has_delay = False
+        """Has time passed although a thread could have gone on?"""
         self.is_partial = False
         """Was a thread so long that it was interrupted unasked, or that points were left out?"""
         self.lengths: Counter[tuple[int, int]] = Counter()
@@ -200,6 +207,8 @@ class Schedule:
             self.switches += is_inside and usual != current
             self.first_chosen.setdefault(usual, len(self.options) - 1)
             return usual
+        if usual in self.latecomers and usual not in self.first_chosen:
+            usual = next(thread for thread in possible if thread != usual)
         self.lengths[point[:2]] += can_go_on and is_inside
         must_yield = can_go_on and (is_spinning or self._streak >= self.max_streak)
         if must_yield:
@@ -228,6 +237,7 @@ class Schedule:
             self._paused = current
         if chosen != usual:
             self.taken[point] = chosen
+        self.has_delay |= chosen in sleeping
         possible.remove(chosen)
         if is_spinning and current in possible:  # another turn would change nothing
             possible.remove(current)

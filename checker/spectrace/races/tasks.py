@@ -237,7 +237,8 @@ class Task:
         self.due = None if timeout is None else self.scheduler.now + max(timeout, MIN_DELAY)
         is_short = timeout is not None and timeout < self.scheduler.patience
         self.is_deadline = self.serves_call and not (self.is_sleeping or is_short)
-        self.is_impatient = self.is_sleeping or (is_short and self.can_switch())
+        is_timer = isinstance(self.thread, threading.Timer)
+        self.is_impatient = self.is_sleeping or ((is_short or is_timer) and self.can_switch())
         try:
             self.scheduler.hand_over(self)
             if self.is_released:

@@ -114,6 +114,9 @@ class ThreadRun(Run):
         self._stacks = ""  # of the threads that wait or hang in the failure
         self._has_lost_call = False  # it has blocked the loop, and was ended by force
         self._is_judged = False
+        self._latest_due = (
+            0.0  # of the long timers that calls have left, and a later one may cancel
+        )
         self._stages = {0}  # 0 up to the number of calls that have ended; none once they are judged
         self._counts_writes = counts_writes
         futures = self._scheduler.loops.futures
@@ -323,7 +326,8 @@ class ThreadRun(Run):
         """Lists the timers and sleepers that are left, whose work `observe` misses."""
         scheduler = self._scheduler
         in_threads = any(map(_has_delayed_work, scheduler.list_threads()))
-        if in_threads or scheduler.loops.has_delayed_work(scheduler.patience):
+        is_cancelled = scheduler.now < self._latest_due
+        if in_threads or is_cancelled or scheduler.loops.has_delayed_work(scheduler.patience):
             reason = "a timer, thread or task was stopped before it was due"
             remedy = f"raise `patience` above its delay; it is {scheduler.patience:g} s"
             scheduler.findings.omit(Unchecked.ORDER, "delayed_work", reason, remedy)
@@ -377,8 +381,15 @@ class ThreadRun(Run):
 
     @uncontrolled()
     def _begin(self, position: int) -> Input:
-        self._scheduler.has_calls = True
-        self._scheduler.note_progress()
+        scheduler = self._scheduler
+        if scheduler.expects_calls and not scheduler.has_calls:
+            threads = (x for x in scheduler.list_threads() if x.is_of_call and not x.is_relaying)
+            dues = [x.due for x in threads if x.due] + scheduler.loops.list_dues()
+            late = (due for due in dues if due > scheduler.now + scheduler.patience)
+            self._latest_due = max([self._latest_due, *late])
+        scheduler.has_calls = True
+        scheduler.expects_calls &= len(self.calls) + 1 < len(self.scenario.calls)
+        scheduler.note_progress()
         return super()._begin(position)
 
     def _call(self, task: Task, position: int) -> None:
@@ -421,7 +432,7 @@ class ThreadRun(Run):
         loops = scheduler.loops
         self._is_judged = True
         self._stages.clear()
-        scheduler.is_persistent = False
+        scheduler.is_persistent = scheduler.expects_calls = False
         scheduler.schedule = Schedule()  # what follows is neither shown nor repeated
         try:
             if (self.waiting or scheduler.errors) and (loops.futures or self._list_lasting()):
@@ -464,12 +475,12 @@ class ThreadRun(Run):
 def _has_delayed_work(task: Task) -> bool:
     """Does a thread wait for its time?
 
-    A periodic worker of `setup` always does, so it counts only if its period exceeds the patience.
+    A periodic worker of `setup` always does, so it counts only if its wait is too long to end.
     A thread from before the schedule counts only if it has taken work and then slept.
     """
     if task.due is None or task.is_relaying:
         return False
-    is_late = task.due > task.scheduler.now + task.scheduler.patience
+    is_late = task.due > task.scheduler.now + task.scheduler.patience or not task.is_impatient
     has_work = not task.is_lasting or (task.is_sleeping and task.points > 1)
     return task.is_of_call or (is_late and has_work)
 

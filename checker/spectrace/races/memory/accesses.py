@@ -373,7 +373,8 @@ def touch_by_call(function: Any, arguments: Sequence[Any]) -> list[Access]:
     if kind is types.MethodType:
         return touch_by_call(function.__func__, [function.__self__, *arguments])
     if kind is partial:
-        return touch_by_call(function.func, [*function.args, *arguments])
+        accesses = touch_by_call(function.func, [*function.args, *arguments])
+        return [*accesses, (function.keywords, WHOLE, False)]
     if kind is Replacement:  # I/O is a switch already
         return [CLOCK] if function.__module__ == "time" else [(PROCESS, WHOLE, False)]
     if kind in UNBOUND and arguments:
@@ -425,7 +426,8 @@ def _touch_by_method(owner: Any, name: str, arguments: Sequence[Any]) -> list[Ac
 def _touch_by_function(function: Any, arguments: Sequence[Any]) -> list[Access]:
     """The accesses of a native function, or of a class that makes an instance."""
     is_class = issubclass(type(function), type)
-    if is_class and type(function.__init__) is types.FunctionType:
+    has_init = is_class and type(function.__init__) is types.FunctionType
+    if has_init and not issubclass(function, (tuple, frozenset, bytes)):  # `__new__` fills these
         return []
     module, name = function.__module__, function.__name__
     if type(function) in (type, *BOUND) and function in INERT_FUNCTIONS:

@@ -10,6 +10,7 @@ touches both before and after that, and then the one that is nearest to the swit
 
 from __future__ import annotations
 
+import asyncio
 import linecache
 import re
 import reprlib
@@ -69,7 +70,9 @@ def _list_pairs(touches: Sequence[Touch]) -> Iterator[tuple[tuple[bool, ...], To
                 # Frameworks always share something, which counts only if the switch is there.
                 is_routine = distance and classify_file(own.place.file) == "framework"
                 is_vague = own.kind is ModuleType and own.key is WHOLE
-                rank = (bool(is_routine), is_vague, own.owner not in on_both_sides, not after)
+                is_lock = own.kind is asyncio.Lock  # it orders the calls, but holds no data
+                is_one_sided = own.owner not in on_both_sides
+                rank = (is_lock, bool(is_routine), is_vague, is_one_sided, not after)
                 yield (rank, other, own) if distance < len(after) else (rank, own, other)
 
 

@@ -32,7 +32,7 @@ from spectrace.races.memory.conflicts import Recording
 from spectrace.races.memory.operands import measure_header, read_slots
 from spectrace.races.memory.sites import Site, find_sites, find_while_loops
 from spectrace.races.native_writes import run_known
-from spectrace.races.schedules import MAX_STREAK, Place, Point, find_site_number
+from spectrace.races.schedules import MAX_STREAK, RETURN, Place, Point, find_site_number
 from spectrace.races.tasks import FIRST_BACKGROUND, Task, local
 from spectrace.races.tracing import DISABLE, MONITORING, Tracer, invoke
 
@@ -75,6 +75,7 @@ class AccessTracer(Tracer):
         self._paths: set[object] = set()
         self._path: dict[int, set[object]] = {}  # of each thread in this schedule
         self._recorded = self._accesses = self._streak = 0
+        self._overhead = 0  # the accesses of this schedule that only serve the scheduler
         self._last: Task | None = None
         self._states: set[object] = set()  # of that thread, since it has last written anything
         self._is_spinning = False
@@ -89,14 +90,15 @@ class AccessTracer(Tracer):
             self._has_switch.clear()
             self.restart_events()
         recording = self.recording = Recording() if records else None
-        self.has_new_path, self._accesses, self._path = False, 0, {}
+        self.has_new_path, self._accesses, self._overhead, self._path = False, 0, 0, {}
         try:
             yield recording
         finally:
             paths = {(min(x, FIRST_BACKGROUND), frozenset(path)) for x, path in self._path.items()}
             if recording:
                 recording.release_all()
-                self._recorded += self._accesses if self._accesses > FEW_ACCESSES else 0
+                accesses = self._accesses - self._overhead
+                self._recorded += accesses if accesses > FEW_ACCESSES else 0
                 self.switching.update(self._unattributed, (x.number for x in recording.conflicting))
                 self._has_switch.clear()
             else:
@@ -210,6 +212,7 @@ class AccessTracer(Tracer):
             writes |= access[2]
             is_unknown |= access is UNKNOWN
         if recording:
+            self._overhead += is_standard(site.place.file) and _serves_machinery(frame)
             recording.release_garbage_if_due()
         elif site not in self.executed:
             self.has_new_path = True
@@ -233,7 +236,8 @@ class AccessTracer(Tracer):
         if self._accesses % LONG_STRETCH >= LONG_STRETCH - STRETCH_WINDOW and not is_switch:
             self._look_for_spin(site, frame)
         if is_switch:
-            task.switch_at_site(site.number, "store" if site.writes else "", site.place)
+            text = RETURN if site.rule is sites.leave else "store" if site.writes else ""
+            task.switch_at_site(site.number, text, site.place)
             accesses = site.list_accesses(frame, operands)  # a key may have come or gone meanwhile
             self._path.setdefault(task.number, set()).add((site, *map(sketch_value, accesses[:1])))
         if writes:

@@ -6,6 +6,7 @@ import math
 import random
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import combinations, islice
 from typing import Any
 
 from spectrace.core.interface.machine import show_plain
@@ -75,6 +76,7 @@ class OrderSearcher(Searcher):
         self._kinds = [subject.calls.index(call) for call in subject.calls]
         self.outcomes: dict[Order, dict[Order, Outcome]] = {}
         """For a set of calls, the outcome of each order in which none stays waiting."""
+        self._paused_outcomes: dict[Order, list[Outcome]] = {}
         self._is_confirmed = False
         counts = map(math.factorial, Counter(self._kinds).values())
         orders = math.factorial(len(self._kinds)) // math.prod(counts)
@@ -91,7 +93,8 @@ class OrderSearcher(Searcher):
         return scenario.calls[call][1]
 
     def measure_knowledge(self) -> object:
-        return super().measure_knowledge(), self.tracer.measure_knowledge()
+        own = self.tracer.measure_knowledge(), self.findings.longest_wait
+        return super().measure_knowledge(), own
 
     def find_twins(self, run: Run) -> dict[int, int]:
         twins = {}
@@ -140,7 +143,7 @@ class OrderSearcher(Searcher):
             outcome = self.subject.outcome
             self._show_results(run, outcome)
             if run.error is None and not self.subject.invariant:
-                run.error = self._compare(outcome, scenario.seed)
+                run.error = self._compare(outcome, run)
         except SequentialFailure as failure:
             run = failure.run
         if isinstance(run.error, Stall):
@@ -190,6 +193,23 @@ class OrderSearcher(Searcher):
             if len(key) == len(self._kinds):
                 self._require_returns(list(self.outcomes[key].values()))
         return list(self.outcomes[key].values())
+
+    def _list_paused_outcomes(self, key: Order, seed: int) -> list[Outcome]:
+        """Those of the orders in which some calls wait until all timers and their work have ended.
+
+        A cache may expire between two calls, and that is no race.
+        """
+        if key not in self._paused_outcomes:
+            found = self._paused_outcomes[key] = []
+            groups = (x for size in range(len(key)) for x in combinations(key, size + 1))
+            plans = ((order, late) for late in groups for order in self.outcomes[key])
+            for order, late in islice(plans, MAX_ORDERS):
+                schedule = Schedule()
+                schedule.latecomers = [position + 1 for position in late]
+                run = self._play_traced(self.scenarios.make(order, seed, len(order)), schedule)
+                if run.error is None and not schedule.is_pause_cut:
+                    found.append(self.subject.outcome)
+        return self._paused_outcomes[key]
 
     def _list_results(self, kind: int) -> list[Any]:
         """What a function has given in all orders of all calls."""
@@ -252,17 +272,18 @@ class OrderSearcher(Searcher):
 
     # the comparison
 
-    def _compare(self, actual: Outcome, seed: int) -> Mismatch | None:
+    def _compare(self, actual: Outcome, run: Run) -> Mismatch | None:
         outcomes = self._list_outcomes(actual.results)
-        similar = [x for x in outcomes if self._has_same_results(x, actual)]
-        if any(x.state == actual.state for x in similar):
+        if run.schedule.has_delay and not self._is_among(actual, outcomes):
+            outcomes += self._list_paused_outcomes(tuple(sorted(actual.results)), run.scenario.seed)
+        if self._is_among(actual, outcomes):
             return None
         if not self._is_confirmed:  # a clock may have moved on, or `random` give a rare value
             for key in list(self.outcomes):
-                self._require_same_again(key, seed)
+                self._require_same_again(key, run.scenario.seed)
             self._is_confirmed = True
-            return self._compare(actual, seed)  # a field may have turned out to vary
-        if similar:
+            return self._compare(actual, run)  # a field may have turned out to vary
+        if similar := [x for x in outcomes if self._has_same_results(x, actual)]:
             expected = join_choices([show_plain(x.state) for x in similar])
             text = "no order of the calls gives this final state"
             return Mismatch(text, expected, show_plain(actual.state))
@@ -273,6 +294,9 @@ class OrderSearcher(Searcher):
         raised = [x for x in actual.results.values() if isinstance(x, Raised) and x not in known]
         mismatch.__cause__ = raised[0].error if raised else None
         return mismatch
+
+    def _is_among(self, actual: Outcome, outcomes: list[Outcome]) -> bool:
+        return any(self._has_same_results(x, actual) and x.state == actual.state for x in outcomes)
 
     def _has_same_results(self, one: Outcome, other: Outcome) -> bool:
         left = [(self._kinds[i], result) for i, result in one.results.items()]

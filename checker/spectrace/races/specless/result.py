@@ -30,6 +30,8 @@ class RaceResult(ConcurrentResult):
     preemption_bound: int | None = None
     """All schedules with up to so many preemptions were tried. None if not all with one were."""
     random_schedules: int = 0
+    saved_schedules: int = 0
+    """Those that have replayed or varied a saved failure."""
     unrecorded: int = 0
     """The schedules that took no new path, and were not searched for new conflicts to save time."""
     has_all_conflicts: bool = True
@@ -59,6 +61,8 @@ class RaceResult(ConcurrentResult):
     def _describe_extent(self) -> Iterator[str]:
         rest = f"; then {self.random_schedules:,} at random" if self.random_schedules else ""
         yield f"tried {self.describe_bound()}{rest}"
+        if self.saved_schedules:
+            yield f"before those, {self.saved_schedules:,} have replayed or varied saved failures"
         if self.exhaustive and not self.overlapping:
             yield "no call has two steps between which another one could interfere"
         if self.unrecorded:

@@ -46,6 +46,7 @@ class RaceRunner(ConcurrentRunner):
 
     def _play_new(self) -> Iterator[Run]:
         result, remaining = self.result, self._schedules
+        result.saved_schedules = result.behaviours
         scenario = self.searcher.scenarios.draw(self._rng, 0)
         scenario = replace(scenario, seed=scenario.seed & ~IN_THREADS)
         search = SystematicSearch(self.searcher, scenario, remaining)
@@ -88,7 +89,8 @@ class RaceRunner(ConcurrentRunner):
         result = self.result
         if perf_counter() - self._reported_at >= PROGRESS_SECONDS:
             self._reported_at = perf_counter()
-            count = f"{result.behaviours:,} of at most {self._schedules:,} schedules"
+            played = result.behaviours - result.saved_schedules
+            count = f"{played:,} of at most {self._schedules:,} schedules"
             stage = f"tried {result.describe_bound()}" if result.levels else "tracing the calls"
             self.progress(f"{result.title}: {count}; {stage}")
 
