@@ -1,4 +1,13 @@
-"""The network of the code under test: it holds each message until the spec delivers it."""
+"""The network of the code under test: it holds each message until the spec delivers it.
+
+The code gets a `Network`, and what it sends during a step collects in the outbox of the `Mailbox`.
+After the step, `match` pairs these with the messages that the spec sends: as sets, as bags, or in
+the order of each channel, according to the spec's network.
+
+The code's own object is kept under the spec's message. When the spec later delivers `Vote(n1)`, the
+code gets that object back, with any fields that the spec does not know. A message that the code
+never sent, such as a forged one, is built from the spec's values.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""Chooses the sequential objects for a history, and splits it into independent subhistories."""
+"""Chooses the sequential objects for a history, and splits it into independent subhistories.
+
+A history is linearizable exactly if the operations on each object are (Herlihy and Wing, 1990), and
+the search is exponential in those that overlap. So each key is searched by itself. Transactions tie
+keys together, and are split only into groups that share no key.
+
+Unless the user names an object, it is the first shipped one that has all the operations and fits
+their results: `read`, `write` and `cas` give a register. If none has them all, each key gets its
+own. `push` and `pop` fit both a stack and a queue, so the history has two readings then.
+"""
 
 from __future__ import annotations
 

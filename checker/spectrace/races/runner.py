@@ -1,4 +1,13 @@
-"""Plays the saved failures and then random schedules, until the code fails."""
+"""Plays the saved failures and then random schedules, until the code fails.
+
+Each scenario is drawn from the spec and played with a few random schedules. A failure is saved,
+shrunk and reported. Saved ones come first in the next run, so that a rare race stays found.
+
+To find no failure means little if the calls never overlapped, or nothing was compared. So
+`_judge_extent` decides what a pass is worth. It raises DriverError if the test could not have
+failed, gives `inconclusive` if something could not be scheduled or a call never returned, and lists
+the smaller gaps in `not_checked`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""Draws from the spec which calls a schedule makes, and in which threads."""
+"""Draws from the spec which calls a schedule makes, and in which threads.
+
+A scenario is a random walk in the spec, dealt out to threads. Its *prefix* runs one call at a time
+and sets the stage, such as selling all seats but one. The other calls overlap, such as two that buy
+a seat. The draw prefers calls with equal arguments that change the state, since others seldom race.
+
+The threads can take the calls in other orders than the walk did. So `explore` tries all of these in
+the spec. A scenario is played only if none leaves the bound or breaks a declared precondition, and
+if each call is enabled in at least one.
+"""
 
 from __future__ import annotations
 
@@ -59,7 +68,7 @@ class Orders:
 
 
 class Scenarios:
-    """callers: the identities that each call from one thread."""
+    """Draws and validates scenarios. callers: the identities that each call from one thread."""
 
     def __init__(
         self,

@@ -15,6 +15,18 @@ An event loop is a thread that waits in its selector. This is a request to FastA
     loop       puts the endpoint into a queue, and calls `select`      ready: a socket is readable
     worker     runs the endpoint, and switches before its UPDATE       ready: always
     caller 2   is chosen, so its request reads the row first
+
+Besides the terms in __init__.py, this module uses these:
+
+    main       the thread that calls `drive`. It gets the turn when nothing else can or may run
+    event      a task without a thread, such as a timer. To choose it is to make it happen
+    due        the virtual time at which a wait times out
+    outside    what may end a wait in real time, such as a server. Time is not skipped past it
+    relaying   said of a thread that waits where a framework passes calls on, as the idle worker
+    lasting    said of a thread that outlives the schedule. It is *parked* until it has work again
+    errand     what a lasting thread must do in the middle of its wait
+    persistent said of the second settling, if a call has stayed waiting against the spec. Sleeps
+               and servers get more time then, before that counts as a failure
 """
 
 from __future__ import annotations
@@ -251,7 +263,7 @@ class Scheduler:
                 self._resume(self.main)
 
     def release_locks(self, task: Task) -> None:
-        """A lock may outlive the schedule, and the code had no chance to release it."""
+        """Releases the locks of a stopped thread, since they may outlive the schedule."""
         for lock in [lock for lock, holder in self.held.items() if holder is task]:
             with suppress(RuntimeError):
                 if type(lock) is _thread.LockType:
@@ -305,6 +317,7 @@ class Scheduler:
             unpin_thread(cpus)
 
     def _pick_or_fail(self, last: Task) -> Task:
+        """The thread that goes on, after any chosen events. An error gives the main thread."""
         try:
             while (chosen := self._pick(last)) and chosen.deliver:
                 last = chosen.deliver()
@@ -315,6 +328,7 @@ class Scheduler:
         return chosen or self.main
 
     def _pick(self, last: Task) -> Task | None:
+        """The task that goes on after a point of `last`; None to return to the main thread."""
         self._watchdog.call += 1
         self._points += 1
         visit, need = last.visit, last.need
@@ -402,12 +416,18 @@ class Scheduler:
         return next((task.outside for task in self.tasks.values() if task.outside), None)
 
     def _must_persist(self) -> bool:
-        """The main thread cannot resume a wait in `setup`, or in a callback of its loop."""
+        """Must a wait get its full time, because cutting it short would be a failure?
+
+        The main thread cannot resume a wait in `setup`, or in a callback of its loop.
+        """
         is_in_callback = self.main.is_inside and not self.main.is_relaying
         return self.is_persistent or is_in_callback or not self.is_settling
 
     def _wait_for_any(self, first: Task | None, timed: list[Task]) -> Task | None:
-        """No thread can run. Time is skipped, unless something outside may end a wait first."""
+        """The task that wakes first when none can run; None if all stay waiting.
+
+        Time is skipped, unless something outside may end a wait first.
+        """
         self._ready = []
         if self.loops.futures and (woken := self._poll(0)):  # some conditions look closer then
             return woken
@@ -473,6 +493,7 @@ class Scheduler:
         return None
 
     def advance(self, due: float) -> None:
+        """Moves virtual time to `due`. Clocks skip ahead, unless real time has to be spent."""
         seconds = due - self.now
         if seconds <= 0:
             return
@@ -573,7 +594,7 @@ def _run(task: Task, body: Callable[[], object]) -> None:
 
 
 def _await_end(task: Task, seconds: float) -> bool:
-    """A thread that swallows `Stop` never ends, so this looks at it now and then."""
+    """Waits for a thread to end; False at the timeout. One that swallows `Stop` is given up."""
     end = perf_counter() + seconds
     while task.is_started and task.stops <= MAX_STOPS:
         _join(task.thread, POLL_SECONDS)

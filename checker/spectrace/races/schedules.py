@@ -1,4 +1,12 @@
-"""Decides which thread goes on, and records what has happened in one schedule."""
+"""Decides which thread goes on, and records what has happened in one schedule.
+
+There is one *usual* order: the running thread goes on until it waits, and then the first that can.
+A schedule is kept as its exceptions to that order. `{(1, 0, 3): 2}` says that thread 2 takes over
+when thread 1 is at point 3 of call 0.
+
+A point is named within its call, and not by its position in the whole run. So an exception keeps
+its meaning when others are removed, which shrinking and the systematic search rely on.
+"""
 
 from __future__ import annotations
 

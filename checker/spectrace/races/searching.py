@@ -1,4 +1,14 @@
-"""Plays the schedules of a scenario, and tells failures from calls that break a precondition."""
+"""Plays the schedules of a scenario, and tells failures from calls that break a precondition.
+
+A run that fails is not yet a bug of the code, and two other causes are ruled out first:
+
+- The scheduler may have caused it, by skipping time that a server's clock did not skip, or by
+  stopping or not knowing a thread that the code needs. `_confirm` tests these by playing a schedule
+  again under other conditions. Such a failure is *excused*, and the verdict is inconclusive.
+- The calls may have broken a precondition. If the spec disables `Take` on an empty queue, the code
+  may have to wait there, or callers may have to avoid it. A *probe* makes that call alone. If it
+  returns, the code does not treat the guard as a reason to wait, and the failure proves nothing.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,11 @@
-"""Looks for a failure with fewer calls, then with fewer that overlap, then with fewer switches."""
+"""Looks for a failure with fewer calls, then with fewer that overlap, then with fewer switches.
+
+A random failure may have twenty calls and dozens of switches, of which two calls and one switch
+matter. Removing a call moves the moments at which the others meet, so the old switches alone often
+miss the race. Each smaller scenario is therefore played with them, and then with random schedules.
+
+Invariant: `best` is a run that has really failed, so shrinking can stop at any time.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,15 @@
 
 SQLite would sleep until a lock is free. Here its timeout is 0 during a statement, and the statement
 is tried again whenever another thread has moved.
+
+For example, A has begun to write, and B's UPDATE finds the database locked. A real sleep would
+never end, since A cannot run meanwhile. So B waits in the scheduler, A commits, and B's second try
+succeeds. B's own timeout is counted in virtual time.
+
+Invariant: a statement waits or fails where it would without the scheduler. The special cases are
+the calls that cannot simply be repeated: a script, an `executemany` that commits each row, and a
+write with RETURNING, which commits only when its last row is read. A script is split into its
+statements, and the other two wait for the lock before they begin.
 """
 
 from __future__ import annotations
@@ -81,7 +90,10 @@ def _run_without_waiting(
 
 
 def _would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error) -> bool:
-    """SQLite fails at once if a reader wants to write, since waiting could be a deadlock."""
+    """Would SQLite have waited for the lock, rather than raised this error at once?
+
+    It does not wait if a reader wants to write, since that could be a deadlock.
+    """
     if getattr(error, "sqlite_errorcode", 0) & PRIMARY_CODE != sqlite3.SQLITE_BUSY:
         return False
     if ENDS_TRANSACTION.match(text):
@@ -96,7 +108,7 @@ def _would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error)
 
 
 def _track_transaction(task: Task, connection: sqlite3.Connection) -> None:
-    """A transaction that a caller leaves open must not lock out the next schedule."""
+    """Arranges the rollback of a transaction left open, which would lock out the next schedule."""
     if connection.in_transaction and task.scheduler.is_settling:
         task.cleanups[id(connection)] = partial(_abandon_transaction, connection)
     else:
@@ -149,7 +161,10 @@ def _run_statement(
 
 
 def _switch_after_first_row(cursor: sqlite3.Cursor) -> None:
-    """Iteration cannot be patched. The factory gets an only row after the lock was released."""
+    """Adds a switch when the first row of a query is read, by way of the row factory.
+
+    Iteration cannot be patched. If there is only one row, the lock is released by then.
+    """
     factory = cursor.row_factory
 
     def make_row(cursor: sqlite3.Cursor, row: Any) -> Any:
@@ -163,7 +178,7 @@ def _switch_after_first_row(cursor: sqlite3.Cursor) -> None:
 
 
 def _book_late_commit(cursor: sqlite3.Cursor) -> None:
-    """RETURNING commits while its last row is read. Those are no writes of unknown native code."""
+    """Keeps the commit at the last row of RETURNING from counting as a write of native code."""
     factory = cursor.row_factory
 
     def book_row(cursor: sqlite3.Cursor, row: Any) -> Any:
@@ -196,7 +211,7 @@ def _commits_each_row(connection: sqlite3.Connection) -> bool:
 
 
 def _list_rows(task: Task, connection: sqlite3.Connection, text: str, rows: Any) -> Iterator[Any]:
-    """A row cannot be tried again, so it is held back until the database is free."""
+    """Yields each row of `executemany` once the database is free, since none can be tried again."""
 
     def probe() -> None:
         if not connection.in_transaction:
@@ -210,7 +225,7 @@ def _list_rows(task: Task, connection: sqlite3.Connection, text: str, rows: Any)
 
 
 def _finish(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-    """A query holds its lock until its last row is fetched."""
+    """Makes a call that may release a lock, such as fetching the last row, and then switches."""
     with uncontrolled():
         result = original(*args, **kwargs)
     task.switch(None)
@@ -277,7 +292,7 @@ def _open_blob(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs
 
 
 def _copy(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-    """`backup` and `serialize` do not report a locked database, so a query waits for it."""
+    """Runs `backup` or `serialize` after a query, since they do not report a locked database."""
 
     def copy() -> Any:
         _ask(args[0], "pragma schema_version")

@@ -1,4 +1,19 @@
-"""Decides whether a history of transactions has an isolation level."""
+"""Decides whether a history of transactions has an isolation level.
+
+Transactions depend on each other in three ways: one reads another's write (wr), overwrites it (ww),
+or overwrites what another has read (rw). Each level forbids certain cycles of these. If two
+transactions read x = 0 and both write x, one overwrites the other, which has read the version
+before it. That cycle is a lost update.
+
+A history shows only some dependencies, and has the level if the others can be chosen without such a
+cycle. Two things are open:
+
+- The *source* of a read is the transaction that wrote its value. If several did, each is tried.
+- A *run* is a series of versions of a key that are known to follow each other directly. The known
+  dependencies are checked first, and then `order_runs` searches for an order of the runs.
+
+Strict serializability implies every level, so a search for it is a shortcut where choices are many.
+"""
 
 from __future__ import annotations
 

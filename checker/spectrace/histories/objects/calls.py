@@ -1,4 +1,15 @@
-"""Reads what the lines of a history say about their operations: names, arguments and results."""
+"""Reads what the lines of a history say about their operations: names, arguments and results.
+
+Test tools log the same call in different forms. These all write 1 to the key x:
+
+    {"f": "put", "key": "x", "value": 1}
+    {"input": {"op": "put", "key": "x", "value": 1}}
+    {"input": {"op": 1, "key": "x", "value": 1}}          Porcupine numbers its operations
+
+Each part is taken from the first of its usual field names that the line has. Flat histories are
+read a column at a time, which is faster, and others line by line. What the values mean is decided
+later, in history_values.py.
+"""
 
 from __future__ import annotations
 

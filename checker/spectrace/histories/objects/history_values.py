@@ -1,4 +1,12 @@
-"""Decides what the arguments and results of a history stand for, and which of them are keys."""
+"""Decides what the arguments and results of a history stand for, and which of them are keys.
+
+One line cannot tell. The result `"timeout"` is an outcome in most histories, but a value in one
+that writes this string. `{"value": 1, "revision": 7}` is an envelope around 1, unless such objects
+are written. So these questions are decided for the whole history, by what it writes.
+
+Keys are found in the same way. The argument `[3, 7]` means the value 7 for the key 3 only if no
+operation has a key of its own, and all arguments are such pairs.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,15 @@
-"""Reads an operation as a transaction, with its reply: for the store and for isolation levels."""
+"""Reads an operation as a transaction, with its reply: for the store and for isolation levels.
+
+A transaction has conditions and *steps*, or micro-operations, such as `[["r", "x", null], ["w",
+"y", 2]]`. A single read, write or compare-and-set is a transaction too. The reply fills in what the
+reads returned, in one of three forms:
+
+    [["r", "x", 1], ["w", "y", 2]]    it repeats the steps
+    [1, "ok"]                         it lists a result for each step
+    "ok"                              it only acknowledges, which suffices if no step reads
+
+Any other reply is a UsageError, since a read that is not compared could hide a violation.
+"""
 
 from __future__ import annotations
 

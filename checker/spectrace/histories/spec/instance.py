@@ -1,4 +1,13 @@
-"""The instance of a sequential object whose sorts contain the values of a history."""
+"""The instance of a sequential object whose sorts contain the values of a history.
+
+A spec of an object says `sort Value`, but not which values there are. Here each distinct value in
+the history becomes an identity of the sort, so a history that writes 7 and "a" gets a sort with
+these two. At first every value is in every sort. A spec that counts or chooses members needs more
+care: it is bound again with the `members` that were really read as each sort.
+
+If the object keeps a sequence, a string is split into the pieces that were written. After appends
+of "ab" and "c", the read "abc" is the sequence of these two.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,19 @@
-"""Adds messages to the search: a run must receive and send those of its event."""
+"""Adds messages to the search: a run must receive and send those of its event.
+
+The general search (../validation/) explains each *event* of the log by a *run*: a few steps of the
+spec, in the order that the binding's *plan* gives. With a `.spec` file, a configuration also has
+the messages in flight. If a line says that n2 received message 7 and sent an `Ack`, a run fits only
+if a handler of n2 takes the message that an earlier line sent as 7, and sends such an `Ack`.
+
+Two kinds of steps have no line of their own, and are called *hidden*:
+
+- A node may receive a message that no handler accepts yet, *keep* it, and handle it later
+  (refused.py).
+- A process may be killed after it has sent a message, but before it has logged that. The receipt
+  then has an *unsent* id, which is explained by a last step before the restart.
+
+Both multiply the configurations, so they are tried first only where nothing else fits.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,16 @@
-"""The search in a TLA+ module, and its reasons for a rejection."""
+r"""The search in a TLA+ module, and its reasons for a rejection.
+
+The general search (../validation/) asks for the steps that can explain an event. Here they come
+from solving the one action that the event names, with its logged arguments. The logged state helps
+to solve it: if a line has `x = 5`, then `x' \in Nat` gives one successor. The search still compares
+the states afterwards.
+
+An evaluation error ends the listing of an action's steps, and may hide the one that fits. So after
+an error the log can still be accepted, but no longer rejected for certain.
+
+In the default format, a field `term` may be the whole variable, or its entry for the line's node.
+Both *readings* are tried, and `TlaReasons` reports a difference in the one that seems to be meant.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,14 @@
-"""The solver's part of the lemma search: queries about one instance, with clauses as hypotheses."""
+"""The solver's part of the lemma search: queries about one instance, with clauses as hypotheses.
+
+The search asks thousands of times whether a step can break a *target*, given some clauses. A target
+is a clause, or a *goal*: all that the proof must show for one property. To let the solver keep what
+it has learnt, each formula is added once, as `switch => formula`, and a query assumes the
+*switches* that it needs. If there is no such step, the unsatisfiable core names the clauses that
+the proof has used, and only those have to be proved in turn.
+
+A *wish* is an assumption about one bit of the state, which is dropped if it conflicts. Wishes steer
+the solver to random initial states, or to a counterexample that resembles an initial state.
+"""
 
 from __future__ import annotations
 

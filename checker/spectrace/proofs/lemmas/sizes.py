@@ -3,6 +3,19 @@
 Small instances are quick to solve, but clauses hold in them by accident: with two clients, no three
 ever hold a lock. So the main instance usually has sizes of 2 or 3, and its neighbours vary them to
 refute such clauses. Sizes that break an assumption move to the nearest that do not.
+
+A size is one of three things, and each is varied in its own way:
+
+- An *extent* is the size of a sort, or a parameter in the bound of a range, as `N` in `0..N`.
+  Neighbours make it larger.
+- An *amount* is any other number of a spec that has counters or sequences, such as a limit or a
+  duration. Neighbours raise one amount and lower the others, so that no lemma confuses two of them.
+- In a spec that only compares numbers, such a size is taken for the threshold of a quorum.
+  Neighbours lower it.
+
+The solver also needs finite types where the spec has none. `narrow` gives an `int` a range such as
+-2..7, and a sequence room for three items. Numbers in messages and collections get the smallest
+ranges, since a lemma that quantifies over them is expanded for each value.
 """
 
 from __future__ import annotations
@@ -58,9 +71,11 @@ MAX_MASK_BITS = 2048
 
 
 class SizeChooser:
-    """Binds instances with the switches and faults of a given one.
+    """Chooses the instances for one spec, which keep the switches and faults of the given one.
 
-    is_scaled: whether small numbers stand for large ones, which are rarely steps.
+    unbounded: whether the proof is for any size, and so ignores the instance's `bound`.
+    is_scaled: whether small numbers stand for large ones. Ranges then leave room only for the
+        increments that the spec has.
     """
 
     def __init__(self, given: Instance, unbounded: bool, is_scaled: bool = False) -> None:
@@ -69,7 +84,7 @@ class SizeChooser:
         self.model = given.model
         step = _find_largest_step(self.model) if is_scaled else MAX_STEP
         self._most = _magnitude(list_literals(self.model), step)
-        # Those in messages and collections are listed for each variable of a lemma.
+        # The largest number in a message or collection, and in a collection inside one.
         self._most_listed = _magnitude(list_literals(self.model, stored=True), step)
         self._most_inner = max([ELEMENTS, *list_literals(self.model, stored=True)])
         self._least = LEAST_NUMBER
@@ -80,9 +95,11 @@ class SizeChooser:
         ):
             self._least, self._most = FEW_NUMBERS
             self._most_listed = self._most
-        self.is_crowded = vocabulary.is_crowded
+        self.is_crowded = vocabulary.is_crowded  # too many terms to compare each with each
+        # Records with too many values for a bit mask; a set of them is a short list (elements.py).
         self._wide = set(map(types.show, vocabulary.elements))
-        # A few comparisons tell a few positions apart, so lemmas about them need more.
+        # Has the spec positions, in sequences or in maps over numbers? A clause can tell two or
+        # three positions apart by accident, so such a spec needs longer ranges.
         self._has_offsets = vocabulary.has_positions
         self._has_sums = adds_amounts(self.model)
         self._collections = list(vocabulary.collections.values())

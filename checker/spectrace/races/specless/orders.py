@@ -1,4 +1,14 @@
-"""Plays the calls of `race` one at a time, in each order, and compares schedules with that."""
+"""Plays the calls of `race` one at a time, in each order, and compares schedules with that.
+
+Without a spec, the code is its own reference. An *outcome* is the results of the calls and what
+`observe` gives after them. If two calls of `increment` leave 2 when one follows the other, a
+schedule that leaves 1 has an outcome that no order explains, and is a race.
+
+That is valid only if an order always has the same outcome. So each is played twice, with different
+seeds, and once more before the first mismatch is reported. Calls of the same function are
+interchangeable, so only one of their orders is played. With an `invariant`, schedules are not
+compared with orders.
+"""
 
 from __future__ import annotations
 

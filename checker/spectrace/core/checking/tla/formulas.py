@@ -1,4 +1,13 @@
-"""Translates the temporal terms of a TLA+ model to formulas over atoms (base/temporal/)."""
+r"""Translates the temporal terms of a TLA+ model to formulas over atoms (base/temporal/).
+
+An *atom* is a largest subterm without temporal operators: a state predicate, or an action. The
+engines evaluate atoms, and the tableau sees only their numbers. Quantifiers around temporal
+formulas are expanded, so `\A n \in {1, 2} : <>done[n]` becomes `<>a0 /\ <>a1`.
+
+Invariant: the atom under a `<>` that is an action is false on stuttering steps, so the state graph
+need not have those. `[][A]_v` is therefore translated as `~<>(~[A]_v)`, and an action whose form
+does not show this is refused.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,14 @@
 """Random walks in machine code (kernels/walks/random_steps.py), for instances too large to explore.
 
-Only a walk's number is kept. To show a walk, it is run again and replayed by the reference
-interpreter.
+Invariant: a walk depends only on the seed and its number. So no states are stored. To show a walk,
+it is run again and replayed by the reference interpreter.
+
+The kernel is called for growing chunks of walks. Between two chunks, the spec's code is optimised
+if the remaining walks would repay that. The kernel tests predicates by the bits of one word;
+further `reachable` properties get a `WitnessWatcher`, which repeats the same walks.
+
+A random counterexample is mostly detours. `trace` cuts out those that one step can skip, and
+`shorten` looks for a shorter one by a small breadth-first search.
 """
 
 from __future__ import annotations

@@ -1,4 +1,15 @@
-"""Builds tables with which the kernel `forget` maps a row to its representative (`--reduce`)."""
+"""Builds tables with which the kernel `forget` maps a row to its representative (`--reduce`).
+
+The analysis (../reduction/) speaks of values, but the kernel sees a state only as a *row* of packed
+words. So each process gets a hash table whose key is its own bits of the row. An entry has the XOR
+that turns these bits into those of the representative, and the number of a mask of the messages
+that the process can still use. A message stays if the mask of some process has it.
+
+Most messages have a bit of their own in the row, and the same bit in a mask. Those of a network
+that is stored as a list get a number from a further hash table, and a bit behind the row's words.
+
+A *record* is a tuple of numbers in the order of kernels/search/forget_fields.py.
+"""
 
 from __future__ import annotations
 

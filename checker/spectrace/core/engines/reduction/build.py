@@ -1,4 +1,15 @@
-"""Computes the reduction (a `Reduction`) of an instance."""
+"""Computes the reduction (a `Reduction`) of an instance.
+
+__init__.py explains the method, and why it keeps verdicts. This module joins its stages:
+
+1. Each process is *isolated*, so that its steps can be listed without the rest of the state. One
+   for which that fails, or that has too many local states, stays unreduced and gives an *obstacle*.
+2. The graphs of local states are explored together. A *foreign* kind of message has a sender
+   outside these graphs, so it may arrive with any content.
+3. Classes of local states are split until nothing changes. A message is *dead* as long as no class
+   has a use for it.
+4. Each class gets a representative, and the result is renamed for the other processes of a sort.
+"""
 
 from __future__ import annotations
 

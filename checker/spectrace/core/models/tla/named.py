@@ -1,10 +1,16 @@
-"""A TLA+ machine that follows a log: it solves named actions, and reads plain values.
+r"""A TLA+ machine that follows a log: it solves named actions, and reads plain values.
 
 A log says which step was taken, such as `Send(n1)`, so listing all successors would be wasteful.
 Only the routes from `Next` to that definition are solved, with the logged arguments.
 
 A logged value stays a `Pattern` until it meets a value of the spec, because without types `7` may
 mean a number or a string.
+
+A *route* is `Next` without the alternatives to one use of a definition
+(../../tla/semantics/routes.py). For `Next == \E n \in Node : Send(n) \/ Drop(n)`, the route to
+`Send` is `\E n \in Node : Send(n)`. Each route implies `Next`, so each step found on it is a step
+of the spec. Only an *added* action, which the caller asks for with `add_action`, lies outside
+`Next`.
 """
 
 from __future__ import annotations

@@ -1,4 +1,15 @@
-"""The rules for where labels must be, and where they cannot be."""
+"""The rules for where labels must be, and where they cannot be.
+
+A step of an algorithm runs from one label to the next. It becomes one TLA+ action, which can
+neither loop nor give a variable two next values. So a statement needs a label if it:
+
+- is the first of its process, procedure or algorithm, or is a `while`;
+- follows `goto`, `call` or `return`, or a statement that contains one of these or a label;
+- assigns a variable that the step has assigned already, as the second in `x := 1; x := 2`.
+
+A `with` becomes a quantifier or LET inside one action, so it can contain no label. One pass over
+each block carries the variables assigned so far, and adds or reports the missing labels.
+"""
 
 from __future__ import annotations
 

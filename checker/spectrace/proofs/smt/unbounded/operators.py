@@ -1,4 +1,13 @@
-"""The encodings of operators for any size. The method `_op_NAME` encodes the operator NAME."""
+"""The encodings of operators for any size. The method `_op_NAME` encodes the operator NAME.
+
+A collection of unknown size cannot be listed, so it is a Python function that builds formulas
+(terms/shapes.py). A set is its test of membership, a map its lookup, and a sequence a length with a
+lookup. An operator composes these functions: the union of a and b is `lambda x: x in a or x in b`.
+So the solver sees no union, but only the formula for the element that is asked about.
+
+Where an operator is undefined, as for an index out of range, its result is arbitrary. expr.py
+builds the conditions that rule this out.
+"""
 
 from __future__ import annotations
 

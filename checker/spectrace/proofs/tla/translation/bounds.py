@@ -1,4 +1,12 @@
-"""Bounds of ranges, such as `N - 1`, and comparisons that hold for all values of the constants."""
+"""Bounds of ranges, such as `N - 1`, and comparisons that hold for all values of the constants.
+
+Type inference must decide whether `0..N - 1` lies within `0..N` without knowing N. So a bound is a
+linear expression in the constants, and the assumptions give a least value for some of these. Then
+`a <= b` is certain if `b - a` has only positive factors, and is not negative at the least values.
+
+The test is sound but incomplete: `ASSUME M <= N` gives N the least value of M, and no more. So
+False and None mean "not known" here.
+"""
 
 from __future__ import annotations
 

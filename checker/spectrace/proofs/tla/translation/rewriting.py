@@ -1,4 +1,14 @@
-"""Rewrites terms to equal ones with fewer kinds of operators."""
+r"""Rewrites terms to equal ones with fewer kinds of operators.
+
+The later stages then need a rule for only a few operators. There are three kinds of rewriting:
+
+- A library operator is replaced by its entry in `DEFINITIONS`: `Append(s, x)` becomes `s \o <<x>>`.
+  A fold becomes a sum or the like, if its order does not matter.
+- An expression without variables or arbitrary constants is *folded*, that is, replaced by its
+  value. This is done only where TLA+ defines that value, and not just TLC.
+- A constant whose value is open, such as `CHOOSE n \in Node : TRUE`, is *frozen*: it becomes a
+  variable that never changes. So the proof does not depend on which value TLC would choose.
+"""
 
 from __future__ import annotations
 

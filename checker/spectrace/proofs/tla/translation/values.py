@@ -1,4 +1,20 @@
-"""Writes terms as values of given types, and converts between types."""
+"""Writes a TLA+ term as text of the typed language, as a value of the type that its place needs.
+
+TLA+ has one value `<<1, 2>>`, but the typed language has three: the tuple `(1, 2)`, the sequence
+`[1, 2]`, and a map over `1..2`. So a term has no translation by itself, and `value` takes the
+wanted type too. A type is a set of disjoint *cases*, such as a sort and the literal `Nil`
+(types.py).
+
+1. A *leaf* is a term that is translated already (access.py). If both types are stored alike, its
+   text is the result.
+2. Otherwise a leaf with several cases becomes an IF over them, and each branch is written alone.
+3. A term of one case is tested against the cases of the wanted type that it may overlap. It is
+   built as the first that it fits, and its parts are written in the same way.
+
+Invariant: the text has the value of the term, or else an evaluation error. A term that does not fit
+is thus never stored as some other value, and the prover has to show that the error cannot occur.
+Where the error is certain, there is no text, and `NoValue` is raised.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +34,8 @@ ARITHMETIC = {"+": "+", "-": "-", "*": "*", "\\div": "//", "%": "%"}
 
 
 class ValueWriter(Accessor):
+    """Writes values. Subclasses supply sets, sums and formulas."""
+
     @abstractmethod
     def fits_case(self, term: Term, case: Case) -> str:
         """Like `fits`, for a resolved term whose one case may share values with this one."""
@@ -69,6 +87,7 @@ class ValueWriter(Accessor):
         return False
 
     def _choose(self, condition: str, then: Callable[[], str], otherwise: Callable[[], str]) -> str:
+        """The text of an `if`. A branch that has no value becomes a requirement on the other."""
         if condition in (code.TRUE, code.FALSE):
             return then() if condition == code.TRUE else otherwise()
         then = self.assuming(condition)(then)
@@ -101,6 +120,7 @@ class ValueWriter(Accessor):
         )
 
     def _build(self, term: Term, case: Case) -> str:
+        """The text of a term as a value of one case, which it is taken to fit."""
         if term in self.leaves and self.is_stored_as(self.type_of(term), case.type):
             return self.leaves[term]
         match case:
@@ -195,7 +215,10 @@ class ValueWriter(Accessor):
 
 
 def _have_same_form(own: Case | None, case: Case) -> bool:
-    """Then a value can only fail to fit in its parts, whose conversions check that."""
+    """Are two cases of one kind, so that a value can fail to fit only in its parts?
+
+    The conversions of the parts check that, so the whole needs no test.
+    """
     if isinstance(own, t.Function) and isinstance(case, t.Function):
         return own.key == case.key
     return type(own) is type(case) and not isinstance(case, t.Literal)

@@ -1,4 +1,16 @@
-"""Finds fair lassos in the state graph: a path to a state, and a fair cycle from there."""
+"""Finds fair lassos in the state graph: a path to a state, and a fair cycle from there.
+
+A behaviour of a finite graph ends in one strongly connected component. If a cycle through all of a
+component is not fair, because a weakly fair action is always enabled and never taken, no cycle in
+it is. For a strongly fair action that is never taken, a smaller cycle may avoid the states that
+enable it. So `mark_fair` removes those, and finds the components of the rest, until nothing
+changes.
+
+The property comes as marks on the *nodes*, which are states paired with a case of its `forall`. A
+counterexample to "P leads to Q" BEGINS where P holds, and STAYS where Q does not. The search adds
+RECURRENT for the nodes of fair components, and STOPS for those in which no fair action is enabled,
+so that a behaviour may stutter there. The *stem* is the path to such a node.
+"""
 
 from __future__ import annotations
 

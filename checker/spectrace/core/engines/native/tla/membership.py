@@ -1,4 +1,16 @@
-"""The code for `\\in` and `\\subseteq`. Membership in a lazy set is decided by its form."""
+r"""The code for `\in` and `\subseteq`. Membership in a lazy set is decided by its form.
+
+A *lazy* set is one that is not listed, because it is infinite or large, such as `[Node -> SUBSET
+Nat]`. To test whether f is in it, the code compares the domain of f with `Node`, and tests each
+element of each value for being a natural number. `_FORMS` has one such rule for each way to build a
+set, and the rules recurse by making smaller `\in` terms.
+
+The rules may use the element several times, so it is a *path*: a term that is cheap to read again,
+such as `log[i]`. Any other element is first bound to a name.
+
+Invariant: the code evaluates everything in which TLC could find an error, even where the answer
+does not depend on it. Otherwise an erroneous spec would pass.
+"""
 
 from __future__ import annotations
 

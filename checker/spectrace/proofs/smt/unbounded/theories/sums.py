@@ -6,6 +6,9 @@ none is negative, and give the difference of two sums whose summands differ in a
 That suffices for steps that move an amount from one place to another.
 
 Invariant: the axioms are true if the sort consists of all functions with finitely many summands.
+
+For example, a transfer takes 5 from account a and gives it to b. The summands before and after it
+differ only at a and b, by -5 and 5, so the two sums are equal, however many accounts there are.
 """
 
 from __future__ import annotations
@@ -73,6 +76,13 @@ class Summands:
                 yield for_all_sets([a], [self.sum(a)], lift(is_part))
 
     def _of_two(self, a: Any, b: Any) -> list[Any]:
+        """Two axioms that compare the sums of the functions a and b.
+
+        Either they differ in three places, or the sums differ by the gains in two. And either a is
+        less somewhere, or its sum exceeds that of b by at least each single gain. The places are
+        Skolem functions of a and b.
+        """
+
         def place(name: str) -> Any:
             return z3.Function(f"{self.name} {name}", self.sort, self.sort, self.domain)(a, b)
 
