@@ -1,4 +1,13 @@
-"""Takes the steps of a given trace in the code, such as those of a counterexample."""
+"""Takes the steps of a given trace in the code, such as those of a counterexample.
+
+A trace may come from a result, an ITF file, a scenario or a record of `spectrace run`. Each is
+first turned into a *script*: a path in the spec's own graph, found by matching the states, and the
+names of the steps where several fit.
+
+Only the inputs of that path can be played. The code takes its outputs by itself, and may decide
+otherwise than the trace did. So `play_script` also says whether the code has arrived at the last
+state; if it has not, the replay does not show the trace's violation in the code.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""What `spectrace.drive` returns with `threads`. A failure is shown with a lane for each thread."""
+"""What `spectrace.drive` returns with `threads`. A failure is shown with a lane for each thread.
+
+A schedule may have thousands of events, of which the reader needs those near a switch. So the
+events inside a library are *folded* into the line of the application that has called it, and
+further steps on one line are merged. Of a long *stretch*, in which one thread runs without a
+switch, the middle is left out.
+"""
 
 from __future__ import annotations
 
@@ -58,7 +64,7 @@ def name_lane(number: int) -> str:
 
 
 def find_source(file: str) -> str:
-    """The code of some standard modules does not name its file."""
+    """The file of a module, also for frozen standard modules, whose code does not name it."""
     if file.startswith("<frozen "):
         return getattr(sys.modules.get(file.removeprefix("<frozen ")[:-1]), "__file__", file)
     return file
@@ -146,7 +152,7 @@ def _name_file(file: str) -> str:
 
 
 def _shorten_sql(text: str) -> str:
-    """An ORM lists every column, and Django names the table with each."""
+    """A statement without the long lists of columns and the table prefixes that an ORM writes."""
     if len(set(TABLE_PREFIX.findall(text))) == 1:
         text = TABLE_PREFIX.sub("", text)
     return COLUMNS.sub(lambda x: "…" if len(x[0]) > MAX_COLUMNS_WIDTH else x[0], text)
@@ -167,7 +173,7 @@ def _list_rows(entries: Sequence[LaneEntry]) -> Iterator[tuple[str, str, str]]:
 
 
 def format_lanes(entries: Sequence[LaneEntry]) -> list[str]:
-    """Time runs downwards."""
+    """The lines of a table with a column for each thread, in which time runs downwards."""
     lanes = _list_lanes(entries)
     width = max(MIN_LANE_WIDTH, TEXT_WIDTH // max(len(lanes), 1))
     rows = [lanes]

@@ -4,6 +4,10 @@ The problem is NP-complete (Papadimitriou, 1979), but real histories are easy. T
 into the parts that the open orders can connect. In each part, a search that follows real time comes
 first; see `runs`. If it finds no order, those that would close a cycle are ruled out, as in Cobra
 (Tan and others, 2020). Z3 decides what is left.
+
+A *run* is a series of versions of one key that are known to follow each other directly, and a
+*group* is the runs of one key. To put one run before another adds edges: from its last writer, and
+from the readers of its last version, to the first writer of the other.
 """
 
 from __future__ import annotations

@@ -1,4 +1,12 @@
-"""A `.spec` model as a sequential object, whose global actions are the operations."""
+"""A `.spec` model as a sequential object, whose global actions are the operations.
+
+The search for a linearization takes any object, and sees its states as numbers. This class also
+helps it where the state is one variable, as in a register:
+
+- All states whose value no operation reads or compares behave alike, and are merged into `other`.
+- `successor_levels` tells how early one state may follow another. For example, a value that a later
+  read needs, and that nothing writes again, must not be overwritten before that read.
+"""
 
 from __future__ import annotations
 

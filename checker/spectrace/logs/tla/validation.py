@@ -1,4 +1,12 @@
-"""Opens a TLA+ module for some logs: its constants and initial states may come from them."""
+"""Opens a TLA+ module for some logs: its constants and initial states may come from them.
+
+A configuration for TLC has small constants, and `Init` may have too many states to list. So the
+binding's `[sizes]` replace the constants, and if need be `Init` is solved with the values in the
+first lines of the logs.
+
+A field `term` may be the whole variable, or its entry for the line's node. A field must have one
+such *reading* in the whole log. If an accepting search has mixed them, it is repeated with each.
+"""
 
 from __future__ import annotations
 

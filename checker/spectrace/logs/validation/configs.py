@@ -1,4 +1,11 @@
-"""The data of a search: configurations, progress within an event, notes and statistics."""
+"""The data of a search: configurations, progress within an event, notes and statistics.
+
+A log does not determine the state of the spec, so the search keeps every *configuration* that the
+lines so far allow: a state, with the messages in flight and the events that were postponed. An
+*event* is a line as the binding reads it. An `Attempt` tries to explain one event in one
+configuration, and `EventProgress` is where some of its steps have led. An attempt that completes
+gives a configuration for the next event. During a diagnosis, one that fails leaves a note.
+"""
 
 from __future__ import annotations
 

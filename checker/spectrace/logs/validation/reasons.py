@@ -1,4 +1,21 @@
-"""Describes a rejection: values that differ, violated properties, and the enabled steps."""
+"""Describes a rejection: values that differ, violated properties, and the enabled steps.
+
+When no configuration explains an event, the search runs that event again, and leaves a *note*
+wherever a candidate step fails (`RejectionNote` in configs.py). There may be hundreds. The user
+wants the step that came closest, so the kinds of notes are ranked: that a step was taken but left
+another value says more than that another step was disabled.
+
+    foreign         a field has a value outside its type
+    property        the step violates a property
+    after, before   a logged value differs from the spec's, after the step or before it
+    fault           the step has an evaluation error
+    call            the line fits no open request of a client
+    blocked         the step is disabled
+    late            the line gives the initial state, but steps have been taken
+    early           the clock of the line contradicts the order of the events
+
+The other kinds are about messages, and are described by the subclass for `.spec` files.
+"""
 
 from __future__ import annotations
 
@@ -95,6 +112,7 @@ class Reasons(ABC):
         return {**difference, "field": comparison.field}
 
     def _describe_note(self, n: RejectionNote) -> Iterator[str]:
+        """The reasons for one note; none if its kind is left to a subclass."""
         match n.kind:
             case "after" | "before":
                 yield self._describe_difference(n)
@@ -128,6 +146,7 @@ class Reasons(ABC):
         return self._contrast(comparison, n)
 
     def _contrast(self, comparison: StateComparison, n: RejectionNote) -> str:
+        """The sentence that sets the spec's value against the logged one."""
         log, spec = (self.value(x, comparison.expr.type) for x in (n.what.want, n.what.got))
         return (
             f"{n.kind} the step `{comparison.text}` is {spec} in the spec, "

@@ -1,4 +1,14 @@
-"""Runs reported steps on the candidate states of a key, and checks the properties."""
+"""Runs reported steps on the candidate states of a key, and checks the properties.
+
+A report such as `Take(w1)` does not always determine the next state. So a key has *candidates*: all
+states that its reports so far allow. A *node* is a set of candidates, and an edge leads to the set
+after one more report. This is the subset construction, done on demand: most keys repeat the same
+few steps, which then cost only a lookup. A step that leaves no candidate is rejected.
+
+After a rejection the key is still checked. Its node becomes the union of "the step had no effect"
+and "it had the effect that it has in some reachable state", so that one bug is not reported again
+for each later step.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""Atoms: the conditions from which lemmas are built."""
+"""Atoms: the conditions from which lemmas are built.
+
+An atom has typed *slots* for variables, as in `inside[$0]` or `sent Vote($0, $1)`. A *literal* is
+an atom with variables in its slots, which may be negated, and a lemma is a disjunction of literals.
+Atoms are generated from the types of the variables (vocabulary.py), or are *phrases*: conditions
+that the spec itself has (phrases.py).
+
+Many generated ones are ill-typed. So each is appended to the spec's text as a lemma, and those on
+whose lines the type checker reports an error are dropped.
+"""
 
 from __future__ import annotations
 

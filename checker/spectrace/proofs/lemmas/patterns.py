@@ -1,4 +1,12 @@
-"""Expressions as text, with slots (`$0`, `$1`, …) for the variables of a lemma."""
+"""Expressions as text, with slots (`$0`, `$1`, …) for the variables of a lemma.
+
+`votes[$0] == $1` with the slots `Node` and `Value` stands for that condition on any node and value.
+Patterns are text because lemmas end up as text, and because the spec's own type checker can then
+discard those that make no sense (atoms.py).
+
+A *guard* is the condition under which a pattern is defined, such as `$0 in indices(log)` for
+`log[$0]`. The *cost* grows with each operator, so that simple lemmas are found first.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Writes clauses in the spec's language, as a person would."""
+"""Writes clauses in the spec's language, as a person would.
+
+The search finds a disjunction, such as `not inside[a] or not inside[b] or a == b`. It is written as
+`forall a, b: Client. inside[a] and inside[b] implies a == b`: negated literals become premises. A
+premise such as `i in indices(log)` moves into the quantifier, and a negated `exists` becomes a
+further variable of it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""asyncpg and psycopg's `AsyncConnection`: switches around each statement, and waits for locks."""
+"""asyncpg and psycopg's `AsyncConnection`: switches around each statement, and waits for locks.
+
+postgresql.py explains how waits, deadlocks and autocommit are handled. The difference here is that
+a statement cannot block its thread, since other calls share the event loop. So it is started as a
+*job*, and if the server does not answer at once, only the calling coroutine waits, until the job is
+done or is part of a deadlock. A *backend* is the server's process for one connection.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""The runner of `race`: it searches systematically first, and says what a pass has left out."""
+"""The runner of `race`: it searches systematically first, and says what a pass has left out.
+
+Most races need only one or two preemptions. So the schedules are played by *levels*, with one more
+preemption in each, and the rest of the budget goes to random ones. A pass can then state a bound:
+no schedule with at most so many preemptions fails.
+
+That bound holds only if threads can switch at every conflict. Conflicts are found in schedules
+whose accesses are *recorded*, which is slow and not always done. The result says so if a schedule
+within the bound was not.
+"""
 
 from __future__ import annotations
 

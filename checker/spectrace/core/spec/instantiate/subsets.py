@@ -1,8 +1,8 @@
-"""Lists only subsets of the right size.
+"""Keeps a quantifier or choice over a huge set of subsets listable, by the sizes that it allows.
 
-For `choose s in subsets(S) where len(s) == 2` these are the pairs. The sizes follow from the
-leading conjuncts of the condition that depend only on `len(s)`. The condition itself is not
-changed.
+With 30 elements, `choose s in subsets(S) where len(s) == 2` ranges over a billion sets, of which
+only the 435 pairs can pass. So its domain is replaced by these. The sizes follow from the leading
+conjuncts of the condition that depend only on `len(s)`. The condition itself is not changed.
 """
 
 from __future__ import annotations

@@ -1,4 +1,12 @@
-"""A binding for one key at a time: what it may contain, and how its lines are read."""
+"""A binding for one key at a time: what it may contain, and how its lines are read.
+
+With `per = "Order"`, a log of a million orders is checked as a million short logs, in an instance
+that has one order. That is valid only if the keys share nothing. So whatever would couple them is
+refused, such as a budget of faults, or a comparison that reads several keys.
+
+Apart from its key, one line is much like another. A *reading* is what a line says with the key left
+out, and is decoded once for all lines whose other fields are equal.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""The sizes, values and states of a small instance, in the terms of an encoding for any size."""
+"""The sizes, values and states of a small instance, in the terms of an encoding for any size.
+
+If the axioms of an encoding excluded a real state, a proof would say nothing about it. So
+consistency.py asks the solver whether they allow the states of a small instance, and this module
+writes those down. A sort of three nodes gets three distinct constants and the fact that there are
+no others. A set becomes "x is this element or that one", and a map a chain of conditionals.
+"""
 
 from __future__ import annotations
 

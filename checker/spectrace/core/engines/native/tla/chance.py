@@ -1,4 +1,12 @@
-"""The code that draws values. It uses each random number just as the reference evaluator does."""
+"""The code that draws values. It uses each random number just as the reference evaluator does.
+
+Invariant: with the same seed, machine code and the reference evaluator draw the same values, so
+either can repeat a walk of the other. Each rule here must therefore take its random numbers in the
+evaluator's order. Where it cannot, it sets the flag DOUBT, which leaves the term to the evaluator.
+
+A set such as `[1..30 -> S]` is too large to list. A `Population` draws from it by its form: here, a
+value of S for each key.
+"""
 
 from __future__ import annotations
 

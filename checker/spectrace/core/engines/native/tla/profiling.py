@@ -1,6 +1,9 @@
-"""The profile of a finished search of a TLA+ model, as ../profiling.py has it for specs.
+"""Measures where a finished search of a TLA+ model has spent its time and its states.
 
-Parts are timed without memos, since those of the search already have the values of the sample.
+The search itself has no timers. Instead, each *part* (an action, a property, the symmetry) is run
+alone on a sample of the stored states, and its time is scaled to one state. ../profiling.py does
+the same for specs. Parts are timed without memos, since those of the search already have the values
+of the sample.
 """
 
 from __future__ import annotations

@@ -1,4 +1,17 @@
-"""The search in memory over rows of ids, whose heap shares its memory."""
+"""The search in memory over rows of ids, whose heap shares its memory.
+
+A state is a *row* of ids, and the values behind the ids are in the *heap* (__init__.py). The
+general search (../searching/) knows only rows. This subclass adds what depends on the heap or on
+TLC:
+
+- It stops when rows and heap together fill the memory.
+- Early on, it may stop so that a variable with very many values is *split* into parts with few. The
+  search then starts again with these partitions.
+- If it is deep and its values keep growing, as with a trace spec, it starts an *archive*, so that
+  the heap can be emptied between slices of levels.
+- It has busy code optimised, once it has run long enough to repay that.
+- It obeys `TLCSet("exit", TRUE)`, and ends its counts at the first error, as TLC does.
+"""
 
 from __future__ import annotations
 

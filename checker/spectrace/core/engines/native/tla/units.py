@@ -1,4 +1,13 @@
-"""The units of a model: the terms and the lists of conjuncts that have code of their own."""
+"""The units of a model: the terms and the lists of conjuncts that have code of their own.
+
+A *unit* is compiled to one function. It is also what can be handed to the reference evaluator when
+its code meets something unusual, and what can have a *memo*: a table of its values, keyed by the
+parts of the state that it reads. A costly `Agree(log[i], log[j])` is thus computed once for each
+pair of logs, in whichever states they occur.
+
+A unit for an action has a `Goal` as well, since `x' = e` assigns x if it has no value yet, and is a
+test otherwise.
+"""
 
 from __future__ import annotations
 
