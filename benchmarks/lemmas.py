@@ -1,9 +1,10 @@
 """Measures lemma inference on the specs in lemmas/, and on shipped specs without their lemmas.
 
     python benchmarks/lemmas.py [SPEC …] [--repeat N] [--time-limit TIME]
+    python benchmarks/lemmas.py [SPEC …] --reuse
 
 Each run is a new `spectrace prove --unbounded --find-lemmas` process. Prints the median CPU and
-wall seconds of N runs.
+wall seconds of N runs. `--reuse` instead writes the lemmas, and lets `prove` and `check` use them.
 """
 
 from __future__ import annotations
@@ -11,11 +12,14 @@ from __future__ import annotations
 import argparse
 import re
 import tempfile
+from functools import partial
 from pathlib import Path
 from statistics import median
 
 from measuring import Measurement, measure
 from tools import spectrace_command
+
+import spectrace
 
 OWN_FOLDER = Path(__file__).parent / "lemmas"
 SHIPPED_FOLDER = Path(__file__).parent.parent / "specs"
@@ -28,6 +32,7 @@ SHIPPED = [
     "lamport_paxos",
     "flexible_paxos",
 ]
+MAX_STATES = 300  # in which `check` evaluates written lemmas
 BLOCK = r".*\n(?:[ \t]+.*\n)*"  # the rest of a declaration
 
 
@@ -42,13 +47,30 @@ def remove_lemmas(text: str) -> str:
     return text
 
 
-def measure_inference(name: str, repeat: int, time_limit: str) -> list[Measurement]:
+def copy_spec(name: str, folder: str) -> Path:
     path = OWN_FOLDER / f"{name}.spec"
     if not path.exists():
         path = SHIPPED_FOLDER / name / f"{name}.spec"
+    spec = Path(folder) / path.name
+    spec.write_text(remove_lemmas(path.read_text(encoding="utf-8")), encoding="utf-8")
+    return spec
+
+
+def reuse_lemmas(name: str) -> str:
+    """What becomes of the lemmas that `--write` stores."""
     with tempfile.TemporaryDirectory() as folder:
-        spec = Path(folder) / path.name
-        spec.write_text(remove_lemmas(path.read_text(encoding="utf-8")), encoding="utf-8")
+        spec = copy_spec(name, folder)
+        prove = partial(spectrace.prove, spec, unbounded=True, jobs=1)
+        found = prove(find_lemmas=True, write=True).data()
+        if not found["written_to"]:
+            return f"{found['verdict']}, nothing written"
+        checked = spectrace.check(spec, max_states=MAX_STATES, engine="python", deadlock=False)
+        return f"{found['verdict']}; again: {prove().verdict}; check: {checked.verdict}"
+
+
+def measure_inference(name: str, repeat: int, time_limit: str) -> list[Measurement]:
+    with tempfile.TemporaryDirectory() as folder:
+        spec = copy_spec(name, folder)
         flags = ["--unbounded", "--find-lemmas", "--time-limit", time_limit]
         return [measure([*spectrace_command(), "prove", str(spec), *flags]) for _ in range(repeat)]
 
@@ -59,7 +81,12 @@ def main() -> None:
     parser.add_argument("specs", nargs="*", default=[*own, *SHIPPED])
     parser.add_argument("--repeat", type=int, default=3)
     parser.add_argument("--time-limit", default="2m")
+    parser.add_argument("--reuse", action="store_true")
     options = parser.parse_args()
+    if options.reuse:
+        for name in options.specs:
+            print(f"{name:<22} {reuse_lemmas(name)}", flush=True)
+        return
     print(f"{'spec':<22} {'lemmas':>6} {'CPU s':>7} {'wall s':>7}")
     for name in options.specs:
         runs = measure_inference(name, options.repeat, options.time_limit)

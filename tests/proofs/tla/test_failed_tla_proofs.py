@@ -206,3 +206,14 @@ def test_inductive_as_configured_survives_a_search_that_uses_up_the_time(prove, 
     monkeypatch.setattr("spectrace.proofs.tla.api.search_sizes", lambda *_: None)
     result = prove(ALARM, "CONSTANT Delay = 5", find_lemmas=True, time_limit=600)
     assert (result.verdict, result.data()["inductive_as_configured"]) == ("unknown", True)
+
+
+def test_a_hypothesis_that_the_evaluator_cannot_evaluate_is_named(prove, monkeypatch):
+    monkeypatch.setattr("spectrace.proofs.tla.api.search_sizes", lambda *_: None)
+    module = r"""VARIABLES last, armed, rung Few == 0..2
+        Init == last = [at |-> 0] /\ armed = FALSE /\ rung = FALSE
+        Next == armed /\ armed' = ~armed /\ rung' = TRUE /\ last' = [at |-> last.at + 1]
+        Safe == last \in {[at |-> n] : n \in Nat} /\ ~rung"""
+    result = prove(module, "CONSTANT Nat <- Few")
+    assert result.verdict == "unknown"
+    assert "cannot evaluate Safe" in result.doubt

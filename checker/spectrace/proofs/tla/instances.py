@@ -302,11 +302,23 @@ def confirm(
     failure = tla.replay(list(map(decoder.state, trace)), is_from_start) if trace else None
     if failure is None and is_from_start:
         failure = tla.search()
+    if failure is None and not is_from_start:
+        raise Unconfirmed(_describe_undefined(tla, decoder.state(trace[0])))
     if failure is None:
         raise Unconfirmed
     if may_depend_on_top(bridge, tla, failure, is_from_start):
         raise Unconfirmed(DEPENDS_ON_TOP)
     return Counterexample(tla, failure)
+
+
+def _describe_undefined(tla: TlaInstance, state: State) -> str:
+    """The invariant that has no value in a first state, if that is the reason to reject it."""
+    failure = tla.inspector.check("invariant", tla.model.invariants, state)
+    if failure and failure.formula and failure.error:
+        return (
+            f"in whose first state it cannot evaluate {failure.formula.name}: {failure.error.text}"
+        )
+    return ""
 
 
 def search_sizes(
