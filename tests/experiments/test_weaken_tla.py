@@ -96,6 +96,14 @@ def test_pluscal_is_changed_at_the_lines_of_the_algorithm(is_translated: bool) -
     ]
 
 
+def test_a_comparison_after_an_assignment_is_a_guard() -> None:
+    algorithm = ALGORITHM.replace("await inside < 1;", "skip;")
+    module = write(algorithm.replace("inside + 1;", "inside + 1; await inside = 1;"))
+    changes = summarise(spectrace.weaken(module, kinds=["require", "assignment"]))
+    assert changes["without `inside = 1`"] == ["spec fault"]
+    assert "inside unchanged by `inside = 1`" not in changes
+
+
 def test_an_assertion_hides_no_property() -> None:
     algorithm = ALGORITHM.replace("inside < 1;", "inside < 1; assert inside = 0;")
     module = write(algorithm + "Alone == inside < 2\n", "INVARIANT Alone")

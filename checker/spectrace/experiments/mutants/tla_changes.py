@@ -17,7 +17,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
-from functools import cache, partial
+from functools import cache, partial, reduce
 
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.terms import (
@@ -103,6 +103,7 @@ class _Mutator:
         self.mutants: dict[tuple[Location, str], TlaMutant] = {}
         self._standard = {x.name for x in model.sources[1:] if x.name.startswith("<")}  # modules
         self._seen: set[Term] = set()
+        self._tests = _find_tests(model)
         self._numeric = set(_find_numeric(model))
         self._has_algorithm = any(each.is_checked for each in model.algorithms)
 
@@ -118,11 +119,11 @@ class _Mutator:
         if term.kind is Kind.NOT and operands[0].location is location:  # `a # b` is not a `=`
             operands = operands[0].operands
         for operand in operands[:1] if term.kind is Kind.ACTION else operands:
-            self.visit(operand, is_required and (term.kind is Kind.AND or _assigns(operand)))
+            self.visit(operand, is_required and (term.kind is Kind.AND or self._assigns(operand)))
 
     def _change(self, term: Term, location: Location, is_required: bool) -> None:
         def add(kind: str, text: str, rewrite: Rewrite, at: Location = location) -> None:
-            is_statement = at is location and _assigns(term)
+            is_statement = at is location and self._assigns(term)
             edit = Edit(kind, text.replace("{}", f"`{_quote(at, is_statement)}`"), at.span)
             mutant = TlaMutant(edit, at.definition, at.source.name, term, rewrite)
             self.mutants.setdefault((at, text), mutant)
@@ -134,9 +135,9 @@ class _Mutator:
                     add(kind, "without {}", partial(_drop, index), at)
                     if is_required:
                         add("reversal", "{} negated", partial(_negate, index), at)
-        elif term.kind is Kind.IF and _assigns(term):
+        elif term.kind is Kind.IF and self._assigns(term):
             add("reversal", "the condition of {} negated", partial(_negate, 0))
-        elif is_required and _is_assignment(term):
+        elif is_required and self._is_assignment(term):
             old = make(Kind.VARIABLE, data=term.operands[0].data)
             if term.operands[1] is not old:
                 add("assignment", f"{old.data.name} unchanged by {{}}", partial(self._keep, old))
@@ -146,9 +147,17 @@ class _Mutator:
             if other := REVERSED.get(name, ""):
                 add("reversal", f"{{}} with {SIGNS[other]}", partial(_compare, other))
 
+    def _is_assignment(self, term: Term) -> bool:
+        return _may_assign(term) and term not in self._tests
+
+    def _assigns(self, term: Term) -> bool:
+        """May the formula give a variable its next value? `x' > x` and `x' # x` only test one."""
+        is_test = term.level < Level.ACTION or term.kind is Kind.NOT
+        return not is_test and any(map(self._is_assignment, walk([term])))
+
     def _is_guard(self, conjunct: Term) -> bool:
         is_statement = conjunct is TRUE or conjunct.kind is Kind.EFFECT or _is_assertion(conjunct)
-        return not (is_statement or _assigns(conjunct) or self._is_control_flow(conjunct))
+        return not (is_statement or self._assigns(conjunct) or self._is_control_flow(conjunct))
 
     def _is_control_flow(self, term: Term) -> bool:
         """Has the PlusCal translator added it? No mistake in the algorithm would change that."""
@@ -169,7 +178,7 @@ class _Mutator:
         """A key of SIGNS, if the term compares numbers."""
         if term.kind is Kind.BUILTIN:
             return ORDERINGS.get(term.data)
-        if term.kind is not Kind.EQUAL or _is_assignment(term):
+        if term.kind is not Kind.EQUAL or self._is_assignment(term):
             return None
         has_number = any(x.kind is Kind.NUMBER or _is_arithmetic(x) for x in term.operands)
         return "eq" if has_number or self._numeric >= set(map(_find_root, term.operands)) else None
@@ -198,14 +207,39 @@ def _is_assertion(term: Term) -> bool:
     return term.kind in (Kind.BUILTIN, Kind.EFFECT) and term.data == "TLC!Assert"
 
 
-def _is_assignment(term: Term) -> bool:
+def _may_assign(term: Term) -> bool:
     return term.kind in (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ) and term.operands[0].kind is Kind.NEXT
 
 
-def _assigns(term: Term) -> bool:
-    """May the formula give a variable its next value? `x' > x` and `x' # x` only test one."""
-    is_test = term.level < Level.ACTION or term.kind is Kind.NOT
-    return not is_test and any(map(_is_assignment, walk([term])))
+def _find_tests(model: Model) -> set[Term]:
+    """The formulas like `x' = 1` that only stand where x has its next value already.
+
+    PlusCal has one for each comparison after an assignment, as in `x := x + 1; await x = 1`.
+    """
+    tests: set[Term] = set()
+    assignments: set[Term] = set()
+
+    @cache
+    def follow(term: Term, assigned: frozenset[Term]) -> frozenset[Term]:
+        """The variables that are surely assigned after the term."""
+        operands = term.operands
+        if _may_assign(term):
+            (tests if operands[0] in assigned else assignments).add(term)
+            return assigned | {operands[0]}
+        if term.level is not Level.ACTION or not operands:
+            return assigned
+        if term.kind in (Kind.AND, Kind.EXISTS):
+            return reduce(lambda known, part: follow(part, known), operands, assigned)
+        if term.kind is Kind.ACTION:
+            return follow(operands[0], assigned)
+        outcomes = [follow(part, assigned) for part in operands]
+        if term.kind is Kind.IF:
+            return outcomes[1] & outcomes[2]
+        return frozenset.intersection(*outcomes) if term.kind is Kind.OR else assigned
+
+    assert model.next
+    follow(model.next, frozenset())
+    return tests - assignments
 
 
 def _is_arithmetic(term: Term) -> bool:

@@ -41,7 +41,9 @@ def find_subscript(algorithm: Algorithm, routine: Routine) -> Text:
     if not algorithm.is_multiprocess:
         return ()
     is_single = routine.kind == "process" and not routine.is_set
-    return join("[", routine.identity if is_single else "self", "]")
+    # Without its origin, or a statement that uses it would be traced to the head of the process.
+    identity = stack(*(line.text for line in routine.identity)) if is_single else "self"
+    return join("[", identity, "]")
 
 
 def cut_steps(algorithm: Algorithm, routine: Routine, has_pc: bool) -> list[Step]:
