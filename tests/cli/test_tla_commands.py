@@ -322,8 +322,15 @@ def test_the_audit_notices_a_missed_violation(
     assert outcome.code == 71 and "Exclusive is false" in outcome.err
 
 
-@pytest.mark.parametrize("merging", ["VIEW Seen", "SYMMETRY Both"])
-def test_the_audit_warns_of_a_violation_that_merging_hides(merging: str) -> None:
+@pytest.mark.parametrize(
+    ("merging", "cause"),
+    [
+        ("VIEW Seen", "the VIEW"),
+        ("SYMMETRY Both", "the SYMMETRY"),
+        ("SYMMETRY Both VIEW Seen", "the VIEW with the SYMMETRY"),
+    ],
+)
+def test_the_audit_warns_of_a_violation_that_merging_hides(merging: str, cause: str) -> None:
     Path("Pick.tla").write_text(
         r"""---- MODULE Pick ----
 EXTENDS TLC
@@ -339,7 +346,7 @@ Both == Permutations(P)
     config = f"CONSTANT P = {{a, b}} INIT Init NEXT Next INVARIANT First {merging}"
     Path("Pick.cfg").write_text(config)
     result = spectrace.check("Pick.tla", engine="compiled")
-    warning = f"the {merging.split()[0]} hides a violation: without it, First is false"
+    warning = f"{cause} hides a violation: without it, First is false"
     assert result.verdict == "holds" and warning in result.warnings
     with thresholds.lowered(thresholds.DIVIDED_AUDIT):
         assert warning in spectrace.check("Pick.tla", engine="compiled", threads=7).warnings

@@ -168,6 +168,10 @@ CLAIMS = {
     r"\A n \in 0..1 : <>(x = n)": None,
     r"[](x = 1 => []<>(x = 1))": None,
     r"[][x' = x - 2 => y' = 0]_vars": None,
+    r"y = 0 /\ [][y' > y]_y": "the subscript of `[y' > y]_y` never changes",
+    r"\A n \in 3..4 : [][x' > n]_(x \div n)": "never changes",
+    r"\A n \in 2..3 : [][x' # x]_(x \div n)": None,
+    r"[][FALSE]_y /\ [][UNCHANGED y]_y": None,
     r"\A n \in 2..6 : x = n ~> x = 0": None,
     r"[](x = 1 => [](x = 2 => y = 0))": None,
     r"<>(x = 1) /\ <>(x = 2) => <>(x > y)": None,
@@ -209,6 +213,30 @@ def test_fairness_that_excludes_behaviours(check, fairness, claim, reason, engin
     result = check(body, CONSTANTS + "SPECIFICATION Spec PROPERTY Claim", engine)
     assert list_entries(result) == ["Claim"] * bool(reason)
     assert all(reason in entry.reason for entry in result.not_checked)
+
+
+@pytest.mark.parametrize("engine", ["native", ENGINES[1]])
+def test_no_fair_behaviour_under_a_view(check, engine):
+    body = rf"{DIAL}Spec == Init /\ [][Turn]_vars /\ WF_vars(Turn) /\ SF_vars(Jump(1))"
+    config = CONSTANTS + "SPECIFICATION Spec PROPERTY Claim VIEW vars"
+    result = check(f"{body} Claim == <>(y = 1)", config, engine)
+    (entry,) = (each for each in result.not_checked if not each.intended)
+    assert "no behaviour under the view is fair" in entry.reason
+
+
+def test_a_subscript_that_only_a_switched_off_action_changes(check):
+    body = rf"{DIAL}Next == Turn \/ (Off /\ y' = 1 /\ x' = x) Claim == [][y' > y]_y"
+    result = check(body, CONSTANTS + STEPS + "PROPERTY Claim")
+    assert list_entries(result) == ["(Claim)", "(Next at line 10)"]
+
+
+def test_a_jump_in_a_single_process_is_at_its_own_line(check):
+    body = """(* --algorithm Test { variables x = 0;
+    process (p = 1) {
+      a: if (x = 7) {
+           goto a };
+      b: x := 1 } } *)"""
+    assert list_entries(check(body, "SPECIFICATION Spec")) == ["a at line 6"]
 
 
 def test_a_switch_hides_only_the_strings_under_it(check):

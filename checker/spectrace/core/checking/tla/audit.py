@@ -107,7 +107,8 @@ class TlaEngine:
         self.goals: list[str] = []
         self.witnesses: list[Rows] = []
         # Unless the spec is truly symmetric, it matters which state of an orbit comes first.
-        self.hider = "the VIEW" if model.view else "the SYMMETRY" if model.symmetry else None
+        merging = {"the VIEW": model.view, "the SYMMETRY": model.symmetry}
+        self.hider = " with ".join(name for name in merging if merging[name]) or None
         self.keeps_first = bool(self.hider or machine.has_level)
         if machine.has_level:  # a walk reaches a state at other levels than TLC does
             self.hider = None

@@ -281,7 +281,7 @@ class TemporalCheck:
         """The properties that would also hold with FALSE as their goal."""
         from spectrace.core.checking.tla.graphs import UndefinedAtom
 
-        is_exact = not (self.accepted_stops or self.rule.obstacles or self.model.view)
+        is_exact = not (self.accepted_stops or self.rule.obstacles)
         doubtful = list_doubtful_properties(self.model) if is_exact else []
         properties = [(each, formula) for each, formula in properties if each in doubtful]
         if not properties:

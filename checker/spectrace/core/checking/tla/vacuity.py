@@ -34,6 +34,7 @@ from spectrace.core.tla.vacuity.parts import (
     Parts,
     Premises,
     Spellings,
+    Subscripts,
     is_placeholder,
     list_actions,
 )
@@ -128,14 +129,19 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
         premises = {name: Premises(model, formulas) for name, formulas in properties.items()}
         mentioned = set(walk(filter(None, [model.init, model.next])))
         spellings = {name: Spellings(parts.root, mentioned) for name, parts in premises.items()}
-        predicates = _Predicates(evaluator, conclusion.result.fired)
-        is_used = _examine([branches, *premises.values(), *spellings.values()], predicates, sweep)
+        subscripts = {
+            name: Subscripts(make(Kind.AND, *(x.term for x in own if x in model.action_properties)))
+            for name, own in properties.items()
+        }
+        examined = [branches, *premises.values(), *spellings.values(), *subscripts.values()]
+        is_used = _examine(examined, _Predicates(evaluator, conclusion.result.fired), sweep)
         report = VacuityReport(evaluator, conclusion.result, branches, is_used[branches])
         conclusion.untaken = report.list_untaken()
         for name, parts in premises.items():
             entries = list(report.list_vacuous(name, parts, is_used[parts]))
             if not entries and is_placeholder(parts.root):
                 entries = [describe_constant(name, properties[name][0].location.place)]
+            entries = entries or list(report.list_unchanging(name, is_used[subscripts[name]]))
             if all(entry.intended for entry in entries):
                 entries += report.list_misspelt(name, spellings[name], is_used[spellings[name]])
             conclusion.result.omit(*entries)

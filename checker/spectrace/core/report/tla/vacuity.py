@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.not_checked import NotChecked, Unchecked, split_declarations
 from spectrace.core.engines.results import Result
-from spectrace.core.engines.vacuity import describe_reached, describe_vacuous
+from spectrace.core.engines.vacuity import describe_reached, describe_scope, describe_vacuous
 from spectrace.core.report.account import describe_switched_off, describe_untaken
 from spectrace.core.report.tla.account import format_never_enabled
 from spectrace.core.report.units import truncate
@@ -198,6 +198,18 @@ class VacuityReport:
                 entry = replace(entry, reason=reason, intended=True)
             yield entry
 
+    def list_unchanging(self, name: str, is_used: Mapping[Part, bool]) -> Iterator[NotChecked]:
+        for part in (part for part in is_used if not is_used[part]):
+            finding = f"the subscript of `{_quote(part.location)}` never changes"
+            finding = f"{finding} {describe_scope(self._result)}".strip()
+            if switch := self._switches.find_cause(walk(part.uses)):
+                reason = f"{finding}, because of `{switch}`"
+            else:
+                reason = f"holds vacuously in every step: {finding}"
+            remedy = "correct the subscript or the refinement mapping"
+            place = part.location.place
+            yield NotChecked(Unchecked.PROPERTY, name, reason, remedy, place, intended=bool(switch))
+
     def list_misspelt(
         self, name: str, spellings: Spellings, is_used: Mapping[Part, bool]
     ) -> Iterator[NotChecked]:
@@ -218,7 +230,7 @@ def describe_unfair(formula: Formula, is_whole: bool, has_fair: bool, model: Mod
 
     has_fair: is any behaviour fair?
     """
-    scope = " within the constraints" if model.bounds else ""
+    scope = " within the constraints" if model.bounds else " under the view" if model.view else ""
     cause = f"no fair behaviour{scope} triggers it" if has_fair else f"no behaviour{scope} is fair"
     reason = f"holds vacuously{'' if is_whole else ' in part'}: {cause}"
     places = ", ".join(dict.fromkeys(x.location.place for x in list_doubtful_fairness(model)))

@@ -284,6 +284,30 @@ class Spellings(Parts):
         return make(Kind.OR, *excuses, route) if excuses else route
 
 
+class Subscripts(Parts):
+    """The v of each `[][A]_v` in one property. If v never changes, A is never asked.
+
+    That is how a refinement holds when its mapping stands still.
+    """
+
+    def list_positions(self, term: Term) -> Sequence[int]:
+        if term.kind is Kind.AND:
+            return range(len(term.operands))
+        return [1] if term.kind in (Kind.FORALL, Kind.OR) else []
+
+    def _locate(self, term: Term, position: int) -> Location | None:
+        if term.kind is not Kind.OR:
+            return None
+        action = term.operands[0]
+        return None if is_denial(action) or does_nothing(action) else term.location
+
+    def _end_route(self, part: Term) -> Term:
+        return make(Kind.NOT, part)
+
+    def _extend_route(self, term: Term, position: int, route: Term) -> Term:
+        return _for_some(term, route) if term.kind is Kind.FORALL else route
+
+
 def locate_operands(term: Term) -> Sequence[Location | None]:
     """Where each operand is written, before definitions were expanded, if that is known."""
     location = term.location

@@ -140,17 +140,18 @@ class Switches:
         if wanted and term.kind in (Kind.EQUAL, Kind.IN) and term.level < Level.ACTION:
             records = [side for side in term.operands if side.kind in (Kind.RECORD, Kind.TUPLE)]
             expected = [*term.operands, *(part for side in records for part in side.operands)]
-            return self._find_cause(part for part in expected if part.kind in _LABELS)
+            return self.find_cause(part for part in expected if part.kind in _LABELS)
         return None
 
     def _explain(self, term: Term, text: str) -> str | None:
         """The switch for a false condition or an empty set."""
         if term.level is not Level.CONSTANT:
-            return self._find_cause(name for name in self._fixed if name in term.free)
+            return self.find_cause(name for name in self._fixed if name in term.free)
         is_flag = term.kind is Kind.BOOLEAN and text not in ("TRUE", "FALSE", "")  # a parameter
         return text.strip() if is_flag or self._names_constant(text) else None
 
-    def _find_cause(self, names: Iterable[Term]) -> str | None:
+    def find_cause(self, names: Iterable[Term]) -> str | None:
+        """The switch of the only actions that write one of these variables or strings."""
         return next((self._causes[name] for name in names if name in self._causes), None)
 
     def _names_constant(self, text: str) -> bool:
