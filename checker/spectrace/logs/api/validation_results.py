@@ -10,6 +10,7 @@ from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.reports import (
     NotChecked,
     Unchecked,
+    describe_stepwise,
     format_count,
     format_groups,
     format_seconds,
@@ -252,6 +253,8 @@ class LogReport(Validated):
         silent = ", ".join(f"{n:,} {name}" for name, n in self._count_silent_steps())
         details = [f"silent steps: {silent}"] if silent else []
         scope = result.validation.list_scope()
+        if result.verdict == "accept" and result.events:
+            scope += describe_stepwise(result.validation.list_held())
         if result.stopped and not verbose:
             scope = [truncate(line, COLUMNS - 2) for line in scope]
         states = format_count(result.explanations, "candidate state")

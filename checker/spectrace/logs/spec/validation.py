@@ -160,12 +160,16 @@ class SpecValidation(Validation):
         sorts = self.instance.names.items()
         return [w for sort, names in sorts for w in warn_of_look_alikes(sort, dict.fromkeys(names))]
 
+    def list_held(self) -> list[str]:
+        safety = [p.name for p in self.instance.properties if p.kind != "reachable"]
+        return [name for name in safety if name not in self.binding.skip]
+
     def list_omissions(self, search: SpecSearch) -> Iterator[NotChecked]:
         """No single run contradicts a `reachable`, so that is no claim about the log."""
         instance = self.instance
         safety = [p.name for p in instance.properties if p.kind != "reachable"]
         others = [p.name for p in instance.temporal] + [p.name for p in instance.refinements]
-        yield from self._list_properties([*safety, *others], {*safety} - {*self.binding.skip})
+        yield from self._list_properties([*safety, *others], {*self.list_held()})
         yield from list_dropped_properties(instance)
         if not self.compares_states:  # a file of states has no place for requests
             followed = [section.name for section in self.binding.request]

@@ -158,6 +158,10 @@ class Validation(ABC):
         """What a report must say about the model that was used."""
         return []
 
+    def list_held(self) -> list[str]:
+        """The properties that an accepted log has satisfied, unless `list_scope` names them."""
+        return []
+
     def list_scope_data(self, result: LogResult) -> list[str]:
         """For JSON, it also has some of what was not checked."""
         return []

@@ -14,6 +14,7 @@ from spectrace.core.interface.reports import (
     NotChecked,
     Text,
     TraceNamer,
+    describe_stepwise,
     format_count,
     mark_intended,
     to_lines,
@@ -96,6 +97,11 @@ class Run(CommandResult):
             self._format_verdict(),
             f"  {', '.join(counts)}; seed {outcome.seed}{bug}",
         ]
+        if self.verdict == "nothing_found":
+            omitted = {entry.subject for entry in self.omissions}
+            safety = [each.name for each in instance.properties if each.kind != "reachable"]
+            held = [name for name in safety if name not in omitted]
+            lines += [f"  {line}" for line in describe_stepwise(held)]
         lines += [f"  {name} was reached by step {n:,}" for name, n in outcome.witnesses.items()]
         lines += [f"  {line}" for line in self.format_not_checked(verbose)]
         if self.recorded:

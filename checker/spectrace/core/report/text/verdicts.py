@@ -273,9 +273,14 @@ def format_walk_failure(result: Result) -> Text:
     return with_verdict(result, f"{failure} (counterexample from a random walk: {steps})")
 
 
+def describe_stepwise(names: list[str]) -> list[str]:
+    """The line for the properties that were evaluated along some behaviours, if there are any."""
+    return [f"properties checked: {join_properties(names, verbose=False)}"] if names else []
+
+
 def describe_walks(instance: Instance, result: Result) -> list[str]:
     """What random walks without a failure have covered."""
-    details = []
+    details = describe_stepwise([p.name for p in instance.properties if p.kind != "reachable"])
     if conditions := format_conditions(instance):
         details.append(conditions)
     for name, depth in result.witnesses.items():

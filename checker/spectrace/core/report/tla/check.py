@@ -22,6 +22,7 @@ from spectrace.core.report.search import SearchReport, blocked_data, reason_data
 from spectrace.core.report.text.swarm import name_counterexample
 from spectrace.core.report.text.verdicts import (
     describe_lasso,
+    describe_stepwise,
     describe_stop,
     join_properties,
     name_failure,
@@ -384,7 +385,11 @@ class TlaReport(SearchReport):
 
     def describe_walks(self) -> list[str]:
         bound = [f"within the constraint {self.bound}"] if self.bound else []
-        return [*bound, *self.caveats]
+        model = self.model
+        safety = (*model.invariants, *model.initial_properties, *model.action_properties)
+        temporal = {formula.name for formula in model.temporal_properties}
+        names = [name for name in dict.fromkeys(x.name for x in safety) if name not in temporal]
+        return [*describe_stepwise(names), *bound, *self.caveats]
 
     def itf(self, trace: Trace, description: str, why: Sequence[str] = ()) -> dict[str, Any]:
         from spectrace.core.report.tla.traces import ShownBehaviour
