@@ -1,8 +1,8 @@
 """Reads an operation as a transaction, with its reply: for the store and for isolation levels.
 
-A transaction has conditions and *steps*, or micro-operations, such as `[["r", "x", null], ["w",
-"y", 2]]`. A single read, write or compare-and-set is a transaction too. The reply fills in what the
-reads returned, in one of three forms:
+A transaction has conditions and *steps*, or micro-operations, such as
+`[["r", "x", null], ["w", "y", 2]]`. A single read, write or compare-and-set is a transaction too.
+The reply fills in what the reads returned, in one of three forms:
 
     [["r", "x", 1], ["w", "y", 2]]    it repeats the steps
     [1, "ok"]                         it lists a result for each step

@@ -1,9 +1,9 @@
 """Finds out which fields a log has, and guesses from their names and values what they mean.
 
-A first binding needs to know which field names the node, and which the kind of event. In `{"host":
-"n1", "what": "order.pay", "ts": 17}`, the node is `host`: it has a usual name, and few values in
-the log. The kind is `what`, although that name is unusual, if most of its values name steps of the
-spec. Failing that, a usual name decides, and then a field with few distinct texts.
+A first binding needs to know which field names the node, and which the kind of event. In
+`{"host": "n1", "what": "order.pay", "ts": 17}`, the node is `host`: it has a usual name, and few
+values in the log. The kind is `what`, although that name is unusual, if most of its values name
+steps of the spec. Failing that, a usual name decides, and then a field with few distinct texts.
 
 A field is known by its *path*, such as `meta.node`, and its *subject* is what the name is about,
 without endings such as `_id`.

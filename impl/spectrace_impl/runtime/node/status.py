@@ -5,6 +5,10 @@ other has witnessed. After that, a status goes ahead of the messages, and is rep
 
 A node is *busy* while it moves much data at once, which can take seconds. Meanwhile no node tries
 to replace the leader, as that would only make the same work begin again.
+
+A *position* says how many transactions a database has synced, and a node *witnesses* the positions
+that its peers publish. If a database is behind one of these, it has lost data, and the node stops
+rather than break a promise that it has made.
 """
 
 from __future__ import annotations

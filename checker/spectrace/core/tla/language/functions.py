@@ -1,6 +1,15 @@
-"""The last pass over terms: closes recursive functions, and applies written functions at a point.
+r"""The last pass over terms: closes recursive functions, and applies written functions at a point.
 
-Before it, the level and the free names of a call do not yet include those of the function's body.
+A recursive definition cannot be inlined, so it stays a `Function` with CALL terms. The body of f in
+
+    \A n \in Node : LET f[i \in Nat] == IF i = 0 THEN x[n] ELSE f[i - 1] IN f[2] > 0
+
+uses n, which is bound outside it. To *close* f is to make n a further parameter, which each call
+passes (lambda lifting). After this pass, a call also has the level and the variables of the body.
+The body contains calls itself, so these are computed as a fixed point.
+
+A *written* function is one of the form `[x \in S |-> e]`. TLC applies it without building it, so S
+may be infinite. Its application to a therefore becomes "if a is in S, then e for a, else an error".
 """
 
 from __future__ import annotations

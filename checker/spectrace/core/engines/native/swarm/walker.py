@@ -1,4 +1,9 @@
-"""The fields and buffers with which one thread runs the kernels of swarm walks."""
+"""The fields and buffers with which one thread runs the kernels of swarm walks.
+
+A kernel takes one array, whose fields are numbers or addresses of buffers
+(kernels/walks/swarm_fields.py). A *run* is a series of walks that share their coverage. No states
+are stored, so their number is estimated, and the path to a failure is *retraced* from the seeds.
+"""
 
 from __future__ import annotations
 
@@ -84,7 +89,7 @@ class Tally:
 
     @property
     def states(self) -> int:
-        """The number of distinct states, within about 2%."""
+        """The number of distinct states, within about 2%, as HyperLogLog estimates it."""
         size = len(self.registers)
         estimate = 0.7213 * size**2 / np.exp2(-self.registers).sum()
         unused = int((self.registers == 0).sum())
@@ -94,7 +99,7 @@ class Tally:
 
 
 class Walker(KernelArguments):
-    """halt: the flag that ends its kernels."""
+    """The arguments of one thread's kernels. halt: the flag that ends them."""
 
     def __init__(self, space: StateSpace, settings: WalkSettings, halt: Cells) -> None:
         super().__init__(len(f.FIELDS))

@@ -1,9 +1,9 @@
 r"""The code for `\in` and `\subseteq`. Membership in a lazy set is decided by its form.
 
-A *lazy* set is one that is not listed, because it is infinite or large, such as `[Node -> SUBSET
-Nat]`. To test whether f is in it, the code compares the domain of f with `Node`, and tests each
-element of each value for being a natural number. `_FORMS` has one such rule for each way to build a
-set, and the rules recurse by making smaller `\in` terms.
+A *lazy* set is one that is not listed, because it is infinite or large, such as
+`[Node -> SUBSET Nat]`. To test whether f is in it, the code compares the domain of f with `Node`,
+and tests each element of each value for being a natural number. `_FORMS` has one such rule for each
+way to build a set, and the rules recurse by making smaller `\in` terms.
 
 The rules may use the element several times, so it is a *path*: a term that is cheap to read again,
 such as `log[i]`. Any other element is first bound to a name.

@@ -1,6 +1,10 @@
 """`import`: finds and reads modules, and adds their declarations (modules.py) to the tree.
 
 The module's line numbers are shifted beyond the importer's (Source.place), so spans stay unique.
+
+Imports are expanded before names are resolved, so later passes see one flat file. After
+`import queue`, the module's variable `items` is declared under the one name `queue.items`, and each
+member access of that spelling is rewritten to it.
 """
 
 from __future__ import annotations

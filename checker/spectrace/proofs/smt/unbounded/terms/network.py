@@ -2,6 +2,11 @@
 
 A relation for the pattern in `sent M(a, _)` saves the quantifier over the second field. Axioms tie
 the relations of one kind of message together.
+
+A relation takes only scalars, so a pattern also fixes the form, or *alternative*, of each field: an
+optional ballot is either `none`, with no term, or a ballot, with one. A match of a finer pattern
+implies the coarser one. The converse, that some message fills the wildcards, is the *totality*
+axiom. It has an `exists`, on which the solver may not terminate, so it is stated for given terms.
 """
 
 from __future__ import annotations

@@ -1,6 +1,9 @@
 """Filtering and sorting sequences of any length.
 
-Axiomatized functions map each result position to its source position.
+The solver cannot run a loop over a sequence of unknown length. So the result is described by two
+functions with axioms: `source` gives the old position of each item of the result, and `rank` the
+new position of an old item. Keeping the even items of `[3, 4, 7, 8]` has source(0) = 1 and
+source(1) = 3. A *family* is such a group of functions (../terms/definitions.py).
 """
 
 from __future__ import annotations
