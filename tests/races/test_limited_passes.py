@@ -7,6 +7,7 @@ from functools import partial
 import pytest
 
 import spectrace
+from spectrace.drivers.runner import Stopwatch
 from spectrace.races.specless import orders
 from spectrace.testing import DriverError
 
@@ -117,3 +118,19 @@ def test_a_callback_that_outlasts_the_patience_is_listed():
 
     result = race(Counter, add_much_later, add_much_later, observe=Counter.read, schedules=5)
     assert "delayed_work" in list_subjects(result)
+
+
+def test_a_time_limit_before_most_schedules_is_inconclusive(monkeypatch):
+    runs = []
+
+    def set_up():
+        runs.append(Counter())
+        return runs[-1]
+
+    def add_often(counter):
+        for _ in range(9):
+            counter.add()
+
+    monkeypatch.setattr(Stopwatch, "has_run_out", lambda _: len(runs) > 12)
+    result = race(set_up, add_often, add_often, observe=Counter.read, time_limit=600)
+    assert (result.verdict, result.stopped_by) == ("inconclusive", "time")

@@ -34,6 +34,7 @@ MANY = "depends on more than one Key"
         ("invariant P: {l.worker for l in leases} == {}", f"for l in leases}}` {MANY}"),
         ("def is_own(own: Lease) = exists l in leases. l.worker == own.worker\n"
          "invariant P: forall k: Key, w: Worker. is_own(Lease(k, w))", "to the others"),
+        ("invariant P: sum(n[k] for k in Key) < 2", f"for k in Key)` {MANY}"),
         ("invariant P: {seen[w] for w in Worker} == {}", f"for w in Worker}}` {MANY}"),
         ("def all_clear() = {w: seen[w] == {} for w in Worker}\n"
          "invariant P: forall w: Worker. all_clear()[w]", f"for w in Worker}}` {MANY}"),
