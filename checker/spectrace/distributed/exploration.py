@@ -1,4 +1,13 @@
-"""An exploration that starts on this machine and moves to a cluster once it has many states."""
+"""An exploration that starts on this machine and moves to a cluster once it has many states.
+
+Small levels are faster without a network. So the search runs here until it has LOCAL_STATES states
+or its memory is full, and many searches end before that. Otherwise it hands its levels over to the
+workers, and continues from there (__init__.py). A search that resumes from a checkpoint goes to the
+cluster at once.
+
+A property that needs the whole state graph, such as liveness, cannot be checked on the cluster. If
+there is one, a search that finds no violation there gives `unknown`.
+"""
 
 from __future__ import annotations
 
@@ -117,7 +126,6 @@ class DistributedExploration(Exploration):
     def _make_local_search(
         self, limits: Limits, threads: int, progress: Callable[[Progress], None] | None
     ) -> MemorySearch:
-        """A search on this machine."""
         self.search = search = MemorySearch(
             self._make_kernel(), limits, threads, progress, self._plan_upgrade()
         )

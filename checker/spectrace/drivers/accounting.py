@@ -1,5 +1,11 @@
-"""What a run without a failure has left out: all that the spec and the driver have, minus what the
-run has used. `judging` adds the doubts about what it did use.
+"""Lists what a run without a failure has left out, as entries of `not_checked`.
+
+It is all that the spec and the driver have, minus what the run has used. An item is *supplied* to
+an `Account` with the entry that reports it if it stays unused. For example, each variable that the
+code could have is supplied as "never compared", and those that were compared are then taken out.
+Actions, requests, properties and the members of the driver are entered too.
+
+judging.py adds the doubts about what the run did use, and __init__.py defines the terms.
 """
 
 from __future__ import annotations
@@ -111,7 +117,7 @@ def _enter_requests(account: Account, player: Player, is_replay: bool) -> None:
 
 
 def _enter_members(account: Account, methods: DriverMethods) -> None:
-    """A misspelt hook or setting, or a method without its decorator, has no effect."""
+    """Supplies the unused members of the driver: misspelt hooks, or undecorated methods."""
     driver = methods.driver
     classes = [cls for cls in driver.__mro__ if issubclass(cls, Driver) and cls is not Driver]
     members = [member for cls in classes for member in vars(cls).items()]
@@ -158,7 +164,10 @@ def _enter_comparisons(account: Account, result: DriveResult, player: Player) ->
 
 
 def _enter_properties(account: Account, graph: InputGraph) -> None:
-    """Code that follows a faulty spec is accepted, so the report has to name that fault."""
+    """Supplies the properties that fail, or were not evaluated, on the run's transitions.
+
+    Code that follows a faulty spec is accepted, so the report has to name that fault.
+    """
     machine = graph.spec.machine
     remedy = f"leave it to `spectrace check`, and {DECLARE}"
     safety = [p for p in (*machine.properties, *machine.refinements) if p.kind != "reachable"]

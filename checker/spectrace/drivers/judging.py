@@ -1,6 +1,15 @@
 """Decides what a run without a failure has shown: ACCEPT, with or without warnings, or less.
 
-docs/reference/drivers.md states the rules.
+A test also finds no failure if it tries or compares nothing. So there are two questions:
+
+- How much of the spec was tried? Few transitions give a warning if the spec has many more. The
+  verdict is inconclusive if no step was taken, the time ran out after next to none, or no call of
+  some action ever finished.
+- What was compared? If no variable, message, output or result was, the driver is *blind*. That is a
+  DriverError, unless it has assertions of its own. If nothing compared ever changed, code that does
+  nothing would pass too, which gives a warning.
+
+docs/reference/drivers.md states all rules, and __init__.py defines the terms.
 """
 
 from __future__ import annotations

@@ -1,6 +1,17 @@
 """Plays one behaviour on fresh objects of the code, and compares each step with the spec.
 
 The `Runtime` calls the code, `Candidates` follows it in the spec, and a `Chooser` picks the steps.
+__init__.py defines the terms. A behaviour goes like this:
+
+1. A new driver runs `setup`, and what it shows is compared with the initial states.
+2. For each input, the candidates take the step, the code takes it, and the two are compared. The
+   input TURN only lets the event loop run, and is no step of the spec.
+3. The loop comes to rest. Timers fire until the outputs that are due and the replies that are owed
+   have come. It is a failure if they do not.
+4. `teardown` runs, also after a failure.
+
+The loop is *at rest* if nothing can run before time passes, and *idle* if it has no timer either.
+An exception of the code is not raised, but kept as the `error` of the behaviour.
 """
 
 from __future__ import annotations
@@ -56,11 +67,11 @@ Chooser = Callable[[Situation, bool], AbstractInput | None]
 
 @dataclass(eq=False)
 class Behaviour:
-    """What came of playing."""
+    """The outcome of playing one plan."""
 
     plan: Plan
     situations: list[Situation] = field(default_factory=list)
-    """Those after `setup` and after each input, as far as they were right."""
+    """The situations after `setup` and after each input, as far as they were right."""
     starts: Sequence[Node] = ()
     """The initial states between which the driver has not decided."""
     links: Sequence[Link] = ()
@@ -81,7 +92,7 @@ def list_pytest_outcomes() -> list[type[BaseException]]:
 
 
 def as_failure(error: BaseException) -> BaseException:
-    """Raises the errors that are no failures of the code."""
+    """Returns an error that is a failure of the code, and raises any other."""
     if isinstance(error, (Error, KeyboardInterrupt, SpecSideError, *list_pytest_outcomes())):
         raise error
     return error
@@ -143,9 +154,10 @@ class Player:
         self._start_groups: dict[frozenset[str], dict[tuple[Any, ...], list[Node]]] = {}
 
     def play(self, plan: Plan, choose: Chooser, fires_timers: bool = False) -> Behaviour:
-        """Uses the start and the seed of a plan. Raises DriverError and other errors of spectrace.
+        """Plays one behaviour, with the start and the seed of a plan.
 
         fires_timers: let time pass after the last step, and compare only replies then.
+        Raises DriverError and other errors of spectrace.
         """
         self.behaviours += 1
         run = _Run(self, plan, fires_timers)
@@ -387,7 +399,10 @@ class _Run:
             self.waiting.append(WaitingCall(task, input, before, INCARNATION.get()))
 
     def _make_request(self, input: AbstractInput, label: Label) -> None:
-        """An async method may go on waiting: its reply says whether it ends in time."""
+        """Passes a request to the driver.
+
+        An async method may go on waiting: its reply says whether it ends in time.
+        """
         assert self.serving
         methods = self.graph.methods
         step = make_input(methods, self.session, input, label)
@@ -423,7 +438,7 @@ class _Run:
         return returned
 
     def _note_ignored(self, label: Label, returned: Any) -> None:
-        """A method that gets `result` may return anything, so a difference is only a warning."""
+        """Notes for a warning if a method that was given `result` has returned another value."""
         name = label.signature.name
         ignored = self.player.evidence.ignored_results
         if returned is not None and name not in ignored and not has_result(label, returned):

@@ -1,6 +1,17 @@
 """Compares what the code of a driver does with its candidate states (see models/tracker.py).
 
 Each output, message and observed variable rules out the candidates that do not fit it.
+
+The test does not always know the state of the code. If `Take(w1)` may choose either of two jobs,
+`take` leaves a candidate for each. When `observe` then shows which job is gone, `compare` drops the
+other. It is a `Mismatch` if none is left.
+
+Each candidate is a `Link` to the one before it, so its path can be reported. Only the paths that
+last to the end of a behaviour count for the coverage. If there are too many candidates, or one
+leaves the instance's bound, the behaviour ends with `CannotFollow`, which is no failure.
+
+A message that the spec refuses may be *held*: the code may drop it, or keep it and handle it once
+the spec allows that. Both stay candidates. __init__.py defines the other terms.
 """
 
 from __future__ import annotations
@@ -118,7 +129,10 @@ class Candidates:
     # messages that the code may have kept
 
     def _take_after_held(self, input: AbstractInput) -> None:
-        """The code may handle them first, and thereby change whether it accepts a message."""
+        """Like `take`, once an input was refused.
+
+        The code may handle held messages first, and thereby change whether it accepts a message.
+        """
         self.forget_sent()
         self._handle_held()
         is_set = self.graph.spec.network == "set"
@@ -136,7 +150,7 @@ class Candidates:
         self.links = links
 
     def _handle_held(self) -> None:
-        """Adds the candidates in which the code has handled some of them."""
+        """Adds the candidates in which the code has handled some of the held messages."""
         if self._has_held:
             self.links = self._by_messages.close(self.links, self._list_late_receipts)
 
@@ -292,7 +306,10 @@ class Candidates:
         return Mismatch(text, " or ".join(due), "no step")
 
     def follow_late_outputs(self, session: Session) -> None:
-        """The timers may take steps that only the test should take, so nothing is a failure."""
+        """Follows the outputs that come while timers fire after the last step.
+
+        The timers may take steps that only the test should take, so a mismatch is no failure.
+        """
         try:
             self._follow_reports(session)
         except Mismatch as mismatch:
@@ -329,7 +346,7 @@ def is_within_bound(link: Link) -> bool:
 
 
 def _identify_by_messages(network: str, link: Link) -> Hashable:
-    """Equal for two links that the same messages of the code fit."""
+    """A key that is equal for two links that the same messages of the code fit."""
     if network == "fifo":
         return link.node, link.held, link.calls, link.sent
     sent = link.sent if network == "set" else Counter(link.sent).items()

@@ -1,4 +1,13 @@
-"""Samples steps of an instance for the audit of an encoding: a few of every action."""
+"""Samples steps of an instance for the audit of an encoding: a few of every action.
+
+encoding_audit.py asks the solver whether the encoding allows each step, so there can be only a few.
+They should be those at which a wrong axiom is likely to show. Random walks therefore keep three
+steps of each action: the one that empties the most collections, the one into the fullest state, and
+the one from the emptiest.
+
+The seed is fixed and the work is counted instead of timed, so the load of the machine does not
+change the sample.
+"""
 
 from __future__ import annotations
 
@@ -110,8 +119,9 @@ class _Sampler:
         return None
 
     def _keep_if_best(self, action: int, trace: Trace, before: State, after: State) -> None:
-        """Partial operations are undefined on what is empty, so emptying steps are best.
+        """Keeps a step for each score in which it beats the action's earlier steps.
 
+        Partial operations are undefined on what is empty, so emptying steps are best.
         Next come the steps into the fullest state, and those from the emptiest one.
         """
         old_empty, old_full = self._count(before)

@@ -1,4 +1,13 @@
-"""Chooses small sizes at which a claim about all sizes can be tested."""
+"""Chooses small sizes at which a claim about all sizes can be tested.
+
+A *size* is the number of identities of a sort, or the value of a numeric parameter. Each has a list
+of candidates: small values, and then those beside the numbers in its assumptions. So with
+`assume len(Node) >= 5`, the list for `Node` begins with 5. A *rank* is a position in such a list.
+
+Assumptions may also relate sizes, as `len(Node) > 3 * f` does. So `small_instances` starts from
+equal ranks, and tries their neighbours until an instance can be bound. `vary_sizes` instead looks
+for what only shows at larger sizes, such as just above a number in an action.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""Makes the clocks of scheduled threads show the real time plus all that was skipped."""
+"""Makes the clocks of scheduled threads show the real time plus all that was skipped.
+
+A scheduled thread that calls `time.sleep(60)` does not really sleep: the scheduler skips that time.
+Code that measures it must still see a minute pass, or its leases would never expire. So the skipped
+seconds are added to the clocks of `time` and `datetime`, and to the times of files that are written
+afterwards. Other threads see the real clocks, and CPU time is never shifted.
+
+The monotonic clocks keep their lead, since they must not go back. The date normally starts each
+schedule without one.
+"""
 
 from __future__ import annotations
 
@@ -83,7 +92,7 @@ def _shift_date(original: Any) -> object:
 
 
 def shift_file_times(status: os.stat_result) -> os.stat_result:
-    """Otherwise a file would look old as soon as it is written."""
+    """The status with the virtual time of the last change, or a new file would look old."""
     ahead = SKIPPED.files.get((status.st_dev, status.st_ino))
     if not ahead:
         return status
@@ -127,7 +136,7 @@ def _wrapping_time() -> Iterator[None]:
 
 
 def _replace_in_modules(aliases: set[str], new_by_id: dict[int, Any]) -> None:
-    """Also reaches the names that modules have imported with `from time import`."""
+    """Replaces functions of `time` in all modules, also where `from time import` has put them."""
     for name, module in list(sys.modules.items()):
         if type(module) is type(sys) and not name.startswith("spectrace."):
             members = vars(module)

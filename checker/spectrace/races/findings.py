@@ -1,4 +1,13 @@
-"""What a run learns about the code across its schedules, above all what it cannot control."""
+"""What a run learns about the code across its schedules, above all what it cannot control.
+
+Patched functions report here, and runner.py draws the verdict from it. A *limit*, such as the use
+of `mmap`, is something that cannot be scheduled, and makes the run inconclusive. An entry of
+`not_checked` is a smaller gap, with which a pass still says something.
+
+Some findings change how later schedules run. Virtual time does not move a server's clock. So once a
+statement such as `SETEX` or `expires < now()` was seen, sleeps take real time, up to REAL_SECONDS
+in all. __init__.py defines the terms.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +49,7 @@ class Limit(NamedTuple):
 
 
 class Findings:
-    """traced: the modules in `switch_in`."""
+    """The findings of all schedules of a test. traced: the modules in `switch_in`."""
 
     def __init__(self, traced: Iterable[str]) -> None:
         self._traced = {name.partition(".")[0] for name in traced}
@@ -108,12 +117,15 @@ class Findings:
             self.server_clock = text
 
     def note_wait(self, seconds: float) -> None:
-        """Such a sleep is no mere timeout, so from now on it may also end while others can run."""
+        """Notes a helper's sleep, beyond the patience, that a call has waited for.
+
+        Such a sleep is no mere timeout, so from now on it may also end while others can run.
+        """
         if self.awaits_delayed_work:
             self.longest_wait = max(self.longest_wait, round(seconds + MIN_DELAY, 3))
 
     def spend_real_time(self, seconds: float) -> bool:
-        """A server's clock cannot be moved, so time really passes as long as that is affordable."""
+        """Should these seconds really pass, for a server's clock? If so, they are deducted."""
         if self.server_clock is None or seconds > self.real_seconds:
             return False
         self.real_seconds -= seconds
@@ -139,7 +151,7 @@ class SwitchSite(NamedTuple):
 
 
 def list_sites(events: Sequence[Event]) -> set[SwitchSite]:
-    """Where threads could switch."""
+    """The places at which threads could switch during these events."""
     return {_make_site(x.kind, x.place, x.origin[-1:]) for x in events if x.kind in SWITCHES}
 
 

@@ -1,4 +1,14 @@
-"""Lets other threads run before each line of the modules that a driver names."""
+"""Lets other threads run before each line of the modules that a driver names.
+
+Lines alone would miss the best known race, since `self.n += 1` reads and writes in one line. So the
+bytecode of each function is searched for two more kinds of point:
+
+- a *use*: a call, or a store to anything but a local, after a computation in the same line;
+- a *late read*: the first read after a call, as of `count` in `sum(self.values) / self.count`.
+
+There is no point where a `with` line is visited again for its `__exit__`. A thread that is stopped
+there, at the end of a schedule, would never release its lock. tracing.py delivers the events.
+"""
 
 from __future__ import annotations
 
@@ -24,10 +34,7 @@ OPCODE_BYTES = 2
 
 
 class LineTracer(Tracer):
-    """A line also switches before it stores or passes on what it has computed, as in `self.n += 1`.
-
-    It also does before a read that follows a call, as in `sum(self.values) / self.count`.
-    """
+    """Switches before each line, use and late read in the named modules."""
 
     needs_lines = True
 

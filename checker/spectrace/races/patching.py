@@ -1,4 +1,13 @@
-"""Patches functions for scheduled threads only, also the methods of classes written in C."""
+"""Patches functions for scheduled threads only, also the methods of classes written in C.
+
+A patch is seen by the whole process. So each patched function first looks for the `Task` of its
+thread: with one it calls `wrapper(task, original, …)`, and without one the original. An older
+thread may get its task at this moment (adoption.py), or lose it when the run ends (`Released`).
+
+Python refuses `setattr` on a class written in C, such as that of locks. `replacing_builtin`
+therefore writes to the dict behind the class, and tells the interpreter to clear its caches. This
+reaches the objects that exist already, which a subclass would not.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +39,7 @@ def describe_unknown_version(change: str) -> DriverError:
 
 
 def require_members(owner: object, *names: str) -> None:
-    """Guards the use of a private interface."""
+    """Raises DriverError if a private interface lacks one of these names."""
     for name in names:
         if not hasattr(owner, name):
             kind = getattr(owner, "__name__", type(owner).__name__)
@@ -40,9 +49,9 @@ def require_members(owner: object, *names: str) -> None:
 def wrapping_builtin(
     kind: Any, name: str, wrapper: Callable[..., Any]
 ) -> AbstractContextManager[None]:
-    """As `wrapping`, for any class or module. `wrapper` also gets the task, before the original.
+    """Patches a function of any class or module, for controlled threads only.
 
-    It is called only in controlled threads.
+    Unlike with `wrapping`, the wrapper also gets the task, before the original.
     """
     require_members(kind, name)
     call = wrap_for_tasks(getattr(kind, name), wrapper)
@@ -52,7 +61,7 @@ def wrapping_builtin(
 
 
 class Replacement:
-    """Like a built-in function, it has a name, can be pickled, and becomes no method of a class."""
+    """A stand-in for a built-in function: it has a name, can be pickled, and binds to no object."""
 
     __call__ = property(lambda self: self.__wrapped__)  # adds no frame, since wrappers count them
 
@@ -80,7 +89,10 @@ def wrap_for_tasks(original: Any, wrapper: Callable[..., Any]) -> Callable[..., 
 
 
 def _is_for_coverage(args: tuple[Any, ...]) -> bool:
-    """Its tracer takes a lock at any line, even at those of the scheduler, and may do so from C."""
+    """Does a call come from coverage.py, or concern its lock?
+
+    Its tracer takes a lock at any line, even at those of the scheduler, and may do so from C.
+    """
     if sys._getframe(2).f_globals.get("__package__") == "coverage":
         return True
     collector = getattr(sys.modules.get("coverage.collector"), "Collector", None)

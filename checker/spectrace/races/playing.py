@@ -1,4 +1,13 @@
-"""Records the calls of one schedule, and has them judged."""
+"""Records the calls of one schedule, and has them judged.
+
+`Run` is the part that does not depend on how the calls are made; threads.py and async_calls.py add
+that. The time of a call is a pair of positions among the events of the schedule. If one call ends
+before another begins, the order that judge.py looks for must keep them so. A web request that is
+still served after its response counts as ended with that response, unless the driver does more.
+
+A call *aborts* if it raises one of the driver's `aborts`, such as a serialisation failure. It must
+then have had no effect. Any other exception is a failure. __init__.py defines the other terms.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +49,7 @@ class Run(ABC):
         self.schedule = schedule
         self.starts: Sequence[Node] = [self.graph.node(self.graph.starts[scenario.start])]
         self.calls: dict[int, Call] = {}
-        """Those that have begun, by their positions in the scenario."""
+        """The calls that have begun, by their positions in the scenario."""
         self.error: BaseException | None = None
         self.has_raised = False
         """Is the error an exception in a call?"""
@@ -148,7 +157,7 @@ class Run(ABC):
         return " and ".join({f"`{call.input.text}`": 0 for call in self.waiting}) or "the driver"
 
     def _list_positions(self) -> dict[int, list[int]]:
-        """The calls of each thread."""
+        """The positions in the scenario of the calls of each thread."""
         positions: dict[int, list[int]] = {}
         for position, (thread, _) in enumerate(self.scenario.calls):
             positions.setdefault(thread, []).append(position)
@@ -165,7 +174,7 @@ class Run(ABC):
         return make_input(self.graph.methods, self.driver._session, input, input.label)
 
     def _end(self, position: int, result: Any = None, error: BaseException | None = None) -> bool:
-        """False if the error is a failure."""
+        """Records the end of a call. Returns False if its error is a failure."""
         context = CALL.get()
         if context.opened:
             context.opened.close()

@@ -1,4 +1,16 @@
-"""A thread under the scheduler, and the functions with which patched code switches and waits."""
+"""A thread under the scheduler, and the functions with which patched code switches and waits.
+
+scheduler.py explains the method, and it and __init__.py define the terms. A patched operation finds
+its task in `local.task`, which is None in threads that are not scheduled. It then has two means:
+
+- `switch` is a point. The thread could go on, but the scheduler may choose another first.
+- `wait_until` replaces blocking. The thread leaves a condition, and goes on once that is true or
+  its timeout has passed in virtual time.
+
+To take a lock, for example, is to switch, and then to wait until the lock is free. So a thread
+never blocks on it while it has the turn. Either means may end in `Stop`, which unwinds the thread
+when the schedule is over.
+"""
 
 from __future__ import annotations
 
@@ -109,7 +121,7 @@ class Task:
     visit: int = 0
     """The name of the point that it has just reached, if that is at a site."""
     need: Need = Need.ALWAYS
-    """That of the point which it has just reached."""
+    """Whether a switch is needed at the point that it has just reached."""
     has_stepped: bool = False
     """Has it passed a point in this call?"""
     is_spinning: bool = False
@@ -173,7 +185,10 @@ class Task:
             self.record(Kind.LINE, text, place, False)
 
     def _offer_turn(self, need: Need, precedes_step: bool) -> None:
-        """precedes_step: is an access or a lock next? A pause before I/O may reveal a limit."""
+        """Lets the scheduler choose at a point.
+
+        precedes_step: is an access or a lock next? A pause before I/O may reveal a limit.
+        """
         scheduler = self.scheduler
         if scheduler.findings.sees_all_accesses:
             is_first = precedes_step and self.call != NO_CALL and not self.has_stepped
@@ -193,7 +208,7 @@ class Task:
         return self.switch_after(operation, place)
 
     def switch_after(self, operation: Callable[[], Any], place: Place | None = None) -> Any:
-        """An answer or an error may be stale by the time the code uses it, as for a cache."""
+        """Runs an operation and then switches, as its answer or error may go stale before use."""
         try:
             result = operation()
         except Exception:
@@ -205,7 +220,7 @@ class Task:
     def note(
         self, text: str, place: Place | None = None, kind: Kind = Kind.LOCK, is_wait: bool = False
     ) -> None:
-        """kind: what is at `place`. An event without a place is a statement."""
+        """Records a step for the report. kind: what is at `place`; without one, a statement."""
         scheduler = self.scheduler
         if place is None:
             kind = Kind.STATEMENT

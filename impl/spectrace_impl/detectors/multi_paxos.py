@@ -1,4 +1,18 @@
-"""Tells the nodes of specs/multi_paxos when to start a ballot, and when to repeat messages."""
+"""Tells the nodes of specs/multi_paxos when to start a ballot, and when to repeat messages.
+
+The spec lets a proposer begin a ballot at any time. That is safe, but nodes that do so whenever a
+timer fires keep outbidding each other. So each node sends its peers a *pulse*, a summary of its
+variables, and a timer's action is skipped if the pulses show that it is not needed:
+
+    Begin    is skipped while another proposer has a higher ballot, or this one leads and progresses
+    Again    is skipped unless the first open slot is still the same
+    Resign   is skipped unless another proposer has a higher ballot
+    Report   is skipped if all proposers know how far this replica is
+    Miss     is skipped if this replica has caught up
+
+`now` and `before` are this snapshot of the variables and pulses, and the timer's previous one. A
+mistake here cannot break safety, since a detector only selects among the steps of the spec.
+"""
 
 from typing import Any
 

@@ -1,4 +1,11 @@
-"""Finds the state after a line of a record, from which `spectrace explore` resumes."""
+"""Finds the state after a line of a record, from which `spectrace explore` resumes.
+
+The record is replayed up to that line, which gives the variables of all nodes and the messages in
+transit. But a cluster runs with huge ranges, as for ballots, and `explore` must list all steps of a
+state. So the state is moved into a smaller instance, whose large parameters are the least power of
+two that it fits. Its maps are cut to the remaining keys, and its network is rebuilt from the
+messages.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""Coordinates the shares of a TLA+ search, and reads their states afterwards."""
+"""Coordinates the shares of a TLA+ search, and reads their states afterwards.
+
+__init__.py explains the phases of a level. A *share* is what one machine has of the search, and a
+*key* is what identifies a state: its VIEW, if there is one. A state is stored by the share that
+found it, but its key belongs to the share that its hash selects. So `find` takes two questions: the
+owner of the key says which share has the state, and that share says where.
+
+*Atoms* are strings and numbers that get an id when they first occur. The coordinator adopts the new
+ones of each share after it has expanded its states, and repeats that phase if their ids conflict.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +38,7 @@ MAX_FETCHED = 1 << 16  # states that `thin_out` takes from the shares
 
 
 class TlaCoordinator(DistributedSearch):
-    """The shares have the levels `counts` already. `machine` decides the ids of atoms."""
+    """Runs the levels after those in `counts`, which the shares have. `machine` numbers atoms."""
 
     def __init__(
         self, machine: Machine, counts: Counts, dictionary: tuple[str, int], *settings: Any
@@ -48,7 +57,7 @@ class TlaCoordinator(DistributedSearch):
         return findings
 
     def _distribute_keys(self) -> None:
-        """Keys are not saved, but computed again at the start and after a loss."""
+        """Has the keys computed at the start and after a loss, since they are not saved."""
         if not self._has_keys:
             self._run_phases("list_keys", self.dictionary)
             self._has_keys = True

@@ -1,4 +1,11 @@
-"""Interrupts a call of the code under test that does not return."""
+"""Interrupts a call of the code under test that does not return.
+
+A call costs the watched thread only the assignment of its number to `Watchdog.call`. A second
+thread polls that. If it sees the same number for too long, it records the stack and raises
+`Interrupted` in the watched thread: by a signal in the main thread, and as an asynchronous
+exception in any other. It repeats this until the call ends, since the code may catch the exception.
+A thread that is stopped in a debugger is left alone.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +52,7 @@ _deferral = _Deferral()
 
 @contextmanager
 def deferring_interrupt() -> Iterator[None]:
-    """The main thread is interrupted only after this block, unless the block itself hangs."""
+    """Delays an interrupt of the main thread until after this block, unless the block hangs."""
     _deferral.is_pending = False
     _deferral.end = perf_counter() + DEFER_SECONDS
     try:

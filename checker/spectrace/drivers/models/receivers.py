@@ -1,4 +1,13 @@
-"""Which messages of a `.spec` instance can arrive at which process, whatever its handlers say."""
+"""Which messages of a `.spec` instance can arrive at which process, whatever its handlers say.
+
+The spec has a step only for a message that a handler accepts. But a real network also delivers a
+`Commit` too early, or a `Vote` of an old term, and ../refusals.py tests what the code does then.
+This module makes labels for such receipts, which the step table does not have.
+
+The body of a handler begins with *implicit guards*, which have no place in the source and say that
+its process is running. A message can arrive if these hold, whatever the handler's own guards say. A
+message is left out if one of its handlers has no `require` or `choose`, and so takes every copy.
+"""
 
 from __future__ import annotations
 
@@ -27,13 +36,13 @@ from spectrace.drivers.models.spec import DrivenSpec
 
 
 class Receivers:
-    """excluded: the handlers that are of no interest."""
+    """The handlers that may refuse a message. excluded: those that are of no interest."""
 
     def __init__(self, spec: DrivenSpec, excluded: Collection[Signature] = ()) -> None:
         self.spec = spec
         self.instance = instance = spec.instance
         self.handlers: dict[Signature, list[Transition]] = {}
-        """Those of each process that may refuse a message."""
+        """The handlers of each signature, if all of them may refuse a message."""
         for action, signature in zip(instance.actions, spec.signatures, strict=True):
             if action.receive and not (signature in excluded or signature.is_switched_off):
                 self.handlers.setdefault(signature, []).append(action)

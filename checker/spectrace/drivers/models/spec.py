@@ -1,4 +1,13 @@
-"""An instance of a `.spec` file as a `DrivenModel`."""
+"""An instance of a `.spec` file as a `DrivenModel`.
+
+An instance has one action for each handler and fault, but a driver sees *signatures*
+(../__init__.py defines the terms). Two `on Vote` handlers of a process share one, since the code
+only gets the message, and decides by itself what to do with it.
+
+A Byzantine process has no code. In a set network, its step only adds a message, and the driver is
+not called. In other networks, the message is forged and received in one step. The driver then sees
+an ordinary receipt, whose message is rebuilt from the parameters of that step.
+"""
 
 from __future__ import annotations
 
@@ -77,7 +86,7 @@ def _identify(instance: Instance, action: Transition) -> tuple[str, str, str | N
 
 
 class DrivenSpec(DrivenModel):
-    """native: False if only the names are needed, and no state will be expanded."""
+    """A driver's view of an instance. native: False if no state will be expanded."""
 
     def __init__(
         self, bound: Instance, native: bool = True, presenter: SpecPresenter | None = None
@@ -208,7 +217,10 @@ class DrivenSpec(DrivenModel):
         }
 
     def _add_forged_message(self, label: Label, action: Transition, found: StepLabel) -> None:
-        """The last parameters are the fields; the sender comes before them, if it is not single."""
+        """Gives a label the message that its Byzantine step forges.
+
+        The last parameters are the fields; the sender comes before them, if it is not single.
+        """
         _, sender_kind, name = action.name.split()
         kind = self.instance.messages[name]
         given = [value for _, value in found.choices[: len(action.params)]]

@@ -1,4 +1,13 @@
-"""Converts between the values of a typed spec and plain Python values."""
+"""Converts between the values of a typed spec and plain Python values.
+
+A *shape* does that for one type. The code gets a `set` for a set, a `Counter` for a bag, a `dict`
+for a map, and a name for an identity. Elements of sets and keys of maps get hashable forms instead.
+
+What the code gives is converted only to be compared with `==`, and two special values rely on that.
+`...` becomes UNKNOWN, which equals everything, so `[1, ...]` fits any sequence of two items that
+begins with 1. And of a map with a huge range of keys, the code need only give the entries that
+differ from the default.
+"""
 
 from __future__ import annotations
 

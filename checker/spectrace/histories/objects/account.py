@@ -1,6 +1,13 @@
-"""What a history has and its check has not read: all fields, arguments and results, minus the used.
+"""Lists the fields, arguments and results that a history has and its check has not read.
 
-`unread` says more about those that look like a reply or a key.
+A field that the check ignores may be the one that shows the bug. If the lines have a `shard`, and
+no operation reads it, the verdict is about a single object, which may not be what the user meant.
+So it is listed in `not_checked`, with a line that has it.
+
+A field needs no entry if it is blank, or only repeats what was read, such as the key or the client.
+The same is asked of the fields inside arguments and envelopes, and of whole arguments and results.
+unread.py says more about the fields that look like a reply or a key. ../__init__.py defines the
+terms, and fields.py has the known names.
 """
 
 from __future__ import annotations
@@ -26,7 +33,7 @@ REMEDY = f"make it a part of `key`, the argument or the result, or {DECLARE}"
 
 
 def list_unused(history: History) -> Iterator[NotChecked]:
-    """An item may come several times."""
+    """The entries for what the check has not read. One may come several times."""
     for name in sorted(history.fields - _list_always_read(history)):
         if place := _find_unread(history.operations, name):
             yield NotChecked(Unchecked.FIELD, name, UNREAD, REMEDY, place)
@@ -49,7 +56,7 @@ def list_assumed(history: History) -> Iterator[NotChecked]:
 
 
 def _list_always_read(history: History) -> set[str]:
-    """Of several names for one thing, the first is read in each line that has it."""
+    """The fields that are read wherever they occur: of several names for one thing, the first."""
     groups: list[tuple[str, ...]] = [fields.NAMES, fields.CLIENTS, fields.KEYS]
     if history.time_fields:
         groups += [fields.ARGUMENTS, fields.ANSWERS]
@@ -101,7 +108,7 @@ def _list_old_and_new(data: dict[str, Any]) -> list[str | None]:
 
 
 def _list_unused_parts(operations: list[ClientOperation]) -> Iterator[NotChecked]:
-    """The fields of arguments, and of the envelopes around results."""
+    """The unread fields of arguments, and of the envelopes around results."""
     list_spare = cache(_list_spare)
     for op in [op for op in operations if op.envelope or type(op.given) is dict]:
         for is_reply, part in ((False, op.given), (True, op.envelope)):

@@ -1,6 +1,11 @@
 """Finds the reasons why a verdict on a history proves less than it seems to.
 
 Any history is linearizable once enough of it is dropped, overlaps or is never read.
+
+There are three degrees. A history is *vacuous* if any results would pass, as when no outcome is
+known; then it is not accepted. A *doubt* is an entry of `not_checked` beside an acceptance, as for
+a key that is written but never read afterwards. A *hint* goes with a rejection, and names what may
+be a mistake in the log, such as two spellings of one value. ../__init__.py defines the other terms.
 """
 
 from __future__ import annotations
@@ -75,7 +80,7 @@ def list_unobserved(parts: list[list[ClientOperation]]) -> Iterator[NotChecked]:
 
 
 def _is_observed(operations: list[ClientOperation]) -> bool:
-    """Does any of them return a value after the first update has begun?"""
+    """Does any of these operations return a value after the first update has begun?"""
     start = min(op.call for op in operations if not is_read(op.f))
     return any(op.ret > start and _observes(op) for op in operations)
 

@@ -1,6 +1,14 @@
 """Converts the times in a history to integer ticks, without losing digits.
 
-A time may be a number in any unit, or a date.
+The order of calls and replies decides the verdict, and a float cannot tell two Unix times in
+nanoseconds apart. So a time, which is a number or a date, becomes a count of 10**-18 seconds.
+
+A unit is given by its decimal *places*, such as 3 for milliseconds. It comes from the name of the
+field, as in `start_ms`, or else is guessed from the size of the first number. A wrong guess keeps
+the order of those numbers, since all get the same unit; only Unix times may each have their own.
+But it matters for a duration or an uncertainty, so these need a known unit or Unix times.
+
+Times that cannot be compared are refused, such as dates with and without a time zone.
 """
 
 from __future__ import annotations

@@ -1,6 +1,16 @@
 """Translates the usual ways of logging deletes, locks and decrements for the shipped objects.
 
 A spec of the user's own gets the operations as they are written.
+
+The register has no delete, so what a delete becomes depends on its reply:
+
+    none, or not checked           a `write` of null
+    whether there was a value      `unset`, with that result
+    the value that was there       a `cas` from that value to null
+
+A reply does not always show which it is: `true` may also mean "done". Likewise, the argument of
+`acquire` may name a lock or its owner. Such a case adds to `history.questions`. ../api.py then
+checks a second reading, with the other meaning, and asks the user if the verdicts differ.
 """
 
 from __future__ import annotations

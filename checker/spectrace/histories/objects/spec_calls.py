@@ -1,6 +1,14 @@
 """Reads the operations of a history as calls of the actions of a spec.
 
 The parameters of an action are the arguments; a parameter or choice called `result` is the result.
+
+So for `action Put(value: int, result: bool)`, a `put` of 3 that returns true is `Put(3, true)`. A
+parameter `process` gets the client. If the outcome is unknown, `result` is left open.
+
+Several arguments may be a list, an object with their names, or fields of the line itself. A reply
+may be no result, but an echo or a mere "ok". Each operation records which fields were `taken`, and
+which values were only `assumed`, so that account.py can report the rest. ../__init__.py defines the
+terms. Subclasses read the values for one language.
 """
 
 from __future__ import annotations
@@ -29,7 +37,7 @@ Call = tuple[Action, dict[str, Value]]  # the action of an operation, and the kn
 
 
 class CallReader(ABC):
-    """Reads for one machine and one history."""
+    """Reads the operations of one history for one machine."""
 
     has_named_arguments = True  # may `{"x": 1}` give the only parameter `x`?
     is_custom = False  # a user has written it, so the conventions of shipped objects may not fit

@@ -1,4 +1,15 @@
-"""A `.spec` file for `watch`: typed values, identities that the code names, and keys."""
+"""A `.spec` file for `watch`: typed values, identities that the code names, and keys.
+
+With `per="Order"`, each order is a *key*, and is checked in an instance that has only one order.
+keys/independence.py first makes sure that orders cannot affect each other.
+
+The code has its own names for identities. The first worker that it names for a key becomes the
+first of the sort, and so on, which is valid because identities are interchangeable.
+
+A reported variable is usually a part of the spec's. For `status: map Order -> Status`, the report
+`did("Pay", order, status="paid")` gives the entry of that order. Likewise, a Boolean for a set says
+whether the subject of the step is in it. Each such part is an `ObservedPart`.
+"""
 
 from __future__ import annotations
 

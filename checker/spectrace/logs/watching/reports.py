@@ -1,4 +1,15 @@
-"""Reads what the code reports, `did("Pay", order, status="paid")`, as a step of the spec."""
+"""Reads what the code reports, `did("Pay", order, status="paid")`, as a step of the spec.
+
+That runs in every step of a service, so the work is split, and each part is cached:
+
+- The `Signature` of "Pay" has the names and types of its arguments.
+- A `Form` says what each value of a call means: the first is the key, and `status` is a variable.
+  It depends only on the number of values and on the keywords.
+- The step has the spec's values. It is shared by all keys that report the same scalars.
+
+A *key* is an identity of the sort in `per`, which is checked by itself. Its `Names` map what the
+code calls other identities to those of the instance, and grow when a report has a new name.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,14 @@
-"""The object that `watch` returns."""
+"""The object that `watch` returns.
+
+It reads reports, and lets the monitor (monitor.py) check them under one lock. The resulting
+*findings*, which are rejections and warnings, are delivered only after the lock is released. So a
+callback may block, or report a step itself.
+
+A watcher with `on_reject` runs inside a service, which it must not break. Outside a `watching`
+block, a report that cannot be read, or an error of the callback or the watcher, is therefore
+counted or logged, but not raised. A thread, the *sweeper*, judges waiting spans if no further
+report comes.
+"""
 
 from __future__ import annotations
 
@@ -366,7 +376,7 @@ class Watcher:
         return len(self._monitor.keys)
 
     def _after_fork(self) -> None:
-        """The thread that held the lock, or that swept, does not exist in the child."""
+        """Renews the lock and forgets the sweeper, whose threads do not exist in the child."""
         self._monitor.lock = threading.RLock()
         self._sweeper = None
 

@@ -1,6 +1,16 @@
 """Writes a lemma that was found for a translation in TLA+.
 
 The proof does not depend on this: a lemma that is used again is translated and proved again.
+
+The lemma is in the typed language, into which translation/ has turned the module. `meanings` says
+what each of its names stands for. The printer keeps the TLA+ type of each part, because the way
+back depends on it:
+
+- Positions count from 1, so `log[i]` becomes `log[i + 1]`, but `f[n]` stays for a function.
+- `none` is whatever the module uses for it, such as a model value or -1. For a partial function,
+  `f[k] == none` says that k is not in `DOMAIN f`.
+- TLC cannot quantify over an infinite type. So such a variable is eliminated, or ranges over a
+  finite set that the body implies, where that is possible.
 """
 
 from __future__ import annotations
@@ -59,6 +69,8 @@ class Unprintable(Exception):
 
 @dataclass(frozen=True)
 class Printed:
+    """An expression in TLA+, with its type and what decides about parentheses around it."""
+
     text: str
     type: Type = BOOL
     sign: str = ""
@@ -94,7 +106,7 @@ def print_lemma(bridge: Bridge, declaration: str) -> str:
 
 
 def print_type(bridge: Bridge, type: Type) -> str:
-    """The set of its values, if it has no partial function. Raises Unprintable."""
+    """The set of the values of a type without partial functions. Raises Unprintable."""
     return _Printer(bridge)._print_type(type).text
 
 
@@ -120,7 +132,7 @@ class _Printer:
         return f"{self.bound[name].text} \\in {domain.within('=')}"
 
     def print(self, e: s.Expr, expected: Type = NOTHING) -> Printed:
-        """expected: the type that gives `none` its meaning."""
+        """Writes an expression. expected: the type that gives `none` its meaning."""
         printed = self._print(e, expected)
         case = t.only_case(printed.type)
         if not (isinstance(case, t.Function) and t.is_table(case)):
@@ -188,7 +200,7 @@ class _Printer:
         raise Unprintable
 
     def _show(self, value: Value) -> str:
-        """A model value or a set needs the name of a constant."""
+        """Writes a value. A model value or a set is written as the name of its constant."""
         if isinstance(value, ModelValue) and value.name in self.constants.module.names:
             return value.name
         fixed = [
@@ -234,7 +246,7 @@ class _Printer:
         raise Unprintable
 
     def _name_frozen(self, variable: Term) -> str:
-        """A constant has a name, and so has a CHOOSE that is a whole definition."""
+        """The name of a fixed value: a constant, or a CHOOSE that is a whole definition."""
         location = variable.data.location
         if location is None:
             return str(variable)
@@ -244,7 +256,7 @@ class _Printer:
         return name
 
     def _print_type(self, type: Type) -> Printed:
-        """The set of its values."""
+        """The set of the values of a type."""
         literals = frozenset(case.value for case in type if isinstance(case, t.Literal))
         parts = [self._print_case(x) for x in t.list_cases(type) if not isinstance(x, t.Literal)]
         if literals:
@@ -310,7 +322,7 @@ class _Printer:
         return _infix(sign, left, right, type=type if _level(sign) == len(LEVELS) else BOOL)
 
     def _compare_options(self, sign: str, left: Printed, right: Printed) -> Printed:
-        """In the typed language, `none` is less than every number."""
+        """Writes `<` and its like. In the typed language, `none` is less than every number."""
         tests = []
         for side in (left, right) if "<" in sign else (right, left):
             none = layout_of(side.type).none
@@ -442,7 +454,7 @@ class _Printer:
                 yield from self._project(name, part, Printed(text, t.set_of(type)))
 
     def _print_generator(self, generator: s.Generator) -> tuple[str, Printed]:
-        """Binds its name, and returns that with the set of its values."""
+        """Binds the name of a generator, and returns it with the set of its values."""
         (name,) = (ident.name for ident in generator.names)
         domain = self._print_elements(generator.domain)
         if generator.where:

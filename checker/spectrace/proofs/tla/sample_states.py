@@ -1,4 +1,14 @@
-"""Writes the inferred types in TLA+: as conditions, and as finite sets from which TLC can start."""
+"""Writes the inferred types in TLA+: as conditions, and as finite sets from which TLC can start.
+
+To test that an invariant is inductive, TLC must start from arbitrary states (tlc_check.py). But it
+cannot list `Nat` or `Seq(S)`, and a product of finite types is soon too large. So a `Sample` is the
+text of a finite part of a type, with an estimate of its size: a few numbers, sequences of up to two
+items, or the subsets of a large set that have up to two elements. What is still too large goes
+through `RandomSubset`. `Sampler.is_complete` says whether nothing was left out.
+
+Random states hardly ever satisfy all lemmas. So `visit_states` also finds reachable ones, in which
+`sample_changes` varies one variable.
+"""
 
 from __future__ import annotations
 
@@ -201,7 +211,7 @@ class Sampler:
         return Sample(text, 1 + elements.size * (elements.size + 1) // 2)
 
     def _list_functions(self, domains: Sample, items: Sample, most: int) -> Sample:
-        """most: the greatest size of a domain."""
+        """The functions from any of these domains to the items. most: the size of the largest."""
         items = self._limit(items, MAX_ELEMENTS)
         name = self.new_name("D")
         text = f"(UNION {{[{name} -> {items.text}] : {name} \\in {domains.text}}})"

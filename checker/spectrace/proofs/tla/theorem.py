@@ -1,4 +1,10 @@
-"""States what a verdict is about."""
+"""States what a verdict of `prove` on a TLA+ module is about.
+
+A proof is rarely about the module exactly as it is configured. Some constants are *arbitrary*, as
+`Node` may stand for any finite set, and others keep their values. The translation may assume what
+no ASSUME says, such as that two such sets are disjoint, and it ignores a VIEW. `Theorem` collects
+all this for the report, so that "holds" claims no more than was proved.
+"""
 
 from __future__ import annotations
 
@@ -64,7 +70,11 @@ class Theorem:
 def state_theorem(
     bridge: Bridge, used: Sequence[Formula], given: Sequence[Formula], orders: Sequence[str]
 ) -> Theorem:
-    """used, given: clauses of assumptions. orders: the hypotheses about bounds."""
+    """Collects the scope of a proof.
+
+    given, used: the clauses of the assumptions, and those of them that the prover got.
+    orders: the hypotheses about bounds.
+    """
     constants = bridge.constants
     translation = bridge.translation
     model = constants.module.model

@@ -1,4 +1,12 @@
-"""psycopg2: a switch before each statement. Its hook for green threads reports the waits."""
+"""psycopg2: a switch before each statement. Its hook for green threads reports the waits.
+
+postgresql.py explains how waits, deadlocks and autocommit are handled. psycopg2 is written in C,
+and would block there while a statement waits for a lock. With a *hook* (`set_wait_callback`), it
+sends the statement and leaves the waiting to `wait`, where other threads can get the turn.
+
+An exception in the hook would close the connection. So one that interrupts the wait, as at the end
+of a schedule, is put aside: the statement is cancelled, and `_run` raises the exception afterwards.
+"""
 
 from __future__ import annotations
 
@@ -90,7 +98,7 @@ class _Psycopg2(Library):
     def execute_many(
         self, task: Task, original: Callable[..., Any], cursor: Any, query: Any, vars_list: Any
     ) -> Any:
-        """Each row is a round trip of its own."""
+        """Runs `executemany` with a switch at each row, which is a round trip of its own."""
         rows = switch_at_rows(query, vars_list, cursor.connection)
         statements = partial(original, cursor, query, rows)
         return self._run(task, cursor.connection, None, statements)
@@ -98,7 +106,7 @@ class _Psycopg2(Library):
     def fetch(
         self, task: Task, original: Callable[..., Any], cursor: Any, /, *args: Any, **kwargs: Any
     ) -> Any:
-        """A named cursor takes its locks only when it fetches."""
+        """Treats a fetch from a named cursor as a statement, as that takes the locks."""
         fetch = partial(original, cursor, *args, **kwargs)
         return self._run(task, cursor.connection, "FETCH", fetch) if cursor.name else fetch()
 
@@ -110,7 +118,7 @@ class _Psycopg2(Library):
     def run_unhooked(
         self, task: Task, original: Callable[..., Any], owner: Any, /, *args: Any, **kwargs: Any
     ) -> Any:
-        """psycopg2 refuses COPY and large objects while there is a hook."""
+        """Runs COPY or opens a large object, which psycopg2 refuses while there is a hook."""
         self.note_user(getattr(owner, "connection", owner), task)
         switch(original.__name__)
         self.module.extensions.set_wait_callback(None)

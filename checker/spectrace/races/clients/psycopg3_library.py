@@ -1,4 +1,13 @@
-"""psycopg 3: a switch before each statement."""
+"""psycopg 3: a switch before each statement.
+
+postgresql.py explains how waits, deadlocks and autocommit are handled. In psycopg, every exchange
+with the server is a generator, here called `steps`, which `Connection.wait` runs. So a patch of
+that method sees statements, commits and the ends of `transaction` blocks alike.
+
+The generator has not started yet, so its name and its arguments say what it will send
+(`describe_steps`). While it runs, `_supervise` notices when it waits for an answer, which may be a
+wait for the lock of another call.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +49,10 @@ def patch(psycopg: Any) -> Iterator[None]:
 def _execute_many(
     original: Callable[..., Any], cursor: Any, query: Any, params_seq: Any, returning: bool = False
 ) -> None:
-    """psycopg sends all rows at once, but other sessions run while the server works on them."""
+    """Sends the rows one by one, with switches.
+
+    psycopg would send all at once, but other sessions run while the server works on them.
+    """
     connection = cursor.connection
     if local.task is None or connection._pipeline:
         original(cursor, query, params_seq, returning=returning)
@@ -68,7 +80,7 @@ class Psycopg(Library):
     def wait(
         self, original: Callable[..., Any], connection: Any, steps: Any, *args: Any, **kwargs: Any
     ) -> Any:
-        """Every exchange of psycopg with the server is a generator that is given to this method."""
+        """Replaces `Connection.wait`: switches, and then runs one exchange with the server."""
         task = local.task
         if task is None or connection.closed:
             return original(connection, steps, *args, **kwargs)

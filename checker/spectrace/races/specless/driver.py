@@ -1,4 +1,15 @@
-"""The driver that makes the calls of `race`, and records what they do."""
+"""The driver that makes the calls of `race`, and records what they do.
+
+The spec (calls.spec) has one action, `Call(number)`, which is always enabled. `perform` calls the
+user's function with that number on what `setup` has returned. So the spec rejects nothing. With an
+`invariant`, a schedule fails if that is false after the calls, or if a call raises an exception.
+Without one, the results, exceptions and state go into an `Outcome`, which orders.py compares with
+those of the calls one at a time.
+
+A lambda does not show whether it is async. So the plain driver is tried first, and `NeedsLoop`
+makes api.py begin again with the async one. Mistakes with which every schedule would pass are
+refused, such as `lambda shop: shop.buy`, or an invariant that returns a tuple.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +60,7 @@ class Subject:
     names_modules: bool = False
     """Was `switch_in` given?"""
     outcome: Outcome = field(default_factory=Outcome)
-    """That of the latest schedule."""
+    """The outcome of the latest schedule."""
     returned: set[str] = field(default_factory=set)
     """The names of the calls that have returned in any schedule."""
     statuses: dict[int, int] = field(default_factory=dict)
@@ -61,7 +72,7 @@ class Subject:
 
 
 class CallsDriver(Driver):
-    """A subclass has the `subject`."""
+    """Makes the calls of the `subject`, which a subclass sets."""
 
     subject: ClassVar[Subject]
     checks_itself = True
@@ -78,7 +89,7 @@ class CallsDriver(Driver):
             self._record(position, result)
 
     def observe(self) -> Any:
-        """The spec has no variable, so this returns none."""
+        """Records the state or tests the invariant. It returns no variable: the spec has none."""
         if self._is_at_start:  # that would hide the races of whatever is created on first use
             self._is_at_start = False
             return {}
@@ -90,7 +101,10 @@ class CallsDriver(Driver):
         return None
 
     def _apply(self, function: Any, arguments: Sequence[Any], then: Callable[[Any], Any]) -> Any:
-        """Only what is async runs in a task: Django's ORM, for one, refuses to."""
+        """Calls a function of the user, and passes its result to `then`.
+
+        Only what is async runs in a task: Django's ORM, for one, refuses to.
+        """
         try:
             value = function(*arguments)
         except RuntimeError as error:
@@ -112,7 +126,7 @@ class CallsDriver(Driver):
 
     @contextmanager
     def _calling(self, step: Input) -> Iterator[int]:
-        """Without an invariant, an exception is a result like any other."""
+        """Surrounds a call. Without an invariant, its exception is a result like any other."""
         position = step.arguments["number"] - 1
         try:
             yield position
@@ -186,7 +200,7 @@ def _refuse_awaitable(value: Any) -> Any:
 
 
 def _refuse_uncalled(function: Any, value: Any) -> None:
-    """As in `lambda shop: shop.buy`, which would pass without doing anything."""
+    """Raises DriverError for `lambda shop: shop.buy`, which would pass without doing anything."""
     name = name_function(function) if inspect.isroutine(value) else None
     if name and name.endswith(f".{value.__name__}"):
         raise DriverError(f"`{name}` is not called", f"write `{name}()`")

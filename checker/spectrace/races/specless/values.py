@@ -1,4 +1,13 @@
-"""What `race` compares of a result or a state, and what it calls a function in the report."""
+"""What `race` compares of a result or a state, and what it calls a function in the report.
+
+Outcomes of different schedules are compared with `==`. So `freeze` copies each value, and refuses
+one that is not even equal to its own copy.
+
+But `==` may also say too little. Two Django objects with the same primary key are equal whatever
+their balances, which would hide a lost update. So each field is replaced in a copy of its object.
+If the copy stays equal, `==` ignores that field, and `WithFields` compares it in addition. Fields
+that differ even between equal runs, such as a timestamp, are *varying*, and left out (orders.py).
+"""
 
 from __future__ import annotations
 
@@ -21,7 +30,7 @@ PLAIN_VALUES = "return numbers, strings or containers of them, such as the field
 
 
 class Response(NamedTuple):
-    """That of a test client, whose own class has no `==`."""
+    """The response of a test client, whose own class has no `==`."""
 
     status: int
     body: bytes
@@ -49,7 +58,7 @@ class WithFields:
     """The names of the fields that are not compared. All values of a test share this set."""
 
     def list_differences(self, other: WithFields) -> set[str]:
-        """A field that only one has is a cache, such as that of a `cached_property`."""
+        """The names of the fields that differ. One that only one value has is taken for a cache."""
         common = self.fields.keys() & other.fields.keys()
         return {str(x[-1]) for x in common if self.fields[x] != other.fields[x]} - self.varying
 
@@ -131,7 +140,7 @@ def freeze(value: Any, source: str, varying: set[str]) -> Any:
 
 
 def name_function(function: Callable[..., Any]) -> str | None:
-    """Its name, or the body of a lambda. None if the source of that is lost."""
+    """The name of a function, or the body of a lambda. None if the source of that is lost."""
     if isinstance(function, partial):
         named = [f"{name}={show_plain(x)}" for name, x in function.keywords.items()]
         arguments = ", ".join([*map(show_plain, function.args), *named])

@@ -1,4 +1,14 @@
-"""The timers of a node's actions, and the pulses (heartbeats) for its failure detectors."""
+"""The timers of a node's actions, and the pulses (heartbeats) for its failure detectors.
+
+A spec does not say when an action without a message happens. A node tries it when its timer
+expires, after a delay that is drawn from a range, so that nodes do not all act at once. The
+settings may name steps that restart a timer, as a message of the leader restarts that of an
+election.
+
+A *pulse* is what a detector (../detector.py) computes from the node's variables. It is sent beside
+the spec's messages, and a peer whose last pulse is too old counts as gone. With much data, pulses
+last longer and the timers of detectors wait longer, by the *patience* of status.py.
+"""
 
 from __future__ import annotations
 

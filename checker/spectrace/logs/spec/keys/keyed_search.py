@@ -1,6 +1,17 @@
 """Validates a log key by key, with the search of `validation/` behind an automaton.
 
 Every key is remembered until the end, so the verdict is exact.
+
+A *key* is one identity of the binding's `per` sort, such as an order. All keys share one automaton.
+Its *nodes* are the sets of configurations (../../validation/) in which a key may be, and its edges
+are *readings*: what a line says with the key left out. So the search runs for the first order that
+is paid after it was placed, and for later ones the line is a lookup.
+
+An edge without a target rejects the line, unless a search for that key may have been cut short.
+That is why a node carries the `limit` that was reached on the way to it.
+
+Spans that overlap have no known order. They wait in the key's timeline
+(../../watching/timeline.py), and are *settled* once all that may come before them have been read.
 """
 
 from __future__ import annotations
@@ -44,7 +55,7 @@ class Usage(NamedTuple):
 
 @dataclass(slots=True)
 class KeyState:
-    """One key."""
+    """Where one key is in the automaton, and its last lines."""
 
     node: Node
     past: tuple[PastLine, ...] = ()
@@ -315,7 +326,10 @@ def _start(line: LogLine) -> Any:
 
 
 def _identify(config: Config) -> Hashable:
-    """Equal for configurations that continue alike. Messages compare without their addresses."""
+    """A key that is equal for configurations that continue alike.
+
+    It has the addresses of messages, which their `==` ignores.
+    """
     in_flight = frozenset(
         (message_id, message, getattr(message, "to", None), getattr(message, "sender", None))
         for message_id, message in config.in_flight.items()

@@ -1,6 +1,16 @@
 """Evaluates expressions symbolically, for any size.
 
-Definitions are inlined, and each family of quorums is a sort of its own.
+The result is a formula, or one of the values in terms/shapes.py. No collection is ever listed:
+`{n for n in Node if up[n]}` becomes a Python function that gives, for any x, the formula `up[x]`.
+This module has the constructs that bind names or read the state, and operators.py has the rest.
+Errors of evaluation are ignored here; expr.py builds the conditions under which there is none.
+
+A quantifier ranges over a whole type, and is restricted to its domain. But the solver is bad at
+guessing values, so `forall y in {f(x) for x in S}. P(y)` becomes `forall x in S. P(f(x))`. Each
+family of quorums is a sort of its own, and definitions are inlined unless they are recursive.
+
+Ranges of numbers are first tried as total orders. What needs arithmetic raises `NeedsIntegers`, and
+the encoding starts again with integers.
 """
 
 from __future__ import annotations

@@ -1,6 +1,14 @@
 """The conditions under which expressions are defined, that is, free of evaluation errors.
 
 An expression that has no encoding for any size raises NotEncodable.
+
+For `log[i]` the condition is `0 <= i < len(log)`, and for `a // b` it is `b != 0`. It follows the
+order of evaluation: `a and b` is an `If`, so b need only be defined where a is true. The body of a
+quantifier must be defined for every element, though.
+
+A value *fits* a type if it is within its ranges and capacities. That is required of arguments, keys
+of maps and fields of records. The test is left out where a declaration implies it, as for a
+variable of the same type.
 """
 
 from __future__ import annotations
@@ -97,7 +105,7 @@ class UnboundedExpressions(Evaluator):
     def _defined_for_all(
         self, e: ir.Quant | ir.SetOf | ir.Fold, env: Env, test: Callable[[Env], Formula]
     ) -> Formula:
-        """The domain is defined, and each element passes a test."""
+        """The condition that the domain is defined, and that each element passes a test."""
 
         def test_element(inner: Env) -> Formula:
             if isinstance(e.domain, ir.Apply) and e.domain.op == "all":

@@ -1,4 +1,14 @@
-"""Symbolic values over sorts without a size, and the exceptions for what cannot be encoded."""
+"""Symbolic values over sorts without a size, and the exceptions for what cannot be encoded.
+
+What has no fixed size cannot be listed, so most values hold Python functions that build formulas. A
+set is its test of membership, and a map its lookup.
+
+Even a scalar need not be a term. A function from keys to values could make the solver create
+elements for ever (../epr.py). So `ballot[n]` may be a `Cut`, which only answers "is x at most this
+value?" and "is x below it?", or, in a sort without an order, a `Pick`: "is x this value?".
+
+A *box* is a solver's term that stands for a whole collection, as in a message (boxes.py).
+"""
 
 from __future__ import annotations
 

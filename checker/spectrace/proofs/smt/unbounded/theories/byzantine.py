@@ -1,6 +1,13 @@
 """Byzantine processes: a fixed set of them, within the budget, that may send any message.
 
 Invariant: the steps are those of an instance (spec/instantiate/faults.py).
+
+The set is a symbol that no step changes, and `byzantine(P)` is its value. A budget of 0 or 1 is an
+axiom here. Others matter through the axioms about quorums and counted sets.
+
+A *forgery* is an extra action, in which a member sends one of its process's kinds of message with
+any content. In a set network it adds the message. In others it is a copy of each handler, with the
+fields as parameters, so that the message is received in the same step.
 """
 
 from __future__ import annotations
@@ -127,7 +134,7 @@ def _sender(model: Model, process: str) -> tuple[list[tuple[str, types.Type]], i
 
 
 def _send_forged(model: Model, process: str, message: MessageDecl) -> Action:
-    """A set network keeps the message."""
+    """The forgery for a set network, which keeps the message."""
     params, identity, guard = _sender(model, process)
     fields = tuple(ir.Local(t, f"{name}#byzantine") for name, t in message.payload.fields)
     to = ir.Local(message.to, "to#byzantine") if message.to else None
@@ -140,7 +147,7 @@ def _send_forged(model: Model, process: str, message: MessageDecl) -> Action:
 
 
 def _receive_forged(model: Model, process: str, handler: Action) -> Action:
-    """In other networks the message is received in the same step."""
+    """The forgery for other networks, in which a handler receives the message in the same step."""
     receive = handler.receive
     assert receive
     params, identity, guard = _sender(model, process)

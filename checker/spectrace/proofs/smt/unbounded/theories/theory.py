@@ -1,4 +1,14 @@
-"""The background theory of a model of any size: its sorts, quorums, parameters and sequences."""
+"""The background theory of a model of any size: its sorts, quorums, parameters and sequences.
+
+A query describes one step. The *theory* is what holds in every state, such as that an order is
+total or that two quorums intersect. Each neighbouring module has the axioms of one subject, and
+`Theory` collects them. Those about sizes, sums and defined functions are added only if the query
+mentions their symbols, and the *costly* ones only on request. To leave one out can only lose a
+proof.
+
+`numbers` says whether ranges are integers, or sorts with only an order (../terms/sorts.py). A *box*
+is a collection as an element of a sort (../terms/boxes.py).
+"""
 
 from __future__ import annotations
 
