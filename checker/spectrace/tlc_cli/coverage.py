@@ -1,4 +1,13 @@
-"""`-coverage`: TLC's messages with the counts of the initial predicate and of each action."""
+"""`-coverage`: TLC's messages with the counts of the initial predicate and of each action.
+
+Each count is a pair such as `12:40`: the states that were new, and all that were generated. Machine
+code counts them during the search, but it finishes a level where TLC would stop at a violation. So
+after a violation, a search that is not too large is repeated to count. So is one that ran without
+machine code.
+
+Tools read the position in each heading, which is that of the left side of the definition. Terms do
+not record it, so it is searched for in the text.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +53,7 @@ class Coverage:
 
     @with_deep_stack
     def finish(self, report: TlaReport) -> None:
-        """TLC stops counting at a violation, but machine code finishes the level."""
+        """Writes the final counts, after a repetition of the search if they are not TLC's."""
         result = report.result
         counts = self._counts if result.engine == "native" else None
         is_exact = (

@@ -1,4 +1,11 @@
-"""TLC's messages and exit codes for what a check finds, and for what prevents one."""
+"""TLC's messages and exit codes for what a check finds, and for what prevents one.
+
+Scripts and editors read these, so they follow TLC even where it is irregular. The same mistake gets
+another message and code depending on when TLC meets it. For example, an invariant that cannot be
+evaluated ends a search with 75 in an initial state and 76 later, and a violated action property
+gives 13, the code of liveness. Much of this module therefore works out at which stage TLC would
+have been.
+"""
 
 from __future__ import annotations
 
@@ -120,7 +127,7 @@ def describe_failure(failure: Failure, printer: TracePrinter) -> Outcome:
 
 
 def is_initial(failure: Failure, model: Model) -> bool:
-    """Does TLC find it while it computes the initial states?"""
+    """Does TLC find this failure while it computes the initial states?"""
     if failure.behaviour is None:
         return failure.formula is None
     on_states = (*model.invariants, *model.initial_properties, *model.constraints)
@@ -147,7 +154,7 @@ def _describe_initial(
 
 
 def _is_conjunct(formula: Formula, printer: TracePrinter) -> bool:
-    """Is it only a part of its PROPERTY?"""
+    """Is the formula only a part of its PROPERTY?"""
     model = printer.model
     parts = (*model.invariants, *model.action_properties, *model.temporal_properties)
     return any(part.name == formula.name for part in parts)
@@ -214,7 +221,7 @@ def _choose_status(failure: Failure, printer: TracePrinter) -> Status:
 
 
 def _is_cut(failure: Failure, printer: TracePrinter) -> bool:
-    """Does a constraint exclude its last step?"""
+    """Does a constraint exclude the last step before the failure?"""
     assert failure.behaviour
     *_, before, after = failure.behaviour.states
     inspector = Inspector(printer.model, printer.evaluator)
@@ -274,7 +281,7 @@ def _describe_incomplete(
 
 
 def is_in_module(diagnostic: Diagnostic) -> bool:
-    """Would SANY report it?"""
+    """Would SANY report this error?"""
     if diagnostic.code in CONFIGURATION_CODES or diagnostic.message.startswith(
         CONFIGURATION_STARTS
     ):

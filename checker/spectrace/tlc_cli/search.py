@@ -1,4 +1,13 @@
-"""A search, with TLC's messages."""
+"""Runs the search of `check`, and writes the messages that TLC would, in TLC's order.
+
+The spec's own output is *held* (`session.held`) at first, because TLC prints its count of the
+initial states before the output of any step.
+
+Our search ends at the first violation, so `-continue` takes several. If the violation came early,
+another pass lists all violations among the first LISTED_STATES states. Then the violated property
+is dropped and the search is repeated, until none fails. Beyond the listed states, each property
+thus shows at most one violation, and a message says so.
+"""
 
 from __future__ import annotations
 
@@ -155,7 +164,7 @@ class Search:
         return result, report
 
     def _show_violations(self, evaluator: Evaluator, shown: set[str]) -> bool:
-        """Shows those in the first states, and notes their names. Were these all states?"""
+        """Shows the violations in the first states, and notes their names. Were there no more?"""
         failures, stopped_by = self._list_violations(evaluator)
         for failure in failures:
             assert failure.formula

@@ -1,4 +1,13 @@
-"""Reads the requests of a settings file: docs/reference/run-settings.md."""
+"""Reads the requests of a settings file: docs/reference/run-settings.md.
+
+A request usually takes an action at one node. Its *arguments* come from the client, and the *given*
+parameters are expressions that the node evaluates. An *ending* says at which step or under which
+condition it is over, and how: with a reply, as refused, or with an unknown outcome.
+
+Most keys have defaults. A table with only `action = "Read"` has the parameters of `Read` as its
+arguments, and ends with that step. A parameter `result` is no argument, but the reply. If the
+action begins with `require result == value`, the node computes it from that.
+"""
 
 from __future__ import annotations
 
@@ -120,7 +129,7 @@ class RequestReader:
         )
 
     def _read_arguments(self) -> dict[str, types.Type]:
-        """By default, the parameters that the node does not provide."""
+        """The arguments: by default, the parameters that the node does not provide."""
         open_parameters = [n for n in self.parameters if n != RESULT and n not in self.given.data]
         declared: dict[str, types.Type] = {"bool": types.BOOL, **self.instance.model.types}
         arguments = {}

@@ -1,4 +1,12 @@
-"""An exploration of a TLA+ model that moves to a cluster once it has many states."""
+"""An exploration of a TLA+ model that moves to a cluster once it has many states.
+
+It moves as ../exploration.py describes, and __init__.py explains the search on the cluster. The
+levels that exist by then, or those of a checkpoint, are divided among the *shares*, one for each
+worker. States are compressed with a *dictionary*. It is frozen after that, and saved with each
+checkpoint, so that equal keys have equal bytes on all machines.
+
+A spec that uses registers, chance or files is refused, since the machines do not share those.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,11 @@
-"""TLA+ and PlusCal in the language server: errors, an outline, and going to a definition."""
+"""TLA+ and PlusCal in the language server: errors, an outline, and going to a definition.
+
+The translation of an algorithm may be stale or missing while the user types. So the algorithm is
+translated again in memory, and names lead to the PlusCal text where possible.
+
+While the text has a syntax error, the names of the last good one still serve. Their places may have
+shifted, so each is moved to the nearest line that begins in the same way.
+"""
 
 from __future__ import annotations
 
@@ -72,7 +79,7 @@ class TlaDocument:
         return resolved if resolved.root else written
 
     def _report(self, error: Diagnostic) -> None:
-        """An error in another module is shown at the first import."""
+        """Adds a diagnostic. An error in another module is shown where that is imported."""
         if error.source.name == self.path:
             diagnostic = to_diagnostic(self, error, error.span)
         else:
@@ -119,7 +126,7 @@ class TlaDocument:
         return None
 
     def _list_definitions(self, word: str, line: int, column: int) -> Iterator[Location | None]:
-        """By the reference at that place, or else by the name, as in a comment or a proof."""
+        """Where a word may be defined: by the reference at its place, or else by its name."""
         resolved = self._resolved
         if resolved is None or resolved.root is None:
             return
@@ -151,7 +158,7 @@ class TlaDocument:
         return self._move(location) if is_outdated else location
 
     def _move(self, old: Location) -> Location | None:
-        """From an earlier text to the nearest line of this one that begins in the same way."""
+        """Moves a place in an earlier text to the nearest line that now begins in the same way."""
         span = old.span
         end = span.end_column if span.end_line == span.line else span.column + 1
         beginning = old.source.line(span.line)[: end - 1]

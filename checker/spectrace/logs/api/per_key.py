@@ -1,4 +1,11 @@
-"""`validate --per`: the search of `watching/`, and its result."""
+"""Runs `validate --per` (../spec/keys/keyed_search.py), and makes its result.
+
+That search checks each *key*, such as an order, in an instance with a single one, and runs the spec
+only once for all keys that take the same step in the same state. So its own counts say little. They
+are rebuilt from how often each *edge* of its automaton was used, as if the whole log had been
+searched. A rejected event is tried again in an instance whose key has the name from the log, so
+that the diagnosis shows that name.
+"""
 
 from __future__ import annotations
 
@@ -24,8 +31,6 @@ MAX_OVERLAPPING = 5  # spans that a diagnosis names
 
 
 class KeyedCoverage(Coverage):
-    """The coverage of a validation per key."""
-
     def guards(self) -> dict[str, tuple[int | None, int]]:
         """No counts, as a guard is evaluated once for all keys that are in the same state."""
         return {}

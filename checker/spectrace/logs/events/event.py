@@ -1,4 +1,12 @@
-"""Events: one line of a log, or a group of lines, that counts as atomic."""
+"""Events: one line of a log, or a group of lines, that counts as atomic.
+
+The binding's `[group]` says which lines belong together: those in a row with the same value of
+`by`, such as a transaction, or those from a `begin` up to an `end` or the next `begin`. "In a row"
+counts only the lines of one node (`per`), so the groups of different nodes may interleave.
+
+Events come in the order of their first lines. A finished group therefore waits until all that began
+before it have finished too.
+"""
 
 from __future__ import annotations
 

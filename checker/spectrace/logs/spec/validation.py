@@ -1,4 +1,15 @@
-"""Validates logs against a `.spec` file."""
+"""Validates logs against a `.spec` file.
+
+../validation/ has the search, and this module sets it up. Two choices depend on the spec:
+
+- If the binding pairs sends with receipts, the messages in transit can stay *outside* the spec's
+  state. That needs a network that is not fifo, that nothing reads, and that neither duplicates nor
+  has logged losses.
+- A log seldom shows that the network has duplicated a message. The copy is inferred when it is
+  received. If something reads the network, its moment matters, and it becomes a silent step.
+
+With requests in the binding, an accepted log must also have a linearizable history of replies.
+"""
 
 from __future__ import annotations
 
@@ -114,7 +125,7 @@ class SpecValidation(Validation):
         return search
 
     def _list_initial(self, search: SpecSearch) -> list[Config]:
-        """An identity parameter may be any identity."""
+        """The initial configurations, in which an identity parameter may be any identity."""
         limit = self.binding.states
         states = list(islice(start_states(with_free_parameters(self.instance)), limit + 1))
         if len(states) > limit:
@@ -165,7 +176,7 @@ class SpecValidation(Validation):
         return [name for name in safety if name not in self.binding.skip]
 
     def list_omissions(self, search: SpecSearch) -> Iterator[NotChecked]:
-        """No single run contradicts a `reachable`, so that is no claim about the log."""
+        """What was not checked. A `reachable` is not listed, as no single run contradicts it."""
         instance = self.instance
         safety = [p.name for p in instance.properties if p.kind != "reachable"]
         others = [p.name for p in instance.temporal] + [p.name for p in instance.refinements]
