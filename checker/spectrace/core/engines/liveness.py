@@ -1,4 +1,15 @@
-"""What the engines share for liveness: results, and the replay of lassos as traces."""
+"""What the engines share for liveness: results, and the replay of lassos as traces.
+
+A counterexample to liveness is a *lasso*: a path, the *stem*, and then a cycle that is repeated
+forever (spec/semantics/lasso.py). An engine gives it as numbers of states. Several steps may lead
+from one state to the next, so the replay takes one that meets the fairness conditions that the
+engine has noted there.
+
+Invariant: a lasso is reported only after the reference interpreter has confirmed that its steps
+exist, that its cycle is closed and fair, and that the property is false of it. A counterexample to
+`recoverable` has no cycle: it ends in a state with no way back. A second search would be needed to
+confirm that, so the interpreter only tries briefly to find a way.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,16 @@
-"""The native search of a `.spec` instance, as the audit sees it."""
+"""The native search of a `.spec` instance, as the audit sees it.
+
+A `holds` has no trace to replay, so the *audit* lets the reference interpreter try to refute it
+(../auditing/search.py). `SpecEngine` gives it the stored states and the machine code of the search.
+../auditing/interface.py says what each method does, and what a *flag* is.
+
+The interpreter runs the plain instance, but the search stores a *row*: a state that is reduced,
+packed into bits, and made canonical. The test that a row may stand for a state must not rely on the
+code that is audited. So under symmetry it compares *roles*: the state as one identity sees it, when
+all others look alike. A renaming only permutes the roles, so states whose roles differ must not
+have been merged. States of different orbits may have equal roles, so the test can miss a wrong
+merge.
+"""
 
 from __future__ import annotations
 
@@ -188,7 +200,7 @@ class SpecEngine:
     def _list_roles(self, state: State) -> Counter[Hashable]:
         """The state as each identity sees it, to which all others look alike.
 
-        That is the same throughout an orbit, and needs no search among the permutations.
+        The result is the same throughout an orbit, and needs no search among the permutations.
         """
         values = tuple(state[name] for name in self._layout.types)
         return Counter(self._blur(values, me) for sort in self._identities for me in sort)

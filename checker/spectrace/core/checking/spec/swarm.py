@@ -1,4 +1,13 @@
-"""Swarm walks through an instance: compiles it, widens capacities, and replays what they find."""
+"""Swarm walks through an instance: compiles it, widens capacities, and replays what they find.
+
+engines/native/swarm/ has the method. A `Hunt` takes the walks, and a *space* is the compiled
+instance. Where a spec leaves a size open, machine code needs a guess, the *capacity*
+(sizing/__init__.py). A walk that overflows one has found no bug: the capacity is enlarged, the
+instance is compiled again, and the hunt continues.
+
+But a walk may append to a log forever. So capacities grow only up to the limits below. After that,
+an overflow only ends its walk, and the result says so.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +44,7 @@ CUT_REMARK = "some walks were ended because their values grew very large"
 
 
 class InstanceSwarm:
-    """Call `run` once. `instance` then has the capacities that were needed."""
+    """The swarm walks of an instance. Call `run` once; it widens `instance` as needed."""
 
     def __init__(self, instance: Instance, options: WalkOptions, pace: Pace) -> None:
         self.instance = instance
@@ -66,7 +75,7 @@ class InstanceSwarm:
                 self.space.close()
 
     def build_sample(self) -> Trace:
-        """A long one among the walks, if `hunt.deepest` has one."""
+        """The trace of one long walk, if `hunt.deepest` has one."""
         assert self.space and self.hunt.deepest is not None
         return self.space.exploration.replay(self.hunt.deepest)
 
@@ -116,7 +125,7 @@ class InstanceSwarm:
         return True
 
     def _enlarge(self, needed: dict[str, int]) -> None:
-        """The search must not inherit these capacities, so they are not cached."""
+        """Enlarges capacities without caching them, since the search must not inherit them."""
         instance = self.instance
         capacities = {**instance.model.capacities, **widening.capacities_of(instance)}
         for name, size in needed.items():

@@ -1,4 +1,16 @@
-"""The native search of a TLA+ model, as the audit sees it."""
+"""The native search of a TLA+ model, as the audit sees it.
+
+A `holds` has no trace to replay, so the *audit* lets the reference evaluator try to refute it
+(../auditing/search.py). `TlaEngine` gives it the stored states and the machine code of the search.
+../auditing/interface.py says what each method does, and what a *flag* is.
+
+The search has cached the values of terms in *memos*, where a wrong entry would only be confirmed.
+So the machine code now runs in a new context, without memos, or with empty ones where that would be
+too slow.
+
+A SYMMETRY is only the user's claim. So a further share of the budget compares stored states with
+their permutations (audit_symmetry.py).
+"""
 
 from __future__ import annotations
 
@@ -52,7 +64,7 @@ def audit_model(
     budget: Budget,
     limits: Limits,
 ) -> Result:
-    """Audits `holds`. Raises AuditError."""
+    """Audits the `holds` of a native search, and adds what was covered. Raises AuditError."""
     units = budget.units(result.transitions * SECONDS_PER_TRANSITION)
     meter = Meter(units)
     reference = TlaMachine(inspector.evaluator)

@@ -1,4 +1,13 @@
-"""Adds the verdict on temporal properties to that of a complete search, and audits it."""
+"""Adds the verdict on temporal properties to that of a complete search, and audits it.
+
+temporal.py searches the state graph for a *lasso*: a path into a fair cycle that violates a
+property. The reference evaluator replays a lasso. But the answer that there is none has no trace,
+so it is *audited*: plain Python checks the properties again, within a budget of work. An audit that
+exceeds its budget leaves the verdict as it is.
+
+For a small model, the audit takes less time than loading the machine code. So it may come first,
+and the search for lassos then runs only if the audit has not shown that the properties hold.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +45,10 @@ def check_liveness(
     options: SearchOptions,
     end: float | None,
 ) -> None:
-    """Updates the conclusion. Raises BindError for a formula that TLC refuses, and AuditError."""
+    """Checks the temporal properties, and updates the conclusion.
+
+    Raises BindError for a formula that TLC refuses, and AuditError.
+    """
     if not evaluator.model.temporal_properties:
         return
     from spectrace.core.checking.tla.temporal import check_temporal
@@ -84,7 +96,7 @@ def check_and_audit_liveness(
     options: SearchOptions,
     end: float | None,
 ) -> None:
-    """After a reference search, only the search for fair cycles is machine code to be audited.
+    """Checks the temporal properties after a reference search, and audits the search for cycles.
 
     With `tries_interpreter` the audit comes first, and if it decides, no machine code is loaded.
     """

@@ -1,4 +1,13 @@
-"""Searches a TLA+ model with machine code, and has the reference evaluator confirm the answer."""
+"""Searches a TLA+ model with machine code, and has the reference evaluator confirm the answer.
+
+Machine code may find a path that ends in a failure. The reference evaluator replays that path, and
+decides which property fails, and how. A search without a failure is followed by the check of the
+temporal properties, by the audit (audit.py), and by the search for unused parts (vacuity.py).
+
+If the replay does not fail, the two disagree, which is a bug in spectrace. But a model that depends
+on registers or chance is not *repeatable*, and need not fail again. For that one, NotCompilable
+makes the caller search again with the reference evaluator.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +43,7 @@ ADDRESS_WARNING = "fewer threads were used: each needs 600 MB of what `ulimit -v
 
 
 class NativeModelSearch:
-    """`end` is the deadline."""
+    """One native search of a model, and the checks that follow it. `end` is the deadline."""
 
     def __init__(self, inspector: Inspector, options: SearchOptions, end: float | None) -> None:
         self.inspector = inspector

@@ -1,4 +1,14 @@
-"""Plain random walks through a TLA+ model by machine code, as TLC's simulation takes them."""
+r"""Plain random walks through a TLA+ model by machine code, as TLC's simulation takes them.
+
+*Plain* walks each begin in an initial state, unlike those of a swarm (swarm.py). They are not
+stored: to show or confirm one, it is repeated from its number, and the reference evaluator follows
+it (sampling.py, which also defines an *instance* of an action).
+
+A walk usually chooses among all initial states, and among all successors of an instance. For
+`x \in [1..20 -> 1..20]` these are too many to list. Then the model is compiled again to *draw*: its
+choices are tried in random order, up to the first that succeeds. `draws_start` does so for the
+initial predicate, and `draws_values` for the steps. The result warns if either was forced.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +54,7 @@ MAX_WIDTH = {"weighted": 1 << 12, "simulate": 1 << 18}
 
 
 class PlainWalks:
-    """Call `run` once. The walks are paused for `liveness` when it is due."""
+    """The plain walks of a model. Call `run` once. It pauses for `liveness` when that is due."""
 
     def __init__(
         self,

@@ -1,4 +1,15 @@
-"""Takes the steps of a TLA+ simulation with the reference evaluator, or confirms them."""
+r"""Takes the steps of a TLA+ simulation with the reference evaluator, or confirms them.
+
+A simulation does not list all successors. It tries *instances* in random order until one has a
+step. An instance is an action with values for the quantifiers around it, such as `Send(n1)` for
+`\E n \in Node : Send(n)` (tla/semantics/sampling.py). `StepSampler` walks in this way.
+
+`Replay` confirms a walk of machine code, which comes as *moves*. A move has the state that was
+reached, and the instances that were tried for it, each with the state of the random generator. A
+model is *repeatable* if it depends on neither chance nor registers. Then it suffices that the last
+instance leads to the state. Otherwise all are evaluated again, since even a disabled one may have
+written a register.
+"""
 
 from __future__ import annotations
 
@@ -55,7 +66,7 @@ class StepSampler:
         return group_instances(self._evaluator, self._is_weighted, self._draws_values)
 
     def _rotate(self, instances: Sequence[Instance]) -> Iterator[Instance]:
-        """In TLC's order: from a random one, with a random stride."""
+        """The instances in TLC's order: from a random one, with a random stride."""
         size = len(instances)
         first = stride = 0
         while size and gcd(stride, size) != 1:
@@ -63,7 +74,7 @@ class StepSampler:
         return (instances[(first + tried * stride) % size] for tried in range(size))
 
     def solve(self, instance: Instance, path: Path) -> Iterator[Step]:
-        """The caller checks each step before the next is computed."""
+        """Yields the steps of an instance. The caller checks each before the next is computed."""
         try:
             self.enter(path)
             for solved in self.solver.solve(instance, self._machine.key(path.state), path.level):

@@ -1,4 +1,14 @@
-"""Swarm walks through a TLA+ model, and the minimisation of counterexamples."""
+"""Swarm walks through a TLA+ model, and the minimisation of counterexamples.
+
+engines/native/swarm/ has the method. A `Hunt` takes the walks in *runs*, which share nothing, and a
+*space* is the compiled model together with its heap of values.
+
+That heap only grows, and walks keep finding new values. So when it is full, the space is replaced
+by a new one, and the hunt continues with its first unfinished run. If not one run has finished in a
+space, the threads are halved. A run that is too large even for one thread is skipped, and the
+result says so. A row of ids means nothing in another space, so a path is moved there as decoded
+states.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +39,7 @@ CUT_REMARK = "some walks were left out because their values did not fit into the
 
 
 class ModelSwarm:
-    """Call `run` once. Nothing here is confirmed by the reference evaluator.
+    """The swarm walks of a model. Call `run` once. The reference evaluator confirms nothing here.
 
     evaluator: it must have no SYMMETRY.
     liveness: the walks are paused for it when it is due.
@@ -48,7 +58,7 @@ class ModelSwarm:
         self.options = options
         self.hunt = options.make_hunt(pace)
         self.result = Result(Verdict.UNKNOWN, exhaustive=False)
-        """The statistics."""
+        """The statistics of the walks."""
         self._liveness = liveness
         self._taken = 0  # walks, for that
         self._remark = ""
@@ -56,7 +66,7 @@ class ModelSwarm:
             HEAP_BYTES * pace.threads, available_memory() // 2
         )
         self.sample: list[State] = []
-        """A long one among its walks."""
+        """The states of one long walk."""
         self._space: TlaSpace  # `run` makes it
 
     @with_deep_stack
@@ -105,7 +115,7 @@ class ModelSwarm:
 
     @with_deep_stack
     def _repeat_walk(self, number: int) -> list[State]:
-        """The states of a walk. It may be another, since this one cannot restart."""
+        """The states of a walk. They may differ from the first time, as it cannot restart now."""
         with rehearse(self.evaluator):
             if self._is_crowded():
                 self._space = TlaSpace(

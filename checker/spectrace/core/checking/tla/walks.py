@@ -1,4 +1,17 @@
-"""Random walks through a TLA+ model: by machine code, or else by the reference evaluator."""
+"""Random walks through a TLA+ model: by machine code, or else by the reference evaluator.
+
+There are three ways to walk:
+
+- A swarm (swarm.py) restarts walks in earlier states, and so needs a *pure* model: one whose steps
+  can be repeated and rearranged, since they depend on neither chance nor registers, and have no
+  effects but harmless ones such as `Print`.
+- Plain walks in machine code (native_walks.py) allow effects. But they are repeated to be shown, so
+  they cannot read what may have changed by then, such as the clock.
+- The reference evaluator takes the walks of any model, slowly.
+
+A failure that machine code finds is reported only after the reference evaluator has replayed it.
+Only the counterexamples of a pure model are shortened.
+"""
 
 from __future__ import annotations
 
@@ -55,7 +68,10 @@ Walked = tuple[TlaConclusion, Sequence[Trace]]
 
 
 def walk_natively(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked | None:
-    """Falls back on the reference, and says why. None if it allows no swarm. Raises AuditError."""
+    """Takes walks in machine code. If that is impossible, the reference evaluator takes them.
+
+    Returns None if a swarm is asked for, and the model allows none. Raises AuditError.
+    """
     from spectrace.core.engines.native.tla import slowness
     from spectrace.core.engines.native.tla.heap import NotCompilable
 
@@ -172,7 +188,7 @@ def _prepare_liveness(
 
 
 def _is_pure(inspector: Inspector) -> bool:
-    """May its steps be repeated and rearranged?"""
+    """May the steps of a model be repeated and rearranged?"""
     effects = [term.data for term in inspector.walk_terms() if term.kind is Kind.EFFECT]
     return inspector.is_repeatable() and all(name.endswith(HARMLESS_EFFECTS) for name in effects)
 

@@ -1,4 +1,16 @@
-"""Runs the search for a compiled spec: in memory, from a saved search, and from disk."""
+"""Runs the search for a compiled spec: in memory, from a saved search, and from disk.
+
+A search begins in memory. When that is full, it *spills*: its finished levels move to a folder, and
+it continues from disk (searching/__init__.py). It can also begin with the levels of an earlier one:
+
+- *Saved* levels are in a folder, for `--resume`. Their format says whether the search continues in
+  memory or from disk. They are read only under the same hash of the state layout.
+- *Carried* levels are from a search whose capacities have overflowed (sizing/widening.py), and are
+  repacked for the wider states. They are *converted* levels if that search was on disk. If carrying
+  fails, the search starts over without them.
+
+A subclass for each language supplies the machine code, as a `Kernel`.
+"""
 
 from __future__ import annotations
 
@@ -64,7 +76,7 @@ class SearchRunner:
         self._cleanup.close()
 
     def _hash_layout(self) -> str:
-        """Saved states can be read only under the same hash."""
+        """A hash of the layout of states. Saved states can be read only under the same hash."""
         raise NotImplementedError
 
     def _make_kernel(self) -> Kernel:

@@ -1,4 +1,13 @@
-"""Explains a refinement violation: why no action of the abstract spec matches a step."""
+"""Explains a refinement violation: why no action of the abstract spec matches a step.
+
+A refinement maps each state to one of the abstract spec. It is violated by a step whose mapped
+states differ, although no abstract action leads from the first to the second. The author usually
+meant one particular action, so the report shows how close each has come.
+
+Each abstract action is run without its guards, from the mapped state before the step. Every result
+is a *near miss*, and the best has the fewest differences from the mapped state after the step. The
+report gives the guard that forbids it, or else the values that it leads to instead.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""Fairness conditions and temporal properties in TLA+."""
+r"""Fairness conditions and temporal properties in TLA+.
+
+In a spec, fairness applies separately to each *way* of an action: each combination of its process,
+its parameters and its message. TLA+ says that by a quantifier around the condition, as in
+`\A n \in Node : WF_vars(Send(n))`. A *joint* condition is one for all ways together.
+
+That quantifier needs a constant set, but a handler takes its message from the network, which
+changes. So such a choice becomes a parameter that ranges over its whole type, with a guard that it
+is in the set. If `Next` does not use the action in that form, it is defined again, as `NAME_way`.
+"""
 
 from __future__ import annotations
 

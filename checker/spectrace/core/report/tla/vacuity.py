@@ -1,4 +1,18 @@
-"""The entries for the branches of `Next` and the premises that a search has not used."""
+r"""The entries for the branches of `Next` and the premises that a search has not used.
+
+A property holds *vacuously* if the case that it is about never occurs, as `P => Q` does when P is
+always false. tla/vacuity/ finds such unused *parts* of a model, each with a *route*: the formula
+that would be true if it were used. This module words them as entries of `not_checked`.
+
+A branch that is never taken is reported by the name of its action. If it has none of its own, it is
+reported by its line, which for PlusCal is the line of the algorithm. An entry is *intended*, and so
+only summed up (base/not_checked.py), if:
+
+- a constant *switches off* the part, as `Lossy = FALSE` does for `Lossy /\ Drop`;
+- the user has declared it;
+- the branch only records a violation, as in `THEN safe' = FALSE`; or
+- it is the `Terminating` of an algorithm that never ends.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +56,10 @@ _BRANCH = r"\bTHEN\b|\bELSE\b|\\/"
 
 
 class VacuityReport:
-    """is_taken: for each branch that was examined, whether some step may have taken it."""
+    """Writes the entries for the unused parts of one model.
+
+    is_taken: for each branch that was examined, whether some step may have taken it.
+    """
 
     def __init__(
         self,
@@ -70,7 +87,7 @@ class VacuityReport:
         return Switches(self._evaluator, self._taken)
 
     def _divide(self, part: Part) -> list[Part]:
-        r"""A group such as `Faults == Crash \/ Lose` is listed by its actions."""
+        r"""The parts to list for a branch: for `Faults == Crash \/ Lose`, each of its actions."""
         names = {action.data for term in part.uses for action in list_actions(term)}
         if len(names) < 2 or names & self._taken_names:
             return [part]
@@ -78,7 +95,10 @@ class VacuityReport:
         return [each for other in inner for each in self._divide(other)] or [part]
 
     def list_untaken(self) -> list[NotChecked]:
-        """Call it first, since a premise may wait for an action that is switched off."""
+        """The entries for the branches that no step has taken.
+
+        Call it first, since a premise may wait for an action that is switched off.
+        """
         switches = self._find_switches()
         declared = [name for text in self._model.intended for name in split_declarations(text)]
         warning = format_never_enabled(self._result)
@@ -113,7 +133,7 @@ class VacuityReport:
         return found
 
     def _raises_flag(self, part: Part) -> bool:
-        """Is it like `THEN safe' = FALSE`, with an invariant about `safe` alone?"""
+        """Is a branch like `THEN safe' = FALSE`, with an invariant about `safe` alone?"""
         changes = [term for term in conjuncts(part.uses[0]) if not is_unchanged(term)]
         if part.parent.kind is not Kind.IF or [term.kind for term in changes] != [Kind.EQUAL]:
             return False

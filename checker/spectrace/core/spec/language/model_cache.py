@@ -1,4 +1,16 @@
-"""Caches models and instances on disk, as building them takes longer than a small search."""
+"""Caches models and instances on disk, as building them takes longer than a small search.
+
+A *model* is a typed spec whose sizes are open, and an *instance* gives it sizes. An entry is used
+only if building it again would give the same:
+
+- Its key has the version of spectrace's code, and the text of the spec. Mostly that is the text
+  without comments and blank lines, so the locations in an entry are moved when it is read
+  (../typed/relocation.py).
+- The files that a spec imports or refines are known only after loading, so they cannot be in the
+  key. A model lists them with their texts, and `_is_current` compares these with the files.
+
+A *stored* source carries its modules with it. Its key includes them, and no file is compared.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,16 @@
-"""The liveness properties of a spec as temporal formulas (base/temporal/), and their violations."""
+"""The liveness properties of a spec as temporal formulas (base/temporal/), and their violations.
+
+This is the reference semantics: plain Python, with which the results of the engines are confirmed.
+For each valuation of a property's outer `forall`, the other quantifiers are expanded, and each
+condition on a state becomes a numbered *atom*. A *lasso* is a path that ends in a cycle.
+
+To find the violations in a whole graph, `find_formula_violations` runs the *tableau* of each way to
+violate the formula along all paths (base/temporal/tableau.py). An *ending* of the tableau says what
+is left for the cycle to do: stay within some states, and visit some others. A counterexample is
+then a *stem* that reaches an ending, followed by a fair component that does both.
+
+For `always eventually P`, any stem will do, and the cycle has to stay where P is false.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""Parses a module with an algorithm: as it is written, or with a new translation."""
+"""Parses a module with an algorithm: as it is written, or with a new translation.
+
+A PlusCal algorithm stands in a comment, and its *translation* to TLA+ belongs between two *markers*
+in the module (markers.py). The translation in the file matches the algorithm, is *stale*, or is
+*missing* (comparison.py). The caller says in which of these cases a new one is wanted.
+
+The new translation is *spliced* into a copy of the text, which is then parsed. The user never sees
+that copy, so all locations are mapped back. One within the translation goes to the line of the
+algorithm that it comes from, and one after it moves by the difference in lines.
+"""
 
 from __future__ import annotations
 
@@ -78,7 +87,7 @@ def _find_algorithm(source: Source, start: int, end: int) -> int | None:
 
 
 def _has_translation(module: Module, source: Source, start: int) -> bool:
-    """People also delete the markers, or move definitions from between them."""
+    """Does a module have a translation? People also delete the markers, or move its parts."""
     if list_definitions(module).keys() >= {"Init", "Next"}:
         return True
     with suppress(SpecErrors):

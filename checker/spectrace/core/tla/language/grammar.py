@@ -1,4 +1,14 @@
-"""Runs tree-sitter, and explains its syntax errors."""
+"""Runs tree-sitter, and explains its syntax errors.
+
+The grammar rejects a few things that TLA+ allows, such as a field named `Int`. Such tokens are
+*disguised*: the parser sees a name of the same length, like `xxx`. So all positions stay right, and
+the reader of the tree takes the real text from the source.
+
+tree-sitter gives no messages. It only marks nodes as erroneous or missing, often far from the
+cause. So after a failure, the text is first searched for an invalid character, and then for an
+unmatched bracket. Only without these is the first marked node reported, with the first of `_HINTS`
+that matches its line.
+"""
 
 from __future__ import annotations
 
@@ -79,7 +89,7 @@ def _parse_module(code: Code, data: bytes) -> Node:
 
 
 def _run_parser(data: bytes) -> Node:
-    """Python handles limits and Ctrl-C only when it runs, so the parser must ask for each chunk."""
+    """Parses a text in chunks, because Python handles limits and Ctrl-C only when it runs."""
 
     def read_for_parser(offset: int, _: object) -> bytes:
         return b"" if is_stop_deferred() else data[offset : offset + _CHUNK_BYTES]

@@ -1,4 +1,17 @@
-"""Matches the CONSTANT section of a configuration with the symbols of the modules."""
+"""Matches the CONSTANT section of a configuration with the symbols of the modules.
+
+An entry replaces a constant or a definition. The result, `Overrides`, is applied when definitions
+are expanded (expand.py). The forms are:
+
+    N = 3               a value
+    F(1) = 2            a value for these arguments; all entries for F form a table
+    Send <- MCSend      another operator with the same parameters
+    Send <- [M] MCSend  the same for the `Send` of the module M
+
+A value for a variable, or for a name that the spec lacks, has no effect. It is listed as not
+checked, except for `a = a`, which only declares a model value. It is an error if a constant gets no
+value, or if a replacement is itself replaced.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,16 @@
-"""TLA+ text of several lines, and operations on it that keep bulleted lists aligned."""
+r"""TLA+ text of several lines, and operations on it that keep bulleted lists aligned.
+
+In TLA+ columns have a meaning: the items of a list are the bullets `/\` or `\/` in one column, and
+an item ends at the first token that is not to the right of its bullet. The translator does not
+parse the expressions of an algorithm, so it has to preserve their layout. A `Text` is therefore
+moved as a block. Joining `ok == ` and a list of two lines indents the second line too:
+
+    ok == /\ a
+          /\ b
+
+Replacing `x` by `x[self]` moves the rest of a line, so `substitute` also moves the later lines that
+are aligned with it.
+"""
 
 from __future__ import annotations
 

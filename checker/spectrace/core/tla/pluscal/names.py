@@ -1,4 +1,13 @@
-"""Gives labels, routines and variables distinct names, since TLA+ has one scope for them all."""
+"""Gives labels, routines and variables distinct names, since TLA+ has one scope for them all.
+
+A *routine* is a process, a procedure, or the body of an algorithm without processes. Each has its
+own labels and variables, which all become names of the module. If two processes P and Q both have a
+label `start`, that of P becomes `start_`, and that of Q keeps its name.
+
+A name that clashes is extended until it is free: by `_`, then by the letters of its routine's name,
+and then by digits. Global variables are never renamed. A name that is declared twice within one
+scope is an error instead.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +53,7 @@ class _Symbol:
 
 
 def rename_clashes(algorithm: Algorithm) -> list[str]:
-    """Returns a comment for each changed name. Raises SpecErrors."""
+    """Renames clashing names in place, and returns a comment for each. Raises SpecErrors."""
     symbols = _list_symbols(algorithm)
     _check_declarations(algorithm, symbols)
     symbols.sort(key=lambda symbol: _KINDS.index(symbol.kind))

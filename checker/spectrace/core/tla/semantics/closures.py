@@ -1,4 +1,15 @@
-"""The closures into which terms are translated: their types, their errors and their memos."""
+"""The closures into which terms are translated: their types, their errors and their memos.
+
+The reference evaluator does not walk a term for each state. It translates the term once into a
+Python closure (expressions.py), which takes an *environment*: a dict from the terms for variables
+and bound names to their values. So `x + 1` can be written as
+`strict(term, add, [code_for_x, code_for_1])`, where *strict* means that all operands are evaluated
+first.
+
+Reading a name is a plain lookup, so one without a value raises KeyError. A closure that catches a
+failure passes it to `locate`, which turns it into an `EvaluationError` and adds the closure's term.
+An error thus collects the terms around it on its way out, and correct specs pay little for that.
+"""
 
 from __future__ import annotations
 

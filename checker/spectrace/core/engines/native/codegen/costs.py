@@ -1,4 +1,13 @@
-"""Estimates of code size, in nodes after unrolling, and the budgets for unrolling."""
+"""Estimates of code size, in nodes after unrolling, and the budgets for unrolling.
+
+Sets are small and their possible elements are known, so a quantifier or a loop can be *unrolled*:
+its body is copied for each element. That code runs faster, but it takes longer to compile, and the
+sizes of nested loops multiply. So a loop is unrolled only if its copies fit a budget.
+
+The *cost* of an expression is roughly the number of its nodes after that. With a body of cost 39,
+`forall` over 5 constants costs 200 and is unrolled. A second one around it would cost about 1,000,
+which exceeds EXPR_BUDGET, so it stays a loop and costs about 210.
+"""
 
 from __future__ import annotations
 

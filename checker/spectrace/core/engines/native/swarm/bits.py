@@ -1,4 +1,14 @@
-"""The state space of a typed instance, whose states are packed into bits."""
+"""The state space of a typed instance, whose states are packed into bits.
+
+Swarm walks (__init__.py) know no types. They see a state as *features*, which are variables or
+their fields, and as *groups*, which stand for processes (../kernels/walks/swarm_fields.py). This
+module derives both from the types, and lists the *parts*: the ranges of bits that make up each
+feature.
+
+For a map from nodes to records with the fields `term` and `votes`, there are two features, and a
+group for each node. The parts of `term` are SCALARs. A set of nodes is stored as a MASK, and each
+of its bits is a fact of its own, so two sets that differ in one element still look similar.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +53,7 @@ MAX_ITEMS = 256  # of an array whose items are facts; a longer one has a fact fo
 
 
 class BitSpace(StateSpace):
-    """Creating it compiles the instance. Raises TooWide."""
+    """An instance as swarm walks see it. Creating it compiles the instance. Raises TooWide."""
 
     def __init__(self, exploration: WalkingExploration) -> None:
         self.exploration = exploration

@@ -1,4 +1,13 @@
-"""The state space of a TLA+ model, whose states are rows of ids (../tla/)."""
+r"""The state space of a TLA+ model, whose states are rows of ids (../tla/).
+
+Swarm walks (__init__.py) see a state as *features*, which are variables or their fields, and as
+*groups*, which stand for processes (../kernels/walks/swarm_fields.py). TLA+ has no types that would
+give these, so they are guessed from the first initial state. Each field of a record is a feature,
+and the keys of the outermost other function are the groups.
+
+So `node = [n \in Node |-> [term |-> 0, log |-> <<>>]]` has the features `node[_].term` and
+`node[_].log`, with a group for each n. A poor guess only steers the walks less well.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +43,9 @@ MAX_PATH = f.PART_WORDS - 2  # items on the path of a part, between its variable
 
 
 class TlaSpace(StateSpace):
-    """Creating it compiles the model. Raises NotCompilable, MemoryLimitExceeded.
+    """A model as swarm walks see it. Creating it compiles the model.
+
+    Raises NotCompilable, MemoryLimitExceeded.
 
     evaluator: it must have no SYMMETRY, and be in a session.
     memory: the bytes for values. They only grow, so a new space is needed when they are full.
@@ -112,7 +123,7 @@ class TlaSpace(StateSpace):
         return np.array(rows, np.uint64)
 
     def _describe_features(self) -> Fields:
-        """Variables have no types, so they are split by their values in an initial state."""
+        """The features of the variables, which are split by their values in an initial state."""
         model = self.model
         properties = (*model.invariants, *model.action_properties)
         names = [name for formula in properties for name in formula.term.free]

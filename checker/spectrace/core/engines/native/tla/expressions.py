@@ -1,4 +1,16 @@
-"""The code for the operators of the language itself."""
+r"""Writes the machine code for the operators of TLA+ itself: logic, binders, sets and functions.
+
+A *rule* writes the LLVM IR for one kind of term through an `Emitter`, and returns the operand that
+has the result (writer.py). The rules in TESTS give a condition, and those in VALUES the *id* of an
+interned value (../kernels/heap/). Most only call a kernel with the ids of their operands:
+`S \cap T` calls `intersection`. A collection is built by *pushing* its items on a stack, and
+interning them.
+
+The special cases avoid interning values that are needed only for a moment. `S \cup {x}` inserts x
+without making `{x}`, `<<a, b>> = <<c, d>>` compares the parts, and nested EXCEPTs intern only the
+last function. They still evaluate every operand in which TLC could find an error. For an error,
+such as a CHOOSE without a witness, the code calls `doubt`, and the reference evaluator takes over.
+"""
 
 from __future__ import annotations
 
@@ -204,7 +216,7 @@ def _evaluate_record(code: Emitter, term: Term) -> Operand:
 
 
 def _evaluate_domain(code: Emitter, term: Term) -> Operand:
-    """A loop over the result finds the function's values by their position."""
+    """The domain of a function. A loop over it finds the function's values by their position."""
     (function,) = term.operands
     values = code.value(function)
     domain = code.call("domain", values)

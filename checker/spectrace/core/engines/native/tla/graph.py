@@ -1,4 +1,14 @@
-"""The graph of the stored states, and the values of formulas in it, for temporal properties."""
+"""The graph of the stored states, and the values of formulas in it, for temporal properties.
+
+The search stores no edges, so all successors are computed again. The edges of state n are
+targets[ends[n]:ends[n + 1]], without stuttering steps. An *atom* is a formula without temporal
+operators, about a state or a step. It is evaluated on demand, for many states or edges at once.
+
+With a VIEW, the state that is stored for a target may differ from the successor that led there. An
+atom about a step must see that successor, so it is kept for each edge, as its *arrival*.
+
+The work is done in *rounds*. Between two, the limits are tested, and busy code may be optimised.
+"""
 
 from __future__ import annotations
 
@@ -157,7 +167,7 @@ class TlaGraph:
         return results
 
     def _run_in_rounds(self, work: Work, count: int) -> int:
-        """Returns how many items are done."""
+        """Does some work on `count` items in all threads. Returns how many items are done."""
         pool = self._partition.pool
         done = 0
         with self._watching(count):
@@ -171,7 +181,7 @@ class TlaGraph:
         return done
 
     def _watching(self, count: int) -> AbstractContextManager[object]:
-        """Many calls are for a small sample, and watching for a halt costs a thread."""
+        """A block that can be halted, unless its work is small: watching costs a thread."""
         return self._search.halting() if count > SAMPLE else nullcontext()
 
     def _end_round(self, items: int = ROUND) -> None:

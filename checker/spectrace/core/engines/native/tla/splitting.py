@@ -1,4 +1,17 @@
-"""Chooses the variables to split, and where, from the first states of a search."""
+"""Chooses the variables to split, and where, from the first states of a search.
+
+A variable with about as many values as there are states defeats every cache. It is better stored in
+*parts*, each for a range of its *keys*: the elements of a set, or the domain of a function
+(partition.py). If `log[n1]` and `log[n2]` have 100 values each, `log` may have 10,000, but a *cut*
+between n1 and n2 leaves two parts with 100.
+
+The cuts are chosen greedily on a sample: the part with the most values is cut where its halves
+together have the fewest. To count these quickly, each value gets a running sum of the hashes of its
+entries, so that the hash of any range of keys is one subtraction.
+
+The search has to start again after a split. So the thresholds below weigh the gain against the work
+that remains.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +45,10 @@ Hashes = NDArray[np.uint64]
 
 
 def choose_partitions(machine: Machine, rows: Rows, remaining: float) -> list[Partition]:
-    """The rows must have no split variable."""
+    """The partitions that are worth a restart, judged by rows that have no split variable.
+
+    remaining: the work that is left, as a multiple of the work that is done.
+    """
     is_long = remaining >= MUCH_REMAINING
     ids = np.ascontiguousarray(rows[:, machine.key_words :]).view(np.uint32)
     is_filling = machine.heap.words[h.TOP] >= MIN_HEAP_BYTES * len(rows)
@@ -92,7 +108,7 @@ def _keys_of(heap: Heap, value: int) -> int:
 
 
 def _has_fields(heap: Heap, value: int) -> bool:
-    """Is it a record or a tuple?"""
+    """Is a value a record or a tuple?"""
     if class_of(value) != h.FUNCTION:
         return False
     keys = heap.items(heap.domain_of(value))

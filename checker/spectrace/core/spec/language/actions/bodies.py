@@ -1,4 +1,19 @@
-"""Turns the actions, handlers and `on restart` blocks of a file into those of a Model."""
+"""Turns the actions, handlers and `on restart` blocks of a file into those of a Model.
+
+Each body is first typed and translated alone (statements.py). The declarations differ in what is
+added around it:
+
+- An action keeps its parameters. But one that ranges over a quorum family is *drawn*: a family is a
+  set and not a type, so the parameter becomes a `choose` at the start of the body.
+- A handler `on Vote(t) from s` becomes an action named `on Vote`, with a `Receive` that binds t and
+  s. A second handler of that message in the process is `on Vote#2`.
+- A *procedure*, which is a definition with a block, yields nothing, because its calls are inlined
+  (procedures.py). It is read so that its errors are reported even if nothing calls it.
+
+Then come the passes that need whole bodies: flow.py finds double assignments, commute.py checks
+that the order of a `for` does not matter, counters.py protects the program counters of `steps`, and
+../addresses.py makes it a fault to send to a number that no process has.
+"""
 
 from __future__ import annotations
 
@@ -171,7 +186,7 @@ class ActionReader:
         ]
 
     def _sender_type(self, h: s.Handler) -> Type:
-        """The identity type of the only process that sends this message, else Unknown.
+        """The identity type of the only process that sends a handler's message, else Unknown.
 
         network.py reports the errors.
         """

@@ -1,4 +1,13 @@
-"""Adapts literals such as `{}`, `none` and enum members to the type that is expected."""
+"""Adapts literals such as `{}`, `none` and enum members to the type that is expected.
+
+Types are inferred from the leaves up, but some literals do not show theirs. `{}` is first typed as
+a set of Unknown, and may mean the empty bag. An enum member may belong to several enums. Once the
+context is known, `retype` corrects the IR. It descends through conditionals and the constructors of
+collections. So where a map of bags is expected, the `{}` in `{k: {} for k in Node}` becomes a bag.
+
+These functions report no errors. They return what they cannot adapt as it is, and the caller
+reports the mismatch.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,15 @@
-"""Registers, their undo log, and the random numbers of tla/semantics/sampling.py."""
+"""Registers, their undo log, and the random numbers of tla/semantics/sampling.py.
+
+A *register* is what `TLCSet(key, value)` writes and `TLCGet(key)` reads. The registers of a thread
+are words of its *bank*, which also holds its random generator (register_fields.py).
+
+A unit of code may be evaluated again after it has written registers or drawn numbers
+(../../tla/registers.py). So it opens a *savepoint*, which is a position in the undo log. While one
+is open, each write logs the old word, and `close_savepoint` can restore these in reverse order.
+
+Appending to the sequence in a register only adds a *link* to a chain, since interning each longer
+sequence would take quadratic memory. `get_register` joins the chain when the whole is read.
+"""
 
 import numpy as np
 
@@ -56,7 +67,7 @@ def append_to_log(bank, word):
 
 @kernel("int64(int64, int64)")
 def may_set_register(context, key):
-    """The reference evaluator decides which strings are names of registers."""
+    """Not 0 if a key may be set. The reference evaluator decides which strings name registers."""
     word = find_word(key)
     is_numbered = is_small(key) and word != fields.NO_REGISTER
     return 1 if is_numbered else load(load(context, fields.BANK), word)
@@ -87,7 +98,7 @@ def join_appended(context, word):
 
 @kernel("int64(int64, int64)")
 def get_register(context, key):
-    """0 if it has no value."""
+    """The id of a register's value; 0 if it has none."""
     bank = load(context, fields.BANK)
     word = load(bank, find_word(key))
     if word < fields.ONE_APPENDED:
@@ -121,7 +132,7 @@ def write_register(context, key, value):
 
 @kernel("int64(int64, int64, int64)")
 def set_register(context, key, value):
-    """The key must have a word."""
+    """Writes a register, whose key must have a word in the bank."""
     return write_register(context, key, value)
 
 
@@ -136,7 +147,7 @@ def get_appendable(context, key):
 
 @kernel("int64(int64, int64, int64, int64)")
 def append_to_register(context, key, word, item):
-    """`word` is from `get_appendable`."""
+    """Appends an item to the sequence in a register, whose `word` is from `get_appendable`."""
     first = load(context, STACK)
     push_id(context, lower_id(word))
     push_id(context, item)
@@ -152,7 +163,7 @@ def open_savepoint(context):
 
 @kernel("int64(int64, int64, int64)")
 def close_savepoint(context, savepoint, emits_rows):
-    """Undoes everything since then if it will be repeated: by the reference, or with more room."""
+    """Undoes the work since a savepoint if the reference, or a run with more room, repeats it."""
     bank = load(context, fields.BANK)
     length = load(bank, fields.LOG_LENGTH)
     is_repeated = load(context, STATUS) != 0 and load(context, STATUS) & STOPPED == 0
@@ -196,7 +207,7 @@ def begin_shuffle(context, size):
 
 @kernel("int64(int64, int64, int64)")
 def continue_shuffle(context, first, remaining):
-    """Removes a random one of these positions."""
+    """Removes a random one of the remaining positions of a shuffle, and returns it."""
     index = draw_index(context, remaining)
     position = get32(first, index)
     put32(first, index, get32(first, remaining - 1))

@@ -1,4 +1,16 @@
-"""The loop of ../../tla/sequential.py. `own` is the address of its fields."""
+"""The loop of the TLA+ search that stores and checks each state as soon as it is generated.
+
+../../tla/sequential.py says what that is for. `explore` expands one state at a time, the *source*.
+The code of `Next` calls `emit_and_store` for each successor, which inserts it, updates the
+statistics of `TLCGet`, and evaluates the properties, all before the next successor is computed.
+
+States are numbered in the order in which they are found. Breadth first, the next source is thus the
+next number. Depth first, it is the last new state, or else the previous sibling of the source or of
+its nearest ancestor that has one. So neither order needs a queue or a stack of its own.
+
+`search` has the fields of ../fields.py, and `own` is the address of those of sequential_fields.py.
+An *ending* is the reason why the search is over.
+"""
 
 import numpy as np
 
@@ -28,7 +40,10 @@ def locate_row(search, state):
 
 @called
 def publish_statistics(context, own):
-    """A number without an id empties its register, so that the reference evaluator is asked."""
+    """Updates the statistics that `TLCGet` reads.
+
+    A number without an id empties its register, so that the reference evaluator is asked.
+    """
     search = load(own, fields.SEARCH)
     distinct = load(search, k.COUNT)
     levels = load(search, k.DEPTH) + 1 + (distinct > load(own, fields.OLD_DISTINCT))
@@ -55,7 +70,7 @@ def record_edge(own, position, target, state):
 
 @inlined
 def insert_row(search, row):
-    """Returns its number; -1 at the limit on states."""
+    """Stores a row unless it is known. Returns its number, or -1 at the limit on states."""
     table, bits, words = load(search, k.TABLE), load(search, k.BITS), load(search, k.WORDS)
     hashed = hash_row(row, load(search, k.COMPARED))
     state = seek(table, bits, load(search, k.ARENA), words, load(search, k.COMPARED), row, hashed)
@@ -104,7 +119,7 @@ def passes(context, own, field):
 
 @kernel("int64(int64)")
 def emit_and_store(context):
-    """`emit`, which during the search also stores and checks the state."""
+    """Emits a state (steps.py), and during the search also stores and checks it."""
     own = load(load(context, BANK), WALKER)
     rows = load(context, h.ROWS)
     emit(context)
@@ -138,7 +153,10 @@ def emit_and_store(context):
 
 @inlined
 def take_next_state(search, own):
-    """The states that one source has found are adjacent, so the parents serve as the stack."""
+    """Chooses the next source. Returns an ending, or 0 if the search goes on.
+
+    The states that one source has found are adjacent, so the parents serve as the stack.
+    """
     source, parents = search[k.SOURCE], search[k.PARENTS]
     if not load(own, fields.IS_DEPTH_FIRST):
         source += 1
@@ -162,7 +180,7 @@ def take_next_state(search, own):
 
 @inlined
 def finish_expansion(search, context, own):
-    """Counts its steps. Returns an ending, or 0 if the search goes on."""
+    """Counts the steps of an expansion. Returns an ending, or 0 if the search goes on."""
     generated, fired = load(context, h.GENERATED), load(context, h.FIRED)
     publish_statistics(context, own)
     store(own, fields.OLD_DIAMETER, load(own, fields.VALUES + fields.DIAMETER))
@@ -185,7 +203,7 @@ def finish_expansion(search, context, own):
 
 @kernel("int64(int64[::1], int64, int64)")
 def explore(search, context, own):
-    """After BUFFER_FULL, the last expansion must be undone."""
+    """Expands states, and returns a status. After BUFFER_FULL, call `undo_expansion`."""
     while search[k.BUDGET] > 0 and load(own, fields.ENDING) == 0:
         if search[k.COUNT] + search[k.CAP] > search[k.CAPACITY]:
             return k.ARENA_FULL

@@ -1,7 +1,23 @@
-"""Runs the units of a model over ids, and gives the search its successors and invariants.
+"""Runs the units of a TLA+ model over ids, and gives the search its successors and invariants.
 
-A *unit* is a term with machine code of its own (../../tla/units.py). Whatever that code doubts is
-evaluated again by the reference evaluator: a unit, or else all steps of a state.
+A *unit* is a term with machine code of its own (../../tla/units.py). It has *general* code, and
+perhaps *flat* code, which assumes that values keep the shapes seen so far. Code that meets anything
+unusual sets DOUBT in the STATUS of its thread's *context* (heap_fields.py), and `run_unit` then has
+the reference evaluator evaluate that unit again. So only the reference decides what is an error.
+
+The search calls `successors`, which expands a state as follows:
+
+1. `generate` runs the unit of `Next`. Its code builds each successor in the buffer SUCCESSOR, as a
+   list of ids, and calls `emit`.
+2. `handle_state` counts the step as TLC does, and evaluates the constraints and step properties.
+3. A successor within the constraints gets a *row* in the buffer OUT. If the model needs one, as for
+   a SYMMETRY, a *key* precedes the state, and the search compares only that. The search calls
+   `screen` for the invariants of a new row.
+4. Any other successor is *cut*. It gets no row, so its invariants are evaluated at once.
+
+If flat code meets another shape while it takes steps, the general code takes them all again. After
+an error, the reference evaluator does. Invariant: each attempt begins with `restart`, which drops
+the rows and counts of the one before, so no step is counted twice.
 """
 
 import numpy as np
@@ -78,13 +94,13 @@ def run(context, unit):
 
 @inlined
 def call_unit(context, unit):
-    """`run_unit` without a copy of its code."""
+    """The value of a unit, by a call that avoids an inlined copy of `run_unit`."""
     return call_at(load(context, fields.RUN), context, unit)
 
 
 @inlined
 def count_retry(context, unit):
-    """Is there a point in running the general code? After a doubt, values have no shape."""
+    """Counts a retry, and returns whether it has a point. After a doubt, values have no shape."""
     status = load(context, fields.STATUS)
     if status and status & fields.STOPPED == 0:
         return False
@@ -95,7 +111,7 @@ def count_retry(context, unit):
 
 @inlined
 def use_general_code(context):
-    """Returns the table that was in use."""
+    """Switches all units to their general code. Returns the table of code that was in use."""
     code = load(context, fields.CODE)
     store(context, fields.CODE, load(load(context, fields.HEAP), fields.GENERAL_CODE))
     return code
@@ -116,7 +132,7 @@ def retry(context, unit, top):
 
 @kernel("int64(int64, int64)")
 def retry_steps(context, unit):
-    """The same for a unit that may have emitted steps, so that `generate` has to start again."""
+    """Makes `generate` start again, since flat code that may have emitted steps has given up."""
     if count_retry(context, unit):
         store(context, fields.STATUS, fields.RETRY)
     return 0
@@ -137,7 +153,7 @@ def compute_constant(context, unit):
 
 @inlined
 def fill_memo_entry(entry, words, key, value):
-    """Copies the words of the key. The value fills the upper half of the last, which is free."""
+    """Writes a key and its value to a memo. The value fills the free half of the last word."""
     if words == fields.RECALL7_WORDS:
         store(entry, 1, key[1])
         store(entry, 2, key[2])
@@ -357,7 +373,7 @@ def emit(context):
 
 @kernel("int64(int64)")
 def emit_cut(context):
-    """For a state that is known to violate a constraint."""
+    """Emits a state that is known to violate a constraint."""
     return handle_state(context, True)
 
 
@@ -431,13 +447,13 @@ def generate(context, row, out, cap):
 
 @kernel("int64(int64, int64, int64, int64)")
 def list_steps(context, row, out, cap):
-    """The number of rows that `generate` has; -1 after an error."""
+    """Writes the successors of a row to `out`. Returns their number, or -1 after an error."""
     return load(context, fields.ROWS) if generate(context, row, out, cap) else -1
 
 
 @inlined
 def is_first(context, event):
-    """Is this the first event of its kind?"""
+    """Records an event, and returns whether it is this thread's first of that kind."""
     reported = load(context, fields.REPORTED)
     store(context, fields.REPORTED, reported | event)
     return reported & event == 0

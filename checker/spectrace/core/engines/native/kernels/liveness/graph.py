@@ -1,13 +1,21 @@
 """Kernels that build the state graph for liveness checking.
 
-The search keeps only states, so successors are computed again. `program` describes the labelled
-program (../../liveness/edges.py). After each successor, that program writes the label of the step
-(the action with its parameter values) and its fairness. Every step that changes a state is an edge.
-The edges of state n are targets[ends[n]:ends[n + 1]], in the order of the successors; the target -1
-is outside the graph.
+The search keeps only states, so `find_edges` computes their successors again, and looks each up in
+the search's hash table. It does so for a batch of states at once, so that the cache misses overlap.
+If a buffer is full, it returns a status; Python enlarges the buffer, and the next call resumes from
+the array `progress`.
+
+Every step that changes a state is an edge. The edges of state n are targets[ends[n]:ends[n + 1]],
+in the order of the successors; the target -1 is outside the graph. So ends = [0, 2, 2, 3] with
+targets = [1, 2, 0] has the edges 0 -> 1, 0 -> 2 and 2 -> 0.
 
 With symmetry, a state stands for its orbit. edge_perms[edge] is the number of the permutation that
 made the target canonical: the identity x of the source is permutations[perm, x] in the target.
+
+The array `search` describes the stored states (../fields.py). The array `program` (graph_fields.py)
+describes the *labelled program*: the spec's actions, compiled so that they write the fairness and
+the *label* of a step after its successor (../../liveness/edges.py). A label is an action with the
+values of its parameters. A *case* gives values to the outer `forall` of a property.
 """
 
 import numpy as np
@@ -62,7 +70,7 @@ def expand(search, program, state, filled):
 
 @kernel("int64(int64[::1], int64[::1], int64)")
 def successors(search, program, state):
-    """`expand` as a kernel that Python can call."""
+    """Writes the successors of a state to the start of OUT, for Python. Returns their number."""
     return expand(search, program, state, 0)
 
 

@@ -6,4 +6,9 @@
 - packing.py, packed_rows.py: compressing old states in memory, and reading them.
 - canon.py, forget.py: canonical forms under symmetry, and representatives for `--reduce`.
 - blocks.py: sorting and compression for the search from disk.
+
+A lookup in the table of states mostly misses the processor's caches. So expansion.py collects the
+successors of several states in a *batch*, and prefetches their places in the table, before
+insertion.py reads them. Commuting steps soon lead to the same state again, so a small cache of
+*recent* rows drops many duplicates first. A row that it has forgotten is still found in the table.
 """

@@ -1,6 +1,20 @@
 """Constants that the kernels of swarm walks share with their callers (../../swarm/).
 
-The first ones are the indices of the fields of the array `walker`, which describes one thread.
+The first ones are the indices of the fields of the array `walker`, which describes one thread. In
+their comments, "of ..." continues "the address of ...". swarm_walks.py gives the method.
+
+The walks know no language. They see a state as a *row* of words, and its contents in these terms:
+
+- feature: a variable, or a field of one, for all processes together, such as `votes`.
+- group: what belongs to one process, such as `votes[n1]` and `log[n1]`. The rest is in COMMON.
+- part: where a piece of a feature is in a row.
+- fact: a hash of one detail of a state, such as that n2 is in `votes[n1]`. Its *place* is its
+  feature and its group. The sum of the facts in a place stands for the value there, and their
+  number for its size.
+- projection: a random choice of features, of which either the values or the sizes count.
+- cell: the states that look alike in a projection, if the order of the groups is ignored. To enter
+  a new cell is new coverage.
+- checkpoint: a state of a cell, from which later walks may start.
 """
 
 from itertools import count

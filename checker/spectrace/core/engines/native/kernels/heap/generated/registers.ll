@@ -1,4 +1,4 @@
-; made from 6cd87fa589f79a9067d2500631434a8abd4331b2b53136226868856fe2b560ca
+; made from f22a85515529d50a5fd3ef2e2a264f6c354e8120499a5cd45b270944bd211a3e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1

@@ -1,4 +1,4 @@
-; made from 836da49117500bb72cb0752e7c90c173d31c1b83e603f3c981f59c4311eb216e
+; made from fbe8a6ab0f5578ff105cd5fae8a68297ec467a79aee9ebe49319b1d83e315ada
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64

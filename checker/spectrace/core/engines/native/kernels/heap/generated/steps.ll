@@ -1,4 +1,4 @@
-; made from 3c9657a2325b140e2302ae587d9908aeb9ed331bd4fb1853b20fc92ce429082d
+; made from d69f884793cb2966fc278edd9705c55b5ecf96256a6e6dfcae5f2500d4d81f5c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {

@@ -1,4 +1,4 @@
-; made from ec247fcc9d6cf58559e49cd29c0fd4745edf8e4954cee770baafdc086112ad70
+; made from 4aed1d9a6e6d9d8453d00023f4f60f343fc6a133ccdf8f22f1faacb950e678e4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

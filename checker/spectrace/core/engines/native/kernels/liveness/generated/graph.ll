@@ -1,4 +1,4 @@
-; made from 745ca2a624d4ba24625c8e022431c3d955092b2914892893f89999ff8321f340
+; made from 101dd7cec92eb79f37d82d4fabeda270f2592a3f158b44d33d77acd543f59155
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, ptr readonly %7, i64 %8, i64 %9, ptr writeonly %10, i64 %11, i64 %12) nounwind {
   %14 = icmp slt i64 %11, 1

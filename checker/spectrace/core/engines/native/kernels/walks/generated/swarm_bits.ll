@@ -1,4 +1,4 @@
-; made from 815b9846b3893f37e64e809ea362b452a7f42ab020d42051ebaba2e554be7182
+; made from b021da3d5b7f53fcd72352aceb1b052b49bc182c286e5f6bdaf172a7d9970134
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {

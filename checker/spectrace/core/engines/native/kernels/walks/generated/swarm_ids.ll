@@ -1,4 +1,4 @@
-; made from 1877073c67b173e4d04b0d22df3633d30467767b3a19eb799f922ff5411f0b75
+; made from 6a84202221e183d93ee29f87114f2571592652be4f1e4b18b684cd4ace06a7c9
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192

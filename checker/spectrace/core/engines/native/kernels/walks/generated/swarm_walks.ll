@@ -1,4 +1,4 @@
-; made from 042c4b223e8a2ca2c489d3d16a73300731975ab49c946dcd45a61ce3d1a348f4
+; made from 185c0fa8cf08ed71434f7b7b12838474642fa0dbda0f440ece953cff8ec1b8fa
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @begin_run(ptr initializes((344, 352), (424, 432), (440, 448), (496, 504)) %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 344

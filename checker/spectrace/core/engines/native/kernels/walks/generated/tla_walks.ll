@@ -1,4 +1,4 @@
-; made from c2874be6c0ac95152598bd6af16705c46334d48b679d4626ef2439091182f5be
+; made from 2b0a39c17cf1b672d05229e65882fac2d907fbdd21cc59729ae2f9fc11b64fe4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
