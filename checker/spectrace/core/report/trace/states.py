@@ -1,4 +1,15 @@
-"""Converts the states of an ITF object to states of an instance."""
+"""Converts the states of an ITF object to states of an instance.
+
+ITF is Apalache's format for traces in JSON (writing.py). A file may come from another tool, so its
+names are matched with those of the spec:
+
+- Quint qualifies names, so `main::c::x` is `x`. TLC has the names of our export to TLA+.
+- What a tool adds for itself, such as `mbt::actionTaken`, is dropped.
+- Constants are stored like variables, in the first state. Those that are parameters or sorts of the
+  spec must agree with the instance.
+
+Any other variable that the spec lacks is an error.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,12 @@
-"""Recomputes the outgoing edges of states, in one thread (kernels/liveness/graph.py)."""
+"""Recomputes the outgoing edges of states, in one thread (kernels/liveness/graph.py).
+
+A *labelled program* is the spec's actions, compiled to write after each successor the *label* of
+the step: its action with the values of its parameters (edges.py).
+
+The kernel cannot allocate. When a buffer or a table is full it returns, and `collect` enlarges that
+and calls it again. Each thread numbers labels and permutations in tables of its own, so the kernel
+needs no lock. After each chunk of states, its permutations are renumbered by the common table.
+"""
 
 from __future__ import annotations
 

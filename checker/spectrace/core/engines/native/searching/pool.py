@@ -1,4 +1,10 @@
-"""Threads that run the phases of a search together, and sleep in between."""
+"""Threads that run the phases of a search together, and sleep in between.
+
+A phase is short, so waking the threads must cost little. They therefore wait in machine code, each
+on a lock of its own, and without the GIL (../kernels/search/pool.py). The caller writes a table of
+*tasks*, each with the arguments of one call, and releases these locks. With n threads, thread i
+takes the tasks i, i + n, and so on. The last to finish releases the lock on which the caller waits.
+"""
 
 from __future__ import annotations
 
@@ -144,5 +150,5 @@ class Team:
 
 
 def _address_of_function(function: Any) -> int:
-    """Unlike `ctypes.cast`, it makes no cycle of references."""
+    """The address of a C function. Unlike `ctypes.cast`, this makes no cycle of references."""
     return ctypes.c_void_p.from_address(ctypes.addressof(function)).value or 0

@@ -1,4 +1,9 @@
-"""Maps, sequences and bags."""
+"""Maps, sequences and bags.
+
+Each operator is one of the ROWS at the end (table.py). Before them come their type rules, their
+meanings in plain Python, such as `_last_meaning`, and the expansions of derived operators into
+other ones, such as `_last_expand`.
+"""
 
 from __future__ import annotations
 

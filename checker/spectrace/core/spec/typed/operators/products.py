@@ -1,4 +1,9 @@
-"""Records, tuples, options and unions of messages."""
+"""Records, tuples, options and unions of messages.
+
+Each operator is one of the ROWS at the end (table.py). Before them come their type rules, their
+meanings in plain Python, such as `_shape_field_meaning`, and the expansions of derived operators
+into other ones, such as `_shape_field_expand`.
+"""
 
 from __future__ import annotations
 

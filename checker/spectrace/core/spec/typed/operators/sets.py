@@ -1,4 +1,9 @@
-"""Sets, and the operators that they share with sequences and bags: `in`, `len`."""
+"""Sets, and the operators that they share with sequences and bags: `in`, `len`.
+
+Each operator is one of the ROWS at the end (table.py). Before them come their type rules, their
+meanings in plain Python, such as `_subsets_meaning`, and the expansions of derived operators into
+other ones, such as `_subsets_expand`.
+"""
 
 from __future__ import annotations
 
