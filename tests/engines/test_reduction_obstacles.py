@@ -11,6 +11,8 @@ from written import write
 import spectrace
 from spectrace.core.engines.reduction import graph
 from spectrace.core.engines.reduction.build import build_reduction
+from spectrace.core.engines.reduction.local import ReadClassifier
+from spectrace.core.spec.typed import ir
 
 
 def list_obstacles(text: str) -> list[str]:
@@ -84,3 +86,10 @@ def test_a_reduction_is_listed_as_unused_with_a_temporal_property(tmp_path: Path
     spec = write(tmp_path, f"{COUNTS}recoverable Full: P.x == 3\nterminal: true\n")
     result = spectrace.check(spec, reduce=True)
     assert "configuration --reduce" in [entry.title for entry in result.not_checked]
+
+
+def test_a_read_of_a_variable_of_all_processes_includes_the_own_entry() -> None:
+    instance = instance_of(f"protocol one\n{LEADS}")
+    whole = ir.Read(instance.vars["done"].type, "done")
+    reader = ReadClassifier(instance, "Node")
+    assert list(map(reader.match_own_variable, reader.find_own_reads(whole))) == ["done"]

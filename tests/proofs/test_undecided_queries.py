@@ -16,6 +16,7 @@ from spectrace.proofs.any_size import prepare
 from spectrace.proofs.confirmation import Confirmation
 from spectrace.proofs.encoding_audit import EncodingAudit
 from spectrace.proofs.proof import Settings
+from spectrace.proofs.reachability import _to_result
 from spectrace.proofs.smt import bmc, cti, induction
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Query
@@ -147,3 +148,21 @@ def test_an_action_that_the_audit_of_the_encoding_has_not_reached_is_listed(tmp_
     audit = replace(result.audit, encoding=EncodingAudit(steps=2, actions=["Ask", "Serve"]))
     [entry] = list_omissions(result.proof, audit)
     assert (entry.title, entry.reason) == ("action Leave", NOT_AUDITED)
+
+
+def test_a_model_that_may_lack_axioms_refutes_nothing(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    _, encoded = prepare(spectrace.bind(write(tmp_path, FLAGS)), Settings())
+    query = Query(p.PRESERVED, "Asked", 1)
+    monkeypatch.setattr(encoded, "_check", lambda *_: z3.sat)
+    encoded.last_axioms = []
+    assert encoded.ask_quickly(query).status == "refuted"
+    encoded.last_axioms = [z3.BoolVal(True)]
+    assert encoded.ask_quickly(query).status == "unknown"
+
+
+def test_a_counterexample_to_freedom_from_deadlock_is_reported_as_one(tmp_path: Path) -> None:
+    instance = spectrace.bind(write(tmp_path, COUNTER))
+    found = cti.find_cti(induction.Induction(instance, 1, True), Query(p.DEADLOCK))
+    assert _to_result(instance, found).verdict == "deadlock"

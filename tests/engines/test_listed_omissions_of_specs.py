@@ -1,0 +1,31 @@
+"""A pass lists the parts of a spec, and the sizes, that may not have been checked as meant."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from written import write
+
+import spectrace
+
+SWITCH = """
+var lit: bool = false
+action Flip
+    lit := not lit
+"""
+
+
+def test_a_formula_with_a_surprising_precedence(tmp_path: Path) -> None:
+    spec = write(tmp_path, f"{SWITCH}liveness Both: eventually lit implies eventually lit\n")
+    result = spectrace.check(spec, engine="python")
+    assert "configuration W606" in [entry.title for entry in result.not_checked]
+
+
+def test_a_size_that_a_shipped_spec_no_longer_has(tmp_path: Path) -> None:
+    result = spectrace.check(write(tmp_path, SWITCH, "zab"), sizes={"channel": 2}, engine="python")
+    assert "configuration channel" in [entry.title for entry in result.not_checked]
+
+
+def test_a_slow_instance_that_the_tests_skip(tmp_path: Path) -> None:
+    spec = write(tmp_path, f"{SWITCH}instance large:\n    slow\n    expect holds\n")
+    assert "it is marked slow" in [entry.reason for entry in spectrace.test(spec).not_checked]

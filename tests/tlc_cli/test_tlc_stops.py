@@ -1,0 +1,63 @@
+"""`spectrace tlc` says when a run has ended before it was complete."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from tla_text import module_text
+
+import spectrace
+from spectrace.core.checking.tla.early_liveness import PartialCheck
+from spectrace.tlc_cli.api import TlcResult
+
+COUNTER = r"""
+VARIABLE n
+Init == n = 0
+Next == n' = (n + 1) % 9
+Drawn == n' = RandomElement({0, 1})
+Low == []<>(n < 9)
+Exits == Next /\ TLCSet("exit", n = 1)
+"""
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("Test.tla").write_text(module_text(COUNTER))
+
+
+@pytest.fixture(autouse=True)
+def patient_liveness(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("spectrace.core.checking.tla.early_liveness.LEAST_SECONDS", 1000.0)
+
+
+def run(action: str, *flags: str) -> TlcResult:
+    Path("Test.cfg").write_text(f"INIT Init NEXT {action}")
+    return spectrace.tlc([*flags, "Test"])
+
+
+def test_a_search_that_the_spec_ends_lists_the_other_states() -> None:
+    result = run("Exits")
+    assert result.verdict == "unknown"
+    assert "states" in [entry.subject for entry in result.not_checked]
+
+
+def test_walks_that_the_spec_ends() -> None:
+    assert "cut short" not in str(run("Next", "-simulate", "num=2", "-depth", "5"))
+    assert "cut short" in str(run("Exits", "-simulate", "num=2", "-depth", "5"))
+
+
+def test_a_temporal_property_that_chance_leaves_undecided() -> None:
+    result = run("Drawn PROPERTY Low")
+    assert (result.verdict, result.exit) == ("unknown", 0)
+    assert "cut short" not in str(result)
+
+
+def test_walks_that_are_interrupted(monkeypatch: pytest.MonkeyPatch) -> None:
+    def interrupt(*_: object) -> None:
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(PartialCheck, "search_walks", interrupt)
+    result = run("Next PROPERTY Low", "-simulate", "num=2", "-depth", "5")
+    assert "cut short" in str(result) and result.exit != 0
