@@ -1,6 +1,10 @@
 """The pytest fixture `spectrace`: functions of the library that fail the test. Also the summary of
 what the results of a session have not checked, and `--spectrace-strict`.
 
+A result can pass although a part of its input was not checked, which it lists in `not_checked`.
+The hooks collect every result that the library returns during a test, and print these entries after
+the session. A *strict* test fails for an entry that the user has not declared as intended.
+
 pytest loads this module in every project of an environment, so it imports almost nothing.
 
 PYTEST_DONT_REWRITE: else pytest warns if a program has imported this module before it starts.
@@ -206,7 +210,11 @@ def _require_pass(result: DriveResult) -> DriveResult:
 
 
 class _Results:
-    """What the library has returned to one test, through the fixture or the module."""
+    """What the library has returned to one test, through the fixture or the module.
+
+    `spectrace.check(...)` of the module returns a violation and raises nothing, so a test that
+    ignores the result would pass. Such a result stays in `unread` until the test looks at it.
+    """
 
     def __init__(self, is_strict: bool) -> None:
         self.is_strict = is_strict
@@ -227,7 +235,10 @@ class _Results:
             self._await_reading(result)
 
     def _await_reading(self, result: CommandResult) -> None:
-        """Lends the result a subclass, until any of its attributes is read."""
+        """Keeps a result in `unread` until any of its attributes is read.
+
+        To notice that, the result gets a subclass, whose first use restores the original class.
+        """
         own = type(result)
 
         def read(_: object, name: str) -> Any:

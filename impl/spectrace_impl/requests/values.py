@@ -1,4 +1,13 @@
-"""Converts between the values of a spec and those of clients, which are JSON."""
+"""Converts between the values of a spec and those of clients, which are JSON.
+
+The type in the spec says how: a record or a map is an object, and a set or a sequence is a list.
+A *sort* is a type of opaque values, its *identities*, which a client normally gives by name.
+
+A sort *carries data* if the settings list it, as in `data = ["Value"]`. A client may then give any
+JSON value but null for it, such as `{"a": 1}`, and gets an equal one back. The spec sees only an
+identity, whose index encodes the JSON text (spectrace/core/spec/typed/data.py). So the size of the
+sort limits the length of that text.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +21,11 @@ to_text = data.to_text
 
 
 class ValueConverter(PlainReader):
-    """For one instance. `data`: the sorts that carry data."""
+    """Reads JSON as values of one instance of a spec, and writes such values as JSON.
+
+    `data`: the names of the sorts that carry data. `read` is inherited, and calls `read_identity`
+    for each sort for which `list_names` returns None.
+    """
 
     def __init__(self, instance: Instance, data: Collection[str]) -> None:
         super().__init__(Display(instance))
@@ -74,6 +87,7 @@ class ValueConverter(PlainReader):
         return v
 
     def _write_identity(self, v: Id, quotes: bool) -> Any:
+        """The data of an identity, or its name if it has none, as when the spec has picked it."""
         plain = data.read_data(v) if v.sort in self.data else None
         if plain is not None:
             return to_text(plain) if quotes else plain

@@ -1,7 +1,14 @@
-"""Lets calls share the test client of a web framework, and shows their requests in a failure.
+"""Lets concurrent calls share a web framework's test client, and shows their requests in a failure.
+
+A *call* is one use of the code under test, which a race test overlaps with others. `CALL` holds the
+current one, and is unset outside calls. ../__init__.py defines the other terms.
 
 Test clients are written for one request at a time. Flask's keeps the context of the last request,
 and Django's takes the exception of any request for its own. Here each call gets its own such state.
+
+`patch` takes one of the modules that `WEB` in __init__.py lists, and wraps its functions. A wrapper
+gets the original function as its first argument. The wrappers also note when a response is
+complete, since an application may go on working after that (../responses.py).
 """
 
 from __future__ import annotations
@@ -122,7 +129,7 @@ async def _send_httpx_async(original: Any, client: Any, request: Any, **kwargs: 
 
 @contextmanager
 def _watching_app(transport: Any) -> Iterator[None]:
-    """The transport of a test client keeps its ASGI application in `app`."""
+    """Routes the requests of calls through `_serve`. A transport has its application in `app`."""
 
     def read(self: object) -> Any:
         return partial(_serve, vars(self)["app"]) if CALL.get(None) else vars(self)["app"]
@@ -135,6 +142,7 @@ def _watching_app(transport: Any) -> Iterator[None]:
 
 
 async def _serve(app: Any, scope: Any, receive: Any, send: Any) -> None:
+    """Runs an ASGI application, and notes when its response is complete and when it ends."""
     call = CALL.get()
     response = None
 
@@ -152,14 +160,14 @@ async def _serve(app: Any, scope: Any, receive: Any, send: Any) -> None:
 
 
 async def _run_background_task(original: Any, job: Any) -> None:
-    """It is a step, even if it only changes memory."""
+    """Lets other calls run before a background task, even if that only changes memory."""
     if trips := find_round_trips():
         await trips.switch(f"background task {getattr(job.func, '__name__', '')}")
     await original(job)
 
 
 def _close_response(original: Any, response: Any) -> None:
-    """A WSGI server does this after the last byte."""
+    """Counts what `close` runs as work after the response: a WSGI server calls it last."""
     if call := CALL.get(None):
         with ExitStack() as stack:
             stack.callback(note_served, call, note_response(call))
@@ -172,7 +180,7 @@ def _close_response(original: Any, response: Any) -> None:
 
 
 async def _send_asgi(original: Any, handler: Any, scope: Any) -> Any:
-    """A server has a thread for each request. The test client's single one would hide races."""
+    """Gives a request its own thread, as a server does. The client's only one would hide races."""
     _note_request(scope["method"], scope["path"], scope.get("query_string"))
     own_thread = sys.modules["asgiref.sync"].ThreadSensitiveContext
     async with own_thread() if CALL.get(None) else nullcontext():
@@ -180,7 +188,7 @@ async def _send_asgi(original: Any, handler: Any, scope: Any) -> Any:
 
 
 def _connect_receiver(original: Any, signal: Any, receiver: Any, *args: Any, **kwargs: Any) -> Any:
-    """The test client listens to signals, which the requests of other calls send, too."""
+    """Keeps the test client's receivers from getting the signals of other calls' requests."""
     call = CALL.get(None)
 
     def receive(**arguments: Any) -> None:
@@ -193,13 +201,13 @@ def _connect_receiver(original: Any, signal: Any, receiver: Any, *args: Any, **k
 
 
 def _run_without_switch(original: Any, /, *args: Any, **kwargs: Any) -> Any:
-    """The lock of a signal guards only its list of receivers."""
+    """Runs a method of a signal without a switch: its lock guards only its list of receivers."""
     with uncontrolled():
         return original(*args, **kwargs)
 
 
 async def _run_in_thread(original: Any, /, *args: Any, **kwargs: Any) -> Any:
-    """The query of an async view runs in a thread whose stack lacks the view."""
+    """Notes the line where an async view awaits a query, whose thread's stack lacks the view."""
     outer = AWAITED_AT.get()
     AWAITED_AT.set(find_origin(sys._getframe(1)))
     try:

@@ -1,7 +1,15 @@
-"""Tells the user of a long search which symmetry would shorten it.
+"""Tells the user of a long TLA+ search which symmetry would shorten it.
 
-A few random walks give a sample of states. The sets whose guards pass there are offered with
-`--reduce`. Any other set that behaves symmetrically there is offered as an unproved SYMMETRY.
+The hint names sets of model values, such as `Node = {n1, n2, n3}`. It changes no verdict, so it
+rests on a sample of states from a few random walks. It has two parts:
+
+- Sets that `--reduce` would probably use. That flag proves symmetry from the text of the model,
+  except for *guards*: conditions that it tests during the search, such as that a CHOOSE among nodes
+  has one candidate (core/tla/reduction/). A set is offered if no guard fails in the sample.
+- Other sets, for which the sampled states behave like their permutations (audit_symmetry.py). That
+  proves nothing, so the hint shows how to declare a SYMMETRY, and says that it is unproved.
+
+Work is limited in units of evaluation (core/base/meter.py), to keep the hint cheap.
 """
 
 from __future__ import annotations
@@ -29,7 +37,7 @@ WALK_LENGTH = 40
 MIN_COMPARED = 8  # states, before a set is said to look symmetric
 
 Sample = list[tuple[State, int]]
-"""States with their levels."""
+"""States, each with its position in a walk, from 1, as `TLCGet("level")` gives it."""
 
 
 def suggest_symmetry(model: Model, end: float | None) -> str:
@@ -44,6 +52,7 @@ def suggest_symmetry(model: Model, end: float | None) -> str:
         occurring = collect_model_values(tuple(sample))
     except EvaluationError:  # the search will report it
         return ""
+    # As `--reduce` would, drop the sets whose guards fail, until the remaining ones pass.
     while (chosen := sets.choose()) and (error := _find_error(sets, chosen, sample)):
         sets.give_up(error)
 
@@ -64,6 +73,7 @@ def _make_inspector(model: Model) -> Inspector:
 
 
 def _take_sample(inspector: Inspector) -> Sample:
+    """The states of a few walks, shuffled, since a test may run out of work before the last."""
     random = Random(0)
     levels: dict[State, int] = {}
     with suppress(WorkLimitExceeded), Meter(UNITS).running(), inspector.evaluator.session():
@@ -85,6 +95,7 @@ def _take_sample(inspector: Inspector) -> Sample:
 def _find_error(
     sets: SymmetricSets, chosen: list[ModelValues], sample: Sample
 ) -> EvaluationError | None:
+    """The first error in the sample with guards for the chosen sets. A failed guard is one."""
     inspector = _make_inspector(replace(sets.make_guarded_model(chosen), initial_properties=()))
     with suppress(WorkLimitExceeded), Meter(UNITS).running(), inspector.evaluator.session():
         for state, _ in sample:
@@ -97,6 +108,7 @@ def _find_error(
 def _looks_symmetric(
     sets: SymmetricSets, values: ModelValues, sample: Sample, end: float | None
 ) -> bool:
+    """Were enough sampled states compared with permutations of `values`, with no difference?"""
     if count_permutations([values]) > MAX_PERMUTATIONS or len({x.type for x in values}) > 1:
         return False
     remaining = iter(sample)
@@ -107,6 +119,7 @@ def _looks_symmetric(
 
 
 def _format_declaration(model: Model, names: list[str]) -> str:
+    """The advice to declare a SYMMETRY for these sets, which includes the present one."""
     declared = [model.symmetry.name] if model.symmetry else []
     union = " \\cup ".join([*declared, *(f"Permutations({name})" for name in names)])
     return (

@@ -1,8 +1,25 @@
 """Checks the temporal properties of a TLA+ model after its whole search.
 
-TLC looks for cycles in the graph that SYMMETRY has reduced, which can give a wrong verdict. Here
-the states are searched again without it. CONSTRAINT and VIEW are treated as by TLC. Everything here
-evaluates the plain model of tla/effects.py.
+A property is violated if the graph of states has a *lasso*, a path into a cycle, that satisfies the
+fairness but not the property. The check has four steps:
+
+1. Translate the fairness and the properties to formulas over *atoms*, which are their state
+   predicates and actions (formulas.py).
+2. Get the graph, from the first search if possible. TLC looks for cycles in the graph that SYMMETRY
+   has reduced, which can give a wrong verdict. Here a *second search* finds the states without it.
+3. Look for a lasso in machine code (core/engines/native/liveness/).
+4. Replay the lasso with the *reference evaluator*, the plain Python that defines what TLA+ means,
+   and evaluate the formulas on it again. Only a violation that is confirmed so is reported.
+
+CONSTRAINT and VIEW are treated as by TLC. A VIEW merges states, so a lasso of the graph may be no
+behaviour. If its replay fails, the verdict is unknown.
+
+These steps evaluate expressions again, which matters for *effects* such as `TLCGet` and
+`RandomElement`. So they use the *plain* model of core/tla/effects.py, which lacks the effects whose
+values are known. A property is *exact* if no remaining effect bears on it. Any other is a key of
+`EffectRule.obstacles`: it may be found violated, but is never said to hold.
+
+`confirm_temporal` is the audit of a `holds`: it repeats step 3 in Python (audit_temporal.py).
 """
 
 from __future__ import annotations
@@ -75,7 +92,7 @@ SYMMETRY_CAVEAT = "Temporal properties were checked without SYMMETRY, on {:,} st
 
 @dataclass(frozen=True)
 class TemporalOutcome:
-    """With neither `failure` nor `stopped_by`, the exact temporal properties hold."""
+    """The result of a check. Without `failure` and `stopped_by`, the exact properties hold."""
 
     failure: Failure | None = None
     """A violation that the reference evaluator has confirmed, or an evaluation error."""
@@ -102,6 +119,8 @@ def check_temporal(
 
     Raises BindError for a formula that is not valid, FormulaTooLarge, and ReplayError.
     """
+    # A reference search without SYMMETRY has recorded the graph, in TLC's order. Any other graph
+    # is of use only if no effect makes it depend on the order of the search.
     is_recorded = isinstance(searched, TlaSearchResult) and not evaluator.model.symmetry
     check = TemporalCheck(evaluator, limits, threads, has_queue=is_recorded)
     if not (check.model.temporal_properties and (is_recorded or check.rule.has_fixed_graph)):
@@ -151,19 +170,27 @@ class StepChooser:
 
 
 class TemporalCheck:
+    """One check of a model's temporal properties, with its own evaluator for the plain model.
+
+    `model` has no SYMMETRY, and only the properties whose violation a replay could confirm.
+    has_queue: were the states found in TLC's order, so that `TLCGet("queue")` is known?
+    """
+
     accepted_stops: tuple[str, ...] = ()
-    """What may end a second search without ending the check."""
+    """The limits after which the graph is checked although it is partial (early_liveness.py)."""
 
     def __init__(
         self, evaluator: Evaluator, limits: Limits, threads: int, has_queue: bool = False
     ) -> None:
         self.has_symmetry = evaluator.model.symmetry is not None
         self._all_properties = evaluator.model.properties
+        # the most states that one state of the first search stands for
         self.max_orbit = 1 + len(Canonicalizer(evaluator).permutations)
         self.rule = rule = EffectRule(evaluator.model)
         refutable = rule.list_refutable(has_queue)
         self.model = replace(rule.plain, symmetry=None, temporal_properties=refutable)
         actions = zip(self.model.actions, evaluator.model.actions, strict=True)
+        # A counterexample shows the actions as the user has written them, with their effects.
         self._written_actions = {plain.term: written.term for plain, written in actions}
         options = replace(evaluator.context.options, quiet=True)
         self.evaluator = Evaluator(self.model, options, evaluator.order)
@@ -251,6 +278,7 @@ class TemporalCheck:
         fairness: Formula,
         properties: list[tuple[Property, Formula]],
     ) -> TemporalOutcome:
+        """Looks for a lasso for each property in turn, and stops at the first failure."""
         from spectrace.core.checking.tla.graphs import PartialGraph
         from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 
@@ -263,7 +291,7 @@ class TemporalCheck:
                 with name_formula(self.current.name), self._within_limits():
                     outcome = self._check(graph, formula_search, fairness, formula)
             except (ReplayError, EvaluationError) as error:
-                if self.current in self.rule.obstacles:
+                if self.current in self.rule.obstacles:  # it is reported as not checked
                     continue
                 if self.model.view is None or isinstance(error, EvaluationError):
                     raise
@@ -278,7 +306,7 @@ class TemporalCheck:
     def _list_unfair(
         self, finder: FormulaSearch, properties: list[tuple[Property, Formula]]
     ) -> Iterator[NotChecked]:
-        """The properties that would also hold with FALSE as their goal."""
+        """The properties that hold vacuously, such as `P ~> Q` if `P ~> FALSE` holds too."""
         from spectrace.core.checking.tla.graphs import UndefinedAtom
 
         is_exact = not (self.accepted_stops or self.rule.obstacles)
@@ -300,7 +328,12 @@ class TemporalCheck:
     def _check(
         self, graph: PartialGraph, finder: FormulaSearch, fairness: Formula, formula: Formula
     ) -> TemporalOutcome | None:
-        """None if the property holds."""
+        """The violation of one property, or the error in evaluating it; None if it holds.
+
+        An atom may have no value in some state, as `f[x] = 1` outside the domain of f. A stronger
+        formula, which does not rely on the atom there, is then tried. The error is reported only
+        if that formula neither holds nor leads to a confirmed violation.
+        """
         from spectrace.core.checking.tla.graphs import UndefinedAtom
 
         try:
@@ -339,6 +372,7 @@ class TemporalCheck:
         return searched.build_graph(translator.state_terms, translator.action_terms)
 
     def _explore_natively(self) -> TlaExploration:
+        """The second search, in machine code. Raises _SearchStopped."""
         from spectrace.core.engines.native.tla.run import TlaExploration
 
         exploration = TlaExploration(self.model, self.evaluator, deadlock=False)
@@ -355,6 +389,7 @@ class TemporalCheck:
     def _build_reference_graph(
         self, searched: TlaSearchResult | TlaExploration | None
     ) -> ModelGraph:
+        """The recorded graph, or else that of a second search with the reference evaluator."""
         from spectrace.core.checking.tla.graphs import ReferenceGraph
 
         with self._within_limits():

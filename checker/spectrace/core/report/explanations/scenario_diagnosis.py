@@ -1,4 +1,13 @@
-"""Explains why a line of a scenario cannot be followed in a state."""
+"""Explains why a line of a scenario cannot be followed in a state.
+
+A *scenario* is a behaviour that the user writes in a spec. Each line is a step, such as
+`Write(Value1)`, or a condition after `expect`. For a step, the *candidates* are the transitions
+that it can mean, restricted to its values (core/spec/instantiate/scenario.py).
+
+A candidate has a *run* for each choice of arguments and message, and stuck.py finds where each
+ends. Most end at once, because they do not match the line. So the run that gets furthest is
+reported: a false `require` of the spec says more than "no such step has these values".
+"""
 
 from __future__ import annotations
 
@@ -14,6 +23,8 @@ from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.traversal import reads
 
 # How far a step gets before it is blocked, from the earliest stage to the latest.
+# FAULT_GUARD is a condition that a `fault` adds, and SPEC_GUARD one that the user has written.
+# With OTHER_CHOICE the step is possible, but does not choose the values that the line gives.
 NO_MATCH, EVALUATION_ERROR, FAULT_GUARD, SPEC_GUARD, OTHER_CHOICE = range(5)
 
 
@@ -61,6 +72,7 @@ class ScenarioDiagnosis:
         return StepObstacle(", as ".join(filter(None, [claims, values])))
 
     def _explain_run(self, candidate: Candidate, end: RunEnd, state: State) -> StepObstacle:
+        """The obstacle at which a run has ended. Generated statements have no source span."""
         statement = end.statement
         guard = statement.cond if isinstance(statement, ir.Require) else None
         if end.kind == "nothing to receive" or guard in candidate.conds:

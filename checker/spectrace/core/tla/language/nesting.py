@@ -1,7 +1,12 @@
 """Refuses TLA+ that is nested too deeply for the parser.
 
 The scanner of tree-sitter-tlaplus saves 3 bytes for each open list and 4 for each open proof in a
-buffer of 1,024 bytes, and does not check its end. Open lists have different columns.
+buffer of 1,024 bytes, and does not check its end. So the depth is estimated from the tokens before
+the parser runs, and the limits keep it within 800 bytes.
+
+A *list* is a conjunction or disjunction whose operators, its *bullets*, are aligned in a column.
+Such an operator may open a list only where no operand precedes it, as after `==` or THEN. A list
+within another is further to the right, so no more lists are open than there are columns of bullets.
 """
 
 from __future__ import annotations
@@ -53,7 +58,7 @@ def check_nesting(code: Code) -> bytes | None:
     lists: list[tuple[int, int]] = []  # the column of each, and the number of brackets around it
     proofs: list[int] = []  # their levels
     columns: set[int] = set()
-    flat: list[str] = []
+    flat: list[str] = []  # pieces of the text with `~` and `&&` for bullets, which open no list
     brackets = previous = 0
     has_keyword = False
     for token in _TOKEN.finditer(text):
@@ -87,6 +92,7 @@ def check_nesting(code: Code) -> bytes | None:
 
 
 def _read_level(level: str, proofs: list[int], has_keyword: bool) -> int:
+    """The level of a proof step. `<+>` begins a deeper proof, and `<*>` does so after PROOF."""
     if level.isdecimal() and len(level) <= _MOST_DIGITS:
         return int(level)
     begins_proof = level != "*" or has_keyword

@@ -1,6 +1,12 @@
 """The machine code of a program, and how to find it in the cache.
 
-A run that finds it there does not import the compiler.
+A *program* is a spec with fixed sizes, lowered for compilation (core/spec/lower/). Its code is one
+or more *modules* of LLVM IR, with the functions that the search calls by their addresses. A
+`Recipe` names these modules, so a run that finds them in the cache does not import the compiler.
+
+Optimising often takes longer than the search. So a module is built with some `Effort` (machine.py),
+and may be replaced during the search (background.py). The constants below estimate what pays: if
+full effort takes 2 seconds and saves 40% of the search, it breaks even at a search of 5 seconds.
 """
 
 from __future__ import annotations

@@ -1,13 +1,17 @@
-"""Byzantine processes: a fixed set of them, within the budget, that may send any message.
+"""Encodes Byzantine processes for proofs that hold for any number of processes.
 
-Invariant: the steps are those of an instance (spec/instantiate/faults.py).
+`fault byzantine(P) <= f` lets a fixed set of processes of type P send any message. Its *budget* f
+is the most that there may be. The set is a symbol of the solver that no step changes, and
+`byzantine(P)` is its value. If P is a single process, without identities, that value is a Boolean.
 
-The set is a symbol that no step changes, and `byzantine(P)` is its value. A budget of 0 or 1 is an
-axiom here. Others matter through the axioms about quorums and counted sets.
+A budget of 0 or 1 is an axiom here: the set has no f + 1 different members. Other budgets matter
+through the axioms about quorums (quorums.py) and about the sizes of sets (counting.py).
 
 A *forgery* is an extra action, in which a member sends one of its process's kinds of message with
-any content. In a set network it adds the message. In others it is a copy of each handler, with the
-fields as parameters, so that the message is received in the same step.
+any content. In a *set network*, which keeps all messages, it adds the message. In others it is a
+copy of each handler, with the fields as parameters, so the message is received in the same step.
+
+Invariant: these are the steps that core/spec/instantiate/faults.py adds for a search of fixed size.
 """
 
 from __future__ import annotations
