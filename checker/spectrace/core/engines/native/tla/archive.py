@@ -72,8 +72,11 @@ class Archive:
 
     @property
     def workspace_bytes(self) -> int:
-        """It grows with the work that follows the emptying of the heap, as far as there is room."""
-        wanted = max(WORKSPACE_BYTES, self.used_bytes // 2)
+        """It grows with the work of emptying the heap, as far as there is room.
+
+        The objects that stay have to be indexed again, and the archived ones restored.
+        """
+        wanted = max(WORKSPACE_BYTES, self._emptied_top // 2, self.used_bytes // 2)
         return min(wanted, (self._heap.words[h.LIMIT] - self._emptied_top) // 4)
 
     def make_room(self) -> None:

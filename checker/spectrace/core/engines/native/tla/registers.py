@@ -90,13 +90,18 @@ class Bank(MutableMapping[Value, Value]):
     def _view_ids(self) -> NDArray[np.uint64]:
         return np.asarray(self.words)[fields.FIRST_REGISTER : self.words[fields.LAST_USED] + 1]
 
+    def list_collections(self) -> list[int]:
+        """The indices of the registers whose values are objects of the heap."""
+        ids = self._view_ids()
+        return list(np.flatnonzero((ids != 0) & (ids % 4 == 0)).tolist())
+
     def save(self) -> SavedBank:
         """Copies the registers, so that they survive when the heap is emptied.
 
         This is quick for thousands of counters, since only collections are converted.
         """
         ids = self._view_ids().copy()
-        in_heap = np.flatnonzero((ids != 0) & (ids % 4 == 0)).tolist()
+        in_heap = self.list_collections()
         return ids, {index: decode_register(self._heap, int(ids[index])) for index in in_heap}
 
     def restore(self, saved: SavedBank) -> None:

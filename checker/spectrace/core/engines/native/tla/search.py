@@ -130,12 +130,14 @@ class TlaMemorySearch(MemorySearch):
 
     def _needs_archive(self) -> bool:
         """Does it look like a trace spec whose collections grow?"""
-        heap = self._machine.heap
+        heap, bank = self._machine.heap, self._machine.bank
         return (
             self._depth >= ARCHIVE_DEPTH
             and heap.words[h.TOP] >= max(ARCHIVE_BYTES, ARCHIVE_STATE_BYTES * self._distinct)
             and heap.words[h.TOP] >= ARCHIVE_OBJECT_BYTES * heap.count_objects()
             and heap.has_room
+            # Python would have to copy these each time that the heap is emptied.
+            and (bank is None or not bank.list_collections())
             and address_space_left() == UNLIMITED
         )
 
