@@ -6,6 +6,7 @@ import random
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
+from textwrap import dedent
 from unittest import mock
 
 import numpy as np
@@ -16,12 +17,18 @@ from tla_text import evaluator_for, module_text
 
 import spectrace
 from spectrace.core.base.limits import Limits
+from spectrace.core.base.meter import WorkLimitExceeded
+from spectrace.core.checking.tla import audit
+from spectrace.core.checking.tla import search as model_search
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.searching.checkpoint import SearchFolder
 from spectrace.core.engines.native.tla import archive, search
 from spectrace.core.engines.native.tla.machine import Machine, Tuning
+from spectrace.core.engines.native.tla.partition import Partition
 from spectrace.core.engines.native.tla.run import TlaExploration
 from spectrace.core.engines.python import tla as reference
+from spectrace.core.tla.semantics.context import Statistics
+from spectrace.core.tla.semantics.values import Function
 
 # The first value of a variable `v`, and the ways in which a step changes it.
 COLLECTIONS = {
@@ -125,13 +132,22 @@ class Cramped(TlaExploration):
         return found
 
 
+class InParts(TlaExploration):
+    """It holds `a` and `b` in parts."""
+
+    def _make_machine(self, threads, _partitions):
+        record = Function({"id": 37, "to": 0})
+        partitions = [Partition(n, frozenset({record, 1, 9, "2"}), False) for n in (1, 2)]
+        return super()._make_machine(threads, partitions)
+
+
 def compare(seed: int, path: Path) -> None:
     rng = random.Random(seed)
     module, config = draw_model(rng)
     expected = reference.search(evaluator_for(module, config), reference.TlaSearchOptions())
     evaluator = evaluator_for(module, config)
     is_cramped = seed % 3 == 2
-    kind = Cramped if is_cramped else TlaExploration
+    kind = (TlaExploration, InParts, Cramped)[seed % 3]
     tuning = Tuning(busy_runs=rng.choice([1, 10**6]))
     folder = SearchFolder(path, False, {}, {}, "test")
     with (
@@ -199,3 +215,57 @@ def test_the_audit_and_the_warnings_read_archived_states(tmp_path: Path) -> None
 def test_growing_collections_fit_into_little_memory(tmp_path: Path) -> None:
     result = check_seen(tmp_path, 5000, audit=False, disk=False, max_memory=64 << 20)
     assert (result.verdict, result.distinct_states) == ("holds", 5001)  # whole values take 250 MB
+
+
+@pytest.mark.slow
+def test_the_audit_counts_the_size_only_of_archived_states(tmp_path: Path) -> None:
+    with mock.patch.object(audit, "_count_items", side_effect=AssertionError):
+        assert check_seen(tmp_path, 300).audit
+    with archiving_from(5, 20_000), mock.patch.object(audit, "ITEMS_PER_UNIT", 1):
+        summary = check_seen(tmp_path, 300).audit
+    assert summary and 0 < summary.states < 301  # otherwise the budget covers all
+
+
+def test_the_first_reference_search_ends_at_its_memory() -> None:
+    with mock.patch.multiple(model_search, MEASURING_SECONDS=-1, memory_in_use=lambda: 0):
+        meter = model_search.CpuMeter(1000, Statistics())
+        meter.spend(1)
+        too_much = 1001 * model_search.TRIAL_BYTES_PER_SECOND
+        with (
+            mock.patch.object(model_search, "memory_in_use", lambda: too_much),
+            pytest.raises(WorkLimitExceeded),
+        ):
+            meter.spend(1)
+
+
+@pytest.mark.slow
+def test_a_large_heap_that_stays_is_rarely_indexed_again() -> None:
+    evaluator = evaluator_for(module_text("VARIABLE x Init == x = 0 Next == x' = x"), BARE)
+    machine = Machine(evaluator.model, evaluator, 1 << 28, 1, Tuning())
+    machine.compile()
+    machine.encode_row((tuple(range(200_000)),), 1)
+    empty_heap = mock.Mock(wraps=machine.forget_values)
+    machine.archive = archive.Archive(machine.heap, evaluator.order, 1, empty_heap)
+    with mock.patch.object(archive, "WORKSPACE_BYTES", 0):
+        for length in range(1000, 1200):  # about as many bytes again
+            machine.encode_row(((0,) * length,), 1)
+    assert 1 <= empty_heap.call_count <= 3
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("start", "has_archive"), [(0, False), (20, True)])
+def test_a_register_that_collects_values(start: int, has_archive: bool) -> None:
+    """It prevents an archive, and survives one that has started before."""
+    module = rf"""
+    VARIABLE seen
+    Init == seen = {{}} /\ TLCSet(1, 0)
+    n == Cardinality(seen)
+    Kept == IF n < {start} THEN n ELSE IF n = {start} THEN <<>> ELSE Append(TLCGet(1), seen)
+    Next == n < 150 /\ seen' = seen \cup {{n}} /\ TLCSet(1, Kept)
+    """
+    evaluator = evaluator_for(module_text(dedent(module)), BARE)
+    with archiving_from(5), closing(TlaExploration(evaluator.model, evaluator, False)) as searched:
+        assert searched.run(Limits(max_memory=1 << 27)).search.distinct == 151
+        assert bool(searched.machine.archive) == has_archive
+    expected = tuple(frozenset(range(n)) for n in range(start + 1, 150))
+    assert evaluator.context.registers[1] == expected

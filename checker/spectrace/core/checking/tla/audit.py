@@ -55,6 +55,8 @@ UNITS_PER_FALLBACK = 30  # for each time that the machine code calls the referen
 NO_MEMO_FACTOR = 2
 SYMMETRY_SHARE = 0.25  # of a long audit's budget, in addition, for testing a SYMMETRY
 UNITS_PER_PAIR = 60  # for comparing a state with a permutation in machine code
+ITEMS_PER_UNIT = 16  # of the collections in an archived state that is converted
+LONG_COLLECTION = 64  # items; looking into each of more would take as long as converting them
 
 
 def audit_model(
@@ -87,6 +89,16 @@ def audit_model(
         audit = SymmetryAudit(inspector, meter, engine.may_differ)
         result.omit(*audit.run(states, exploration.end))
     return result
+
+
+def _count_items(value: Value) -> int:
+    """The items of a collection, and those of the collections within it unless it is long."""
+    if not isinstance(value, frozenset | tuple | Function):
+        return 0
+    if len(value) > LONG_COLLECTION:
+        return len(value)
+    items = value.values() if isinstance(value, Function) else value
+    return len(value) + sum(map(_count_items, items))
 
 
 class TlaEngine:
@@ -126,6 +138,7 @@ class TlaEngine:
             self.hider = None
 
     def encode(self, path: Path) -> Rows:
+        self._charge_size(path.state)
         row = self._machine.encode_row(self._reference.key(path.state), path.level)
         if row is None:
             self.search.check_halt(True)
@@ -136,7 +149,16 @@ class TlaEngine:
         search = self._exploration.ordered_search
         depth = search.depth_of(search.find(row) or 0) if search else 0
         state = self._reference.make_state(self._machine.decode_row(row))
+        self._charge_size(state)
         return Path(state, depth=depth, from_start=False)
+
+    def _charge_size(self, state: State) -> None:
+        """An archive means that states are large, and the audit keeps its own as whole values.
+
+        The next work ends the audit, so that a finding can still get its state.
+        """
+        if self._machine.archive:
+            self._meter.spent += sum(map(_count_items, state.values())) // ITEMS_PER_UNIT
 
     def expand(self, row: Rows) -> Rows | None:
         with self._running_natively():

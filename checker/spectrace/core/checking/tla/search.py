@@ -31,6 +31,7 @@ from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.report.tla.account import format_never_enabled, list_narrowed_properties
 from spectrace.core.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
 from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.memory import memory_in_use
 from spectrace.core.tla.effects import (
     DRAWS,
     QUEUE,
@@ -56,12 +57,14 @@ TRIAL_STATES = 5  # these are slow, since the evaluator prepares each term for i
 TRIAL_SHARE = 1 / 16  # of the time, after which the speed of the further ones is extrapolated
 PENDING_FACTOR = 2  # a cautious guess of the states to come, for each that waits to be expanded
 TRIAL_OVERRUN = 2  # the clock ends it after this many times as long
+TRIAL_BYTES_PER_SECOND = 1 << 27  # of its allowed time; the process would keep what it has taken
+MEASURING_SECONDS = 0.005  # between two readings of the memory
 
 
 class CpuMeter(Meter):
     """Ends a search as soon as its known states would take more than some CPU time.
 
-    Units of work differ too much in their cost for that.
+    Units of work differ too much in their cost for that. Large states end it by their memory.
     """
 
     def __init__(self, seconds: float, statistics: Statistics) -> None:
@@ -70,11 +73,17 @@ class CpuMeter(Meter):
         self._statistics = statistics
         self._started = time.thread_time()
         self._warm_up: tuple[float, int] | None = None  # its seconds and states
+        self._max_memory = memory_in_use() + TRIAL_BYTES_PER_SECOND * seconds
+        self._measured_at = 0.0  # the seconds at which the memory was last read
 
     def spend(self, units: int) -> None:
         seconds = time.thread_time() - self._started
         if seconds + self._estimate_rest(seconds) > self._seconds:
             raise WorkLimitExceeded
+        if seconds > self._measured_at + MEASURING_SECONDS:
+            self._measured_at = seconds
+            if memory_in_use() > self._max_memory:
+                raise WorkLimitExceeded
 
     def _estimate_rest(self, seconds: float) -> float:
         waiting = self._statistics.queue
