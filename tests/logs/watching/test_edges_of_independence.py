@@ -1,0 +1,65 @@
+"""Specs on either side of a rule for independent keys, and the limits of a watcher."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+from opentelemetry.sdk.trace import TracerProvider
+
+import spectrace
+from spectrace.logs.spec.keys.dependence import SharedStateError
+from spectrace.logs.watching import timeline
+
+from .keyed_specs import DECLARATIONS, ORDERS, load
+
+ACTION = "action A(k: Key, w: Worker)\n    n[k] := 1\n    marked += {k}\n"
+
+
+def watch(folder: Path, addition: str) -> spectrace.Watcher:
+    text = f"{DECLARATIONS}{ACTION}{addition}\ninstance one: Key = 1, Worker = 2\n"
+    return spectrace.watch(load(folder, text), per="Key")
+
+
+@pytest.mark.parametrize(
+    ("addition", "why"),
+    [
+        ("invariant P: union({k} for k in marked) == marked", "depends on more than one Key"),
+        (
+            "type Few = set[Key, 1]\nvar few: set[Key] in Few",
+            "does not let each Key start by itself",
+        ),
+    ],
+)
+def test_a_link_is_refused(addition: str, why: str, tmp_path: Path) -> None:
+    with pytest.raises(SharedStateError, match=re.escape(why)):
+        watch(tmp_path, addition)
+
+
+@pytest.mark.parametrize(
+    "addition",
+    [
+        "    require k in {j for j in Key if owner[j] == w}\n"
+        "var owner: map Key -> Worker? = {k: none for k in Key}",
+        "message Ping\nprocess Key\n    on Ping\n        pass\naction B(k: Key)\n    send Ping to k",
+    ],
+    ids=["a value made optional cannot fail", "a message belongs to its receiver"],
+)
+def test_what_links_no_keys_is_accepted(addition: str, tmp_path: Path) -> None:
+    assert watch(tmp_path, addition).verdict == "accept"
+
+
+@pytest.mark.parametrize(("limit", "verdict"), [(1, "inconclusive"), (100, "accept")])
+def test_a_key_with_too_many_orders_is_not_checked(
+    limit: int, verdict: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(timeline, "MAX_ORDERS", limit)
+    watcher = spectrace.watch(load(tmp_path, ORDERS), per="Order")
+    provider = TracerProvider(shutdown_on_exit=False)
+    provider.add_span_processor(watcher.spans(key="order.id", lateness=60))
+    tracer = provider.get_tracer("shop")
+    for name in ("Hold", "Pay"):
+        tracer.start_span(name, attributes={"order.id": "a"}, start_time=1).end(2)
+    watcher.flush()
+    assert watcher.verdict == verdict
