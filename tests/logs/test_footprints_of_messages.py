@@ -11,7 +11,14 @@ import pytest
 
 import spectrace
 from spectrace.logs.spec.footprints import SpecFootprints
-from spectrace.logs.validation.footprints import Footprint, Mode, RefusedMessage, depends_on
+from spectrace.logs.validation.footprints import (
+    ANY,
+    Access,
+    Footprint,
+    Mode,
+    RefusedMessage,
+    depends_on,
+)
 
 Analyse = Callable[..., tuple[SpecFootprints, list[Footprint]]]
 
@@ -19,6 +26,7 @@ SPEC = """protocol office
 network bag
 message Note
 var stock: 0..1 = 0
+var unread: bool = false
 var shelves: map 0..1 -> 0..1 = {i: 0 for i in 0..1}
 
 action Restock
@@ -103,9 +111,9 @@ def test_a_receiving_line_has_the_footprint_of_its_other_steps(analyse: Analyse)
     assert depends_on(look, get)
 
 
-def test_a_loss_depends_on_a_receipt(analyse: Analyse) -> None:
-    _, [_, _, get, loss] = analyse("write", "write", "get", "lose")
-    assert depends_on(loss, get)
+def test_a_loss_writes_the_network(analyse: Analyse) -> None:
+    analysis, [_, loss] = analyse("write", "lose")
+    assert Access(analysis.instance.messages["Note"].var, ANY, Mode.WRITE) in loss
 
 
 def test_a_set_reads_the_index_of_its_cell(analyse: Analyse) -> None:
@@ -133,3 +141,10 @@ def test_a_message_from_outside_counts_as_sent(
 ) -> None:
     _, [_, get] = analyse("write", "get", receive=receive)
     assert any(access.mode is Mode.SEND for access in get) == depends
+
+
+def test_an_evaluation_error_outdates_footprints_that_leave_a_variable_out(
+    analyse: Analyse,
+) -> None:
+    analysis, _ = analyse("write")
+    assert "unread" in analysis.left_out and analysis.is_outdated({None})

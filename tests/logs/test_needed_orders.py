@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
+from spectrace.logs.tla.footprints import TlaFootprints
 from spectrace.logs.validation.validate import Validation
 
 Validate = Callable[..., str]
@@ -66,7 +67,8 @@ One == divisor' = 1 /\ UNCHANGED <<held, quotient, low, high>>
 Divide == quotient' = 1 \div divisor /\ UNCHANGED <<held, divisor, low, high>>
 RaiseLow == low' = [low EXCEPT !["a"] = @ + 1] /\ UNCHANGED <<held, divisor, quotient, high>>
 RaiseHigh == high' = [high EXCEPT !["a"] = @ + 1] /\ UNCHANGED <<held, divisor, quotient, low>>
-Next == HoldOne \/ HoldTwo \/ SeeOne \/ Zero \/ One \/ Divide \/ RaiseLow \/ RaiseHigh
+Read == low["a"] + high["a"] < 0 /\ UNCHANGED <<held, divisor, quotient, low, high>>
+Next == Read \/ HoldOne \/ HoldTwo \/ SeeOne \/ Zero \/ One \/ Divide \/ RaiseLow \/ RaiseHigh
 Ordered == \A k \in Keys: low[k] <= high[k]
 ====
 """
@@ -78,7 +80,10 @@ DETOUR = "HoldOne HoldTwo, SeeOne"
 def validate(
     request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> Validate:
-    """Gives the verdict for steps such as "A B, C", where A and B are concurrent and precede C."""
+    """Gives the verdict for steps such as "A B, C", where A and B are concurrent and precede C.
+
+    Each step has a node of its own, unless it names one, as in "A@node".
+    """
     if request.param == "all orders":
         monkeypatch.setattr(Validation, "_search_deferred", lambda *_: None)
     monkeypatch.chdir(tmp_path)
@@ -86,13 +91,13 @@ def validate(
     Path("Relay.tla").write_text(MODULE)
     Path("Relay.cfg").write_text("INIT Init\nNEXT Next\nINVARIANT Ordered\n")
 
-    def call(steps: str, spec: str = "relay.spec") -> str:
+    def call(steps: str, spec: str = "relay.spec", setting: str = "") -> str:
         lines = [
-            {"at": 10 * number, "step": step, "node": step}
+            {"at": 10 * number, "step": step.split("@")[0], "node": step.split("@")[-1]}
             for number, group in enumerate(steps.split(", "))
             for step in group.split()
         ]
-        rules = ['order = { by = "time", time = "at", uncertainty = 1, node = "node" }']
+        rules = ['order = { by = "time", time = "at", uncertainty = 1, node = "node" }', setting]
         for step in sorted({line["step"] for line in lines}):
             rules.append(f'[[event]]\nwhen = "step == \'{step}\'"\ndo = "{step}"')
         Path("binding.toml").write_text("\n".join(rules))
@@ -122,3 +127,20 @@ def test_an_evaluation_error_makes_an_unread_variable_count(validate: Validate, 
 def test_an_invariant_about_entries_orders_the_changes_of_one_key(validate: Validate) -> None:
     assert validate(f"{DETOUR}, RaiseLow RaiseHigh", "Relay.tla") == "accept"
     assert validate(f"{DETOUR}, RaiseLow, RaiseHigh", "Relay.tla") == "reject"
+
+
+def test_a_last_step_may_link_two_independent_events(validate: Validate) -> None:
+    """The process that restarts with `One` may have taken `Forward` without a line."""
+    unlogged = 'unlogged = { when = "step == \'One\'", do = "Forward" }'
+    assert validate("Copy SeeThird@b Raise HoldOne@b, One", setting=unlogged) == "accept"
+    assert validate("Copy, SeeThird@b Raise HoldOne@b, One", setting=unlogged) == "reject"
+
+
+def test_the_first_refusal_by_an_invariant_about_entries_outdates_the_footprints(
+    validate: Validate, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    is_outdated = TlaFootprints.is_outdated
+    asked = []
+    monkeypatch.setattr(TlaFootprints, "is_outdated", lambda self, _: asked.append(self))
+    assert validate("RaiseHigh HoldOne, Read", "Relay.tla") == "reject"
+    assert is_outdated(asked[0], {"Ordered"}) and not is_outdated(asked[0], set())

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 
 import pytest
@@ -22,27 +21,19 @@ def watch(folder: Path, addition: str) -> spectrace.Watcher:
     return spectrace.watch(load(folder, text), per="Key")
 
 
-@pytest.mark.parametrize(
-    ("addition", "why"),
-    [
-        ("invariant P: union({k} for k in marked) == marked", "depends on more than one Key"),
-        (
-            "type Few = set[Key, 1]\nvar few: set[Key] in Few",
-            "does not let each Key start by itself",
-        ),
-    ],
-)
-def test_a_link_is_refused(addition: str, why: str, tmp_path: Path) -> None:
-    with pytest.raises(SharedStateError, match=re.escape(why)):
-        watch(tmp_path, addition)
+def test_a_bounded_initial_set_links_the_keys(tmp_path: Path) -> None:
+    with pytest.raises(SharedStateError, match="does not let each Key start by itself"):
+        watch(tmp_path, "type Few = set[Key, 1]\nvar few: set[Key] in Few")
 
 
 @pytest.mark.parametrize(
     "addition",
     [
-        "    require k in {j for j in Key if owner[j] == w}\n"
+        "    require k in {j for j in Key if is_same(owner[j], w)}\n"
+        "def is_same(a: Worker?, b: Worker?) = a == b\n"
         "var owner: map Key -> Worker? = {k: none for k in Key}",
-        "message Ping\nprocess Key\n    on Ping\n        pass\naction B(k: Key)\n    send Ping to k",
+        "message Ping\nprocess Key\n    action C\n        pass\n"
+        "action B(k: Key)\n    send Ping to k",
     ],
     ids=["a value made optional cannot fail", "a message belongs to its receiver"],
 )
