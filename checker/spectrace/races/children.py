@@ -111,7 +111,7 @@ def identify(file: Any) -> object:
 
 def is_pipe(descriptor: int, or_socket: bool = True) -> bool:
     """Is the descriptor a pipe? multiprocessing uses a socket for one in both directions."""
-    with suppress(OSError):
+    with uncontrolled(), suppress(OSError):
         mode = os.fstat(descriptor).st_mode
         return stat.S_ISFIFO(mode) or (or_socket and stat.S_ISSOCK(mode))
     return False

@@ -41,15 +41,19 @@ FILE_METHODS = "read readline readinto readall write seek truncate flush close"
 
 def _switch_at_paths(task: Task, verb: str, names: Iterable[Any], changes: object = False) -> bool:
     """No race can involve a file that the code never changes, so reading it is no switch."""
-    written = task.scheduler.findings.written
+    findings = task.scheduler.findings
+    written = findings.written
     if task.is_in_client or not (written or changes):
         return False
     named = (name for name in names if isinstance(name, str | bytes | os.PathLike))
     paths = [os.path.abspath(os.fsdecode(name)) for name in named]
-    is_changed = paths and (changes or paths[0] in written or _has_moved_folder(paths[0], written))
-    if not is_changed or os.devnull in paths or is_unscheduled():
+    if not paths or os.devnull in paths:
+        return False
+    is_changed = changes or paths[0] in written or _has_moved_folder(paths[0], written)
+    if not (is_changed or findings.suspects_all_files) or is_unscheduled():
         return False
     if changes:
+        findings.suspects_all_files |= findings.may_suspect_files and task.is_under_test
         written.update(paths, map(os.path.dirname, paths))
     if verb in MOVING:
         written.update(path + os.sep for path in paths)
@@ -71,7 +75,7 @@ def _note_change(file: Any) -> None:
 
 
 def _list_paths(args: tuple[Any, ...], kwargs: dict[str, Any]) -> list[Any]:
-    return [*args, *map(kwargs.get, PATH_KEYWORDS)]
+    return [*args, *map(kwargs.get, PATH_KEYWORDS)] if args or kwargs else [os.curdir]
 
 
 def _change_path(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
@@ -91,6 +95,8 @@ def _stat(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any
 
 
 def _stat_descriptor(task: Task, original: Callable[..., Any], fd: int) -> Any:
+    if _switch_at_paths(task, "fstat", [_name_descriptor(task, fd)]):
+        return shift_file_times(task.switch_after(partial(original, fd)))
     return shift_file_times(original(fd))
 
 
@@ -150,6 +156,7 @@ def _use_file(
     return operation()
 
 
+@uncontrolled()
 def _name_descriptor(task: Task, fd: int) -> Any:
     """None for a pipe, and for output that pytest captures."""
     key = identify(fd)
@@ -278,6 +285,7 @@ def _patch() -> ExitStack:
     wrappers: list[Patch] = [
         *list_functions(),
         (io, "open", _open_file),
+        (os.DirEntry, "stat", _stat),
         *((kind, FILE_METHODS, as_known(_use_file)) for kind in files),
         (mmap.mmap, "close __exit__", _use_memory),
         (semaphore, "acquire __enter__", partial(_acquire_semaphore, semaphore.acquire)),

@@ -63,6 +63,14 @@ class Findings:
         """What was not scheduled, although a pass still says something."""
         self.written: set[object] = set()
         """The files that the code changes. All others are resources."""
+        self.may_suspect_files = False
+        """May `suspects_all_files` become true? A bound needs it, but random schedules do not."""
+        self.suspects_all_files = False
+        """Has a call changed a file, so that every read of one is a switch?
+
+        A path does not tell which reads matter: a file can have several, and `setup` may choose a
+        new folder for each schedule.
+        """
         self.descriptors: dict[object, Any] = {}
         """The paths that were given to `os.open`, by device and inode."""
         self.backends: set[int] = set()

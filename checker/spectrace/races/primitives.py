@@ -352,6 +352,7 @@ def _patch() -> ExitStack:
         (_thread.LockType, ("locked", "locked_lock"), _ask_lock),
         (RLock, LOCKED, _ask_lock),
         (_thread, ("start_new_thread",), start_raw_thread),
+        (threading, ("enumerate",), _use),
     ]
     functions: list[tuple[object, str, Callable[..., Any]]] = [
         (threading.Event, "is_set", _is_set),

@@ -102,7 +102,8 @@ class Searcher:
 
     def measure_knowledge(self) -> object:
         """A value that changes whenever a schedule has revealed new points."""
-        return len(self.findings.written), len(self.findings.blocking), self.findings.tries_locks
+        findings = self.findings
+        return findings.suspects_all_files, len(findings.blocking), findings.tries_locks
 
     def find_twins(self, run: Run) -> dict[int, int]:
         """For a caller, the choice up to which an equal one has not begun, and stands for it."""

@@ -31,12 +31,15 @@ import gc
 import io
 import os
 import re
+import socket
+import sqlite3
 import sys
 import threading
 import types
 import weakref
 from collections import defaultdict, deque
 from collections.abc import Sequence
+from concurrent.futures import Executor, Future
 from contextlib import suppress
 from enum import Enum, auto
 from functools import cache, lru_cache, partial
@@ -58,16 +61,24 @@ CLOCK: Access = (sys.modules["time"], WHOLE, True)  # it matters who reads the t
 TOO_LARGE: Access = (object(), WHOLE, False)  # stands for the objects beyond `MAX_NESTED`
 MAX_NESTED = 5_000  # objects that are followed from one operand
 PROCESS = types.ModuleType("process")  # owns the settings of the process and its descriptors
-PROCESS_WRITERS = {"chdir", "fchdir", "umask", "setlocale", "tzset", "dup2", "lseek"}
+PROCESS_WRITERS = {
+    *("chdir", "fchdir", "umask", "setlocale", "tzset", "dup2", "lseek"),
+    # These are patched, but `partial(os.remove, path)` may have kept the original.
+    *("remove", "unlink", "mkdir", "rmdir", "truncate", "rename", "replace", "link", "symlink"),
+}
+STREAMS = types.ModuleType("streams")  # owns what each descriptor has left to read
 
 # These are not traced: the scheduler is built on them, and switches at their locks and waits.
 MACHINERY = ("spectrace.", "threading.", "asyncio.", "selectors.", "concurrent.", "coverage.")
 # Their classes whose methods may take no lock, and so count as native code. So do the methods of
-# files, which spectrace has replaced: even a file that is only read has a position.
+# files and sockets, which spectrace has replaced: even to read from one changes it.
 UNTRACED = (
     *(threading.Thread, asyncio.AbstractEventLoop, asyncio.Queue, asyncio.Event, asyncio.Lock),
     *(io.TextIOWrapper, io.BufferedReader, io.BufferedWriter, io.BufferedRandom, io.FileIO),
+    socket.socket,
 )
+# Their methods take a lock, but their attributes, such as `Barrier.broken`, are read without it.
+SYNCHRONISED = (threading.Barrier, threading.Semaphore, threading.Event, Executor, Future)
 SCALARS = frozenset({str, int, float, bool, bytes, type(None)})
 CONTAINERS = (dict, list, set, deque, bytearray)
 # Their contents never change, or each thread has its own.
@@ -226,6 +237,8 @@ def touch_attribute(owner: Any, name: str, writes: bool) -> list[Access]:
         accesses.append((CLASSES, name, False))
     if issubclass(kind, UNTRACED) and type(getattr(kind, name, None)) is property:
         accesses.append((owner, WHOLE, writes))  # as `Thread.ident`, which `start` changes
+    if issubclass(kind, SYNCHRONISED) and type(getattr(kind, name, None)) is not types.FunctionType:
+        accesses.append(UNKNOWN)
     is_native = nature is NATIVE or nature is ITERATOR
     if is_native and kind is not types.SimpleNamespace:
         if type(getattr(kind, name, None)) in UNBOUND:  # the call of the method is the access
@@ -293,6 +306,8 @@ def touch_contents(
             accesses.append((value, WHOLE, is_written))
         elif nature is ITERATOR:  # to read it advances it
             accesses.append((value, WHOLE, True))
+            if issubclass(kind, sqlite3.Cursor):  # its rows show what a shared connection changes
+                accesses.append((vars(sqlite3.Cursor)["connection"].__get__(value), WHOLE, True))
         elif kind is memoryview:
             with suppress(ValueError):  # it is released
                 accesses += touch_contents([value.obj], is_written)
@@ -375,7 +390,9 @@ def touch_by_call(function: Any, arguments: Sequence[Any]) -> list[Access]:
     if kind is partial:
         accesses = touch_by_call(function.func, [*function.args, *arguments])
         return [*accesses, (function.keywords, WHOLE, False)]
-    if kind is Replacement:  # I/O is a switch already
+    if kind is Replacement and function.__name__ in ("read", "readv"):
+        return [(STREAMS, arguments[0], True), (PROCESS, WHOLE, False)]
+    if kind is Replacement:  # other I/O is a switch already
         return [CLOCK] if function.__module__ == "time" else [(PROCESS, WHOLE, False)]
     if kind in UNBOUND and arguments:
         return _touch_by_method(arguments[0], function.__name__, arguments[1:])

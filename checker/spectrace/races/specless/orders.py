@@ -81,7 +81,7 @@ class OrderSearcher(Searcher):
         super().__init__(player, len(subject.calls))
         self.scenarios = AllCalls(player.graph, subject.names)
         self.findings.sees_all_accesses = self.tracer.sees_all
-        self.findings.awaits_delayed_work = True
+        self.findings.awaits_delayed_work = self.findings.may_suspect_files = True
         # For each call, the first position of its function, since equal calls have one order.
         self._kinds = [subject.calls.index(call) for call in subject.calls]
         self.outcomes: dict[Order, dict[Order, Outcome]] = {}
