@@ -40,7 +40,6 @@ if TYPE_CHECKING:
     from spectrace.core.report.search import SearchReport, paragraph
     from spectrace.core.report.text.verdicts import (
         STOPS,
-        describe_stepwise,
         join_properties,
         name_failure,
         with_verdict,

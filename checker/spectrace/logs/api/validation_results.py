@@ -10,10 +10,10 @@ from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.reports import (
     NotChecked,
     Unchecked,
-    describe_stepwise,
     format_count,
     format_groups,
     format_seconds,
+    join_properties,
     truncate,
 )
 from spectrace.logs.api.text import COLUMNS, Report, ReportedResult, all_of, section
@@ -253,8 +253,9 @@ class LogReport(Validated):
         silent = ", ".join(f"{n:,} {name}" for name, n in self._count_silent_steps())
         details = [f"silent steps: {silent}"] if silent else []
         scope = result.validation.list_scope()
-        if result.verdict == "accept" and result.events:
-            scope += describe_stepwise(result.validation.list_held())
+        held = result.validation.list_held()
+        if held and result.verdict == "accept" and result.events:
+            scope.append(f"properties checked: {join_properties(held, verbose)}")
         if result.stopped and not verbose:
             scope = [truncate(line, COLUMNS - 2) for line in scope]
         states = format_count(result.explanations, "candidate state")

@@ -14,8 +14,8 @@ from spectrace.core.interface.reports import (
     NotChecked,
     Text,
     TraceNamer,
-    describe_stepwise,
     format_count,
+    join_properties,
     mark_intended,
     to_lines,
 )
@@ -100,8 +100,8 @@ class Run(CommandResult):
         if self.verdict == "nothing_found":
             omitted = {entry.subject for entry in self.omissions}
             safety = [each.name for each in instance.properties if each.kind != "reachable"]
-            held = [name for name in safety if name not in omitted]
-            lines += [f"  {line}" for line in describe_stepwise(held)]
+            if held := [name for name in safety if name not in omitted]:
+                lines.append(f"  properties checked: {join_properties(held, verbose)}")
         lines += [f"  {name} was reached by step {n:,}" for name, n in outcome.witnesses.items()]
         lines += [f"  {line}" for line in self.format_not_checked(verbose)]
         if self.recorded:
