@@ -390,7 +390,7 @@ def touch_by_call(function: Any, arguments: Sequence[Any]) -> list[Access]:
     if kind is partial:
         accesses = touch_by_call(function.func, [*function.args, *arguments])
         return [*accesses, (function.keywords, WHOLE, False)]
-    if kind is Replacement and function.__name__ in ("read", "readv"):
+    if kind is Replacement and function.__name__ in ("read", "readv") and arguments:
         return [(STREAMS, arguments[0], True), (PROCESS, WHOLE, False)]
     if kind is Replacement:  # other I/O is a switch already
         return [CLOCK] if function.__module__ == "time" else [(PROCESS, WHOLE, False)]
