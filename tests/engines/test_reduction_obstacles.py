@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -11,7 +12,13 @@ from written import write
 import spectrace
 from spectrace.core.engines.reduction import graph
 from spectrace.core.engines.reduction.build import build_reduction
-from spectrace.core.engines.reduction.local import ReadClassifier
+from spectrace.core.engines.reduction.local import (
+    IsolatedProcess,
+    NotIsolated,
+    ReadClassifier,
+    find_surroundings,
+    isolate_process,
+)
 from spectrace.core.spec.typed import ir
 
 
@@ -93,3 +100,37 @@ def test_a_read_of_a_variable_of_all_processes_includes_the_own_entry() -> None:
     whole = ir.Read(instance.vars["done"].type, "done")
     reader = ReadClassifier(instance, "Node")
     assert list(map(reader.match_own_variable, reader.find_own_reads(whole))) == ["done"]
+
+
+ANNOUNCES = """protocol one
+network set
+message Ping
+var is_open: bool = false
+single process P
+    var x: bool = false
+    action Up
+        send Ping
+        x := true
+action Open
+    is_open := true
+invariant Condition: %s
+"""
+
+
+def isolate_with_branch(condition: str) -> IsolatedProcess:
+    """Appends an `if` to `Up`, since the text of a process may not ask what was sent."""
+    instance = instance_of(ANNOUNCES % condition)
+    branch = ir.IfStmt(instance.properties[0].expr, (), ())
+    actions = [replace(x, body=(*x.body, branch)) for x in instance.actions if x.name == "Up"]
+    instance = replace(instance, actions=tuple(actions))
+    return isolate_process(instance, "P", find_surroundings(instance, False))
+
+
+def test_a_branch_on_what_was_sent_is_an_obstacle() -> None:
+    with pytest.raises(NotIsolated, match="Up reads `sent Ping`"):
+        isolate_with_branch("sent Ping")
+
+
+def test_a_send_before_a_branch_on_what_was_sent_stays_observable() -> None:
+    assert len(isolate_with_branch("is_open").notes) == 1
+    assert len(isolate_with_branch("is_open and sent Ping").notes) == 2

@@ -14,6 +14,7 @@ from written import write
 import spectrace
 from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.errors import Disagreement
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.stops import name_stop
 from spectrace.core.checking.options import SearchOptions
@@ -28,6 +29,7 @@ from spectrace.core.engines.native.swarm.crew import Pace
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.models.spec.scenarios import check_scenarios
 from spectrace.core.report.failures import failure_from
+from spectrace.core.sizing.widening import explore_with_widening
 from spectrace.core.spec.typed.ir import ErrorKind
 
 DIAL = """
@@ -160,3 +162,10 @@ def test_properties_that_share_a_bit_must_include_one_that_fails(
     event = SimpleNamespace(kind="predicate", which=0)
     with pytest.raises(Disagreement, match="none of the properties that share a bit fails"):
         object.__new__(SharedBits).identify(event, None)
+
+
+def test_a_trial_search_that_has_used_up_the_time_is_the_last(tmp_path: Path) -> None:
+    instance = spectrace.bind(write(tmp_path, DIAL.replace("0..9", "int")))
+    results = [Result(Verdict.UNKNOWN, stopped_by=StopCause.STATES)]
+    _, result = explore_with_widening(instance, Limits(time_limit=0), lambda *_: results.pop())
+    assert result.stopped_by == "time"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 from agreement import instance_of
@@ -13,6 +14,8 @@ from spectrace.core.engines.liveness import (
     confirm_fair_lasso,
     report_liveness_violation,
 )
+from spectrace.core.engines.native.kernels.walks import swarm_fields
+from spectrace.core.engines.native.swarm import walker
 from spectrace.core.engines.replay import replay_trace
 from spectrace.core.engines.results import Result, Verdict
 
@@ -62,3 +65,18 @@ def test_liveness_is_unknown_if_the_bound_has_left_out_a_state(left_out: str) ->
     assert conclude_liveness(holds).verdict == "holds"
     result = conclude_liveness(holds.with_(**{left_out: 1}))
     assert (result.verdict, result.stopped_by) == ("unknown", "bound")
+
+
+def test_a_walk_must_end_in_the_same_way_when_it_is_retraced(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    def retrace(status: int) -> object:
+        monkeypatch.setattr(walker, "KERNELS", SimpleNamespace(retrace=lambda *_: status))
+        buffers = {swarm_fields.SPAN: {swarm_fields.DISTANCE: 2}}
+        walk = SimpleNamespace(q=None, buffers=buffers, space=SimpleNamespace(words=1))
+        return walker.Walker.retrace(walk)
+
+    assert len(retrace(swarm_fields.FINE)) == 3
+    assert retrace(swarm_fields.HALTED) is None
+    with pytest.raises(Disagreement, match="cannot be repeated"):
+        retrace(swarm_fields.PREDICATE)

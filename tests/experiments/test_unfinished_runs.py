@@ -12,9 +12,10 @@ import spectrace
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits
+from spectrace.core.engines.native.run import Exploration
 from spectrace.experiments.mutants.result import Weakening
 from spectrace.experiments.mutants.trials import MutantRunner
-from spectrace.experiments.mutants.variants import VariantFindings
+from spectrace.experiments.mutants.variants import Variant, VariantFindings
 from spectrace.experiments.sweeps.api import OMISSIONS, _read_omissions
 from spectrace.experiments.sweeps.pool import make_failure_row
 from spectrace.experiments.sweeps.worker import _row_for_error
@@ -66,3 +67,19 @@ def test_a_mutant_whose_scenario_is_undecided_is_not_noticed(tmp_path: Path) -> 
     findings = VariantFindings(10, [], None)
     MutantRunner._check_other_properties(runner, instance, findings)
     assert (findings.false, findings.stopped) == ([], "states")
+
+
+def test_a_property_that_outgrows_a_capacity_does_not_notice_a_mutant(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    instance = spectrace.bind(write(tmp_path, f"{DIAL}invariant Fits: 9 // (9 - x) > 0\n"))
+    original = Exploration(instance, deadlock=False)
+    variant = Variant(instance, False, original.program, original.compiled)
+    assert variant.explore_all(Limits()).false == ["spec fault"]
+    monkeypatch.setattr(Variant, "_property_overflows", lambda *_: True)
+    findings = variant.explore_all(Limits())
+    assert (findings.false, findings.stopped) == ([], "size")
+
+
+def test_an_instance_without_an_expectation_is_not_expected_to_hold(tmp_path: Path) -> None:
+    assert spectrace.bind(write(tmp_path, f"{DIAL}instance low: bound x < 5\n")).expect is None

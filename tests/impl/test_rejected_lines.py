@@ -6,12 +6,14 @@ import json
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
 import spectrace
 from spectrace.logs.files.lines import Log
 from spectrace_impl.records.record import validate_record
+from spectrace_impl.records.replay import LineRejected, Replay
 
 Line = dict[str, Any]
 Judge = Callable[..., str]
@@ -244,3 +246,9 @@ GOT = {"event": "return", "node": "client1", "number": 1}
 )
 def test_a_request_to_the_store(post: Judge, lines: list[Line], outcome: str) -> None:
     assert outcome in post(*lines)
+
+
+def test_a_line_that_contradicts_the_clocks_of_other_records_is_rejected() -> None:
+    event = Mock(lines=[Mock(data={"event": "crash"})], clock_error="it does not advance")
+    with pytest.raises(LineRejected, match="it does not advance"):
+        Replay._check_line(Mock(), event)

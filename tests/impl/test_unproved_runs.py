@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from test_rejected_lines import (
@@ -23,8 +24,10 @@ from test_rejected_lines import (
 )
 
 import spectrace
+from spectrace.experiments.sweeps.kind import SweepRun
 from spectrace.histories import api as histories
 from spectrace.logs.files.lines import Log
+from spectrace_impl import sweep_kinds
 from spectrace_impl.records.clients import ClientMismatch, Clients
 from spectrace_impl.records.record import PARTIAL, validate_record
 from spectrace_impl.requests.history import LINEARIZABLE
@@ -178,3 +181,18 @@ def test_an_undecided_history_is_listed(monkeypatch: pytest.MonkeyPatch) -> None
     monkeypatch.setattr(histories, "linearizable", partial(histories.linearizable, max_states=1))
     result = spectrace.run(OWN / "abd.spec", seed=1, duration=0.1, clients=3, faults={})
     assert "the search reached its limit" in [entry.reason for entry in result.not_checked]
+
+
+@pytest.mark.parametrize(
+    ("more", "verdict"), [({}, "unknown"), ({"latency": 1.0}, "nothing_found")]
+)
+def test_a_comparison_without_any_reply_is_unknown(
+    more: dict[str, float], verdict: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    figures = {"family": "requests", "answers": 0} | more
+    result = Mock(verdict="nothing_found", exit=0)
+    monkeypatch.setattr(sweep_kinds, "plan_cluster", Mock())
+    monkeypatch.setattr(sweep_kinds, "measure_protocol", lambda *_: (figures, Mock()))
+    monkeypatch.setattr(sweep_kinds, "result_of", lambda *_: result)
+    row = sweep_kinds._measure_comparison(Mock(), SweepRun("compare", "desk"))
+    assert (row["verdict"], row["exit"] == 0) == (verdict, verdict != "unknown")

@@ -8,6 +8,7 @@ import json
 from collections import Counter
 from pathlib import Path
 from typing import Any
+from unittest.mock import MagicMock
 
 import pytest
 
@@ -204,3 +205,10 @@ def test_ctrl_c_keeps_the_finished_mutants(monkeypatch: pytest.MonkeyPatch) -> N
     log = folder / "accepted/two_proposers.ndjson"
     scores = spectrace.mutate("paxos", log, folder / "binding.toml", limit=2, jobs=1)
     assert (scores.verdict, scores.exit, scores.outcomes) == ("inconclusive", 130, finished)
+
+
+def test_a_mutant_whose_validation_meets_a_limit_is_not_rejected() -> None:
+    mutation, difference = MagicMock(), MagicMock()
+    mutation.validation.with_lines().run().verdict = "inconclusive"
+    mutation._make_outcome = lambda _, status: status
+    assert Mutation._validate_whole_log(mutation, difference, None) == "inconclusive"

@@ -5,11 +5,13 @@ from __future__ import annotations
 import json
 from collections.abc import Callable
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
 import spectrace
 from spectrace.logs.tla.footprints import TlaFootprints
+from spectrace.logs.validation.orders import VISIBLE, AllOrders
 from spectrace.logs.validation.validate import Validation
 
 Validate = Callable[..., str]
@@ -144,3 +146,17 @@ def test_the_first_refusal_by_an_invariant_about_entries_outdates_the_footprints
     monkeypatch.setattr(TlaFootprints, "is_outdated", lambda self, _: asked.append(self))
     assert validate("RaiseHigh HoldOne, Read", "Relay.tla") == "reject"
     assert is_outdated(asked[0], {"Ordered"}) and not is_outdated(asked[0], set())
+
+
+@pytest.mark.parametrize(
+    ("position", "footprint", "starts"),
+    [(5, {VISIBLE}, True), (4, {VISIBLE}, False), (5, set(), False)],
+    ids=["the first visible event", "an earlier event", "an invisible event"],
+)
+def test_properties_are_checked_only_where_their_orders_are_kept_apart(
+    position: int, footprint: set[object], starts: bool
+) -> None:
+    orders, event = Mock(), Mock(footprint=footprint)
+    orders.lookahead.is_checked = lambda seq: seq >= 5
+    event.decoded.event.seq = position
+    assert AllOrders._starts_checks(orders, event) == starts

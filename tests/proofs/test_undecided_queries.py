@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
+from unittest.mock import Mock
 
+import numpy as np
 import pytest
 import z3
 from written import write
@@ -15,6 +18,10 @@ from spectrace.proofs.account import NOT_AUDITED, list_omissions
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.confirmation import Confirmation
 from spectrace.proofs.encoding_audit import EncodingAudit
+from spectrace.proofs.lemmas import search
+from spectrace.proofs.lemmas.backward import Inexpressible
+from spectrace.proofs.lemmas.find import Finder
+from spectrace.proofs.lemmas.walks import Sample
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.reachability import _to_result
 from spectrace.proofs.smt import bmc, cti, induction
@@ -166,3 +173,36 @@ def test_a_counterexample_to_freedom_from_deadlock_is_reported_as_one(tmp_path: 
     instance = spectrace.bind(write(tmp_path, COUNTER))
     found = cti.find_cti(induction.Induction(instance, 1, True), Query(p.DEADLOCK))
     assert _to_result(instance, found).verdict == "deadlock"
+
+
+def test_a_small_instance_refutes_what_the_solver_leaves_open(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    _, encoded = prepare(spectrace.bind(write(tmp_path, FLAGS)), Settings())
+    monkeypatch.setattr(encoded, "_check", lambda *_: z3.unknown)
+    monkeypatch.setattr(grounding, "is_unsatisfiable", lambda *_: False)
+    encoded.small = SimpleNamespace(refutes=lambda _: True, needed=lambda _: None)
+    assert encoded.ask(Query(p.PRESERVED, "Asked", 1)).status == "refuted"
+
+
+def test_a_violation_that_the_walks_have_missed_ends_the_search_for_lemmas() -> None:
+    clauses = Mock(level=1, instances=[Mock()])
+    clauses.find.side_effect = Inexpressible
+    clauses.enlarge_language.return_value = False
+    with pytest.raises(Inexpressible):
+        Finder._find_clauses(Mock(_explore=lambda _: None), clauses)
+    with pytest.raises(search.Violated):
+        Finder._find_clauses(Mock(_explore=lambda _: Mock()), clauses)
+
+
+def test_a_violation_among_the_rare_states_ends_the_search_for_lemmas(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(search, "MAX_STATES", 1)
+    sample = Sample(np.array([[False]]), np.array([0]))
+    small = Mock(has_violation=np.any)
+    small.walker.explore.return_value = np.array([[False]])
+    assert len(search._explore(small, sample).states) == 2
+    small.walker.explore.return_value = np.array([[True]])
+    with pytest.raises(search.Violated):
+        search._explore(small, sample)

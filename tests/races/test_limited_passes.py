@@ -1,13 +1,21 @@
 """`race` refuses calls that it cannot judge, and lists what a pass leaves out."""
 
 import asyncio
+import sqlite3
 import threading
+import time
+from contextlib import closing
 from functools import partial
+from unittest.mock import Mock
 
 import pytest
 
 import spectrace
 from spectrace.drivers.runner import Stopwatch
+from spectrace.races import runner
+from spectrace.races.findings import SwitchSite
+from spectrace.races.memory.conflicts import Recording
+from spectrace.races.schedules import Kind
 from spectrace.races.specless import orders
 from spectrace.testing import DriverError
 
@@ -134,3 +142,33 @@ def test_a_time_limit_before_most_schedules_is_inconclusive(monkeypatch):
     monkeypatch.setattr(Stopwatch, "has_run_out", lambda _: len(runs) > 12)
     result = race(set_up, add_often, add_often, observe=Counter.read, time_limit=600)
     assert (result.verdict, result.stopped_by) == ("inconclusive", "time")
+
+
+def test_switches_only_at_the_locks_of_libraries_are_listed(monkeypatch):
+    def race_within_this_module():
+        options = {"observe": Counter.read, "switch_in": [__name__], "schedules": 5}
+        return race(Counter, Counter.add, Counter.add, **options)
+
+    assert "own_code" not in list_subjects(race_within_this_module())
+    monkeypatch.setattr(runner, "list_sites", lambda _: {SwitchSite(Kind.LOCK, "flask", True)})
+    assert "own_code" in list_subjects(race_within_this_module())
+
+
+def test_a_sleep_that_the_clock_of_a_database_misses_is_listed():
+    def ask_and_sleep(counter):
+        with closing(sqlite3.connect(":memory:")) as database:
+            database.execute("select '2000' < current_timestamp")
+        time.sleep(60)  # too long to be waited for
+        counter.add()
+
+    result = race(Counter, ask_and_sleep, Counter.add, observe=Counter.read, schedules=5)
+    assert "server" in list_subjects(result)
+
+
+def test_a_write_conflicts_with_the_earlier_read_of_another_thread():
+    recording, counter = Recording(), Counter()
+    read, write = Mock(), Mock()
+    for site in (read, write):
+        task = Mock(scheduler=Mock(held={}))
+        recording.add(task, site, [(counter, "count", site is write)], Counter)
+    assert (recording.conflicting, recording.writers) == ({read, write}, {write})

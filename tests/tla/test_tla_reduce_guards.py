@@ -13,6 +13,8 @@ import spectrace
 from spectrace.core.base.limits import Limits
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.reduction import ReducedSearch
+from spectrace.core.tla.reduction.constants import Constants
+from spectrace.core.tla.semantics.terms import Kind
 
 BALL = r"""
 CONSTANT Kid
@@ -67,3 +69,19 @@ def test_a_reduction_is_refused_on_several_machines(monkeypatch: pytest.MonkeyPa
 )
 def test_a_choice_within_an_infinite_value(invariant: str, tmp_path: Path) -> None:
     assert check(tmp_path, invariant).verdict == "violated"
+
+
+def list_constant_terms(invariant: str) -> list[Any]:
+    text = module_text(BALL % ("TRUE", invariant), "Sequences")
+    evaluator = evaluator_for(text, "CONSTANT Kid = {a, b} INIT Init NEXT Next INVARIANT Inv")
+    return list(Constants(evaluator).by_term)
+
+
+def test_a_term_with_a_variable_is_no_constant_even_if_it_has_a_value() -> None:
+    terms = list_constant_terms(r"Kid # {} \/ holder \in team")
+    assert terms and not any(term.free for term in terms)
+
+
+def test_a_lambda_is_no_constant() -> None:
+    terms = list_constant_terms(r"SelectSeq(<<holder>>, LAMBDA k: k \in Kid) # <<>>")
+    assert terms and Kind.LAMBDA not in [term.kind for term in terms]

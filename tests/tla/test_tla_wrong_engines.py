@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
+from unittest.mock import MagicMock
 
 import pytest
-from tla_text import module_text
+from tla_text import evaluator_for, module_text
 
 import spectrace
 from spectrace.core.base.deadline import TimeLimitExceeded
@@ -15,8 +17,11 @@ from spectrace.core.base.errors import Disagreement
 from spectrace.core.checking.tla.audit import TlaEngine
 from spectrace.core.checking.tla.native import NativeModelSearch
 from spectrace.core.checking.tla.temporal import TemporalCheck
+from spectrace.core.engines.native.kernels.walks import tla_fields
 from spectrace.core.engines.native.tla.machine import Machine
-from spectrace.core.tla.replay import ReplayError
+from spectrace.core.engines.native.tla.run import NotCompilable
+from spectrace.core.engines.native.tla.simulator import Simulator
+from spectrace.core.tla.replay import Inspector, ReplayError
 
 RING = r"""
 VARIABLE x
@@ -108,3 +113,25 @@ def test_a_violation_that_cannot_be_replayed_in_time_is_no_pass(
 
     monkeypatch.setattr(NativeModelSearch, "_replay", run_out_of_time)
     assert check(tmp_path, "INVARIANT Low", engine="compiled", audit=False).verdict == "unknown"
+
+
+def test_another_kind_of_failure_may_be_due_to_the_final_statistics() -> None:
+    text = module_text(RING + 'Early == TLCGet("generated") < 0')
+    evaluator = evaluator_for(text, "SPECIFICATION Spec INVARIANT Early")
+    search: Any = SimpleNamespace(
+        evaluator=evaluator, inspector=Inspector(evaluator.model, evaluator)
+    )
+    outcome: Any = SimpleNamespace(kind="invariant", states=[(0,)])
+    assert NativeModelSearch._replay(search, outcome, True).kind == "invariant"
+    outcome.kind = "deadlock"
+    with pytest.raises(NotCompilable):
+        NativeModelSearch._replay(search, outcome, True)
+
+
+def test_a_walk_is_not_repeated_if_an_earlier_one_now_fails() -> None:
+    simulator = MagicMock(walkers=[None], _first=[SimpleNamespace(walk=0)], _latest=[None])
+    simulator._repeated = {}
+    simulator._repeater.walk = 0
+    simulator._resume.side_effect = [tla_fields.WRONG]
+    with pytest.raises(ReplayError, match="the walks before it cannot be repeated"):
+        Simulator.repeat(simulator, 1)

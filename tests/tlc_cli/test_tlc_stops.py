@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from tla_text import module_text
+from tla_text import evaluator_for, module_text
 
 import spectrace
+from spectrace.core.base.errors import Disagreement
+from spectrace.core.base.limits import Limits
 from spectrace.core.checking.tla.early_liveness import PartialCheck
+from spectrace.core.tla.replay import Inspector
+from spectrace.tlc_cli import simulation
 from spectrace.tlc_cli.api import TlcResult
+from spectrace.tlc_cli.violations import list_violations
 
 COUNTER = r"""
 VARIABLE n
@@ -61,3 +67,23 @@ def test_walks_that_are_interrupted(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(PartialCheck, "search_walks", interrupt)
     result = run("Next PROPERTY Low", "-simulate", "num=2", "-depth", "5")
     assert "cut short" in str(result) and result.exit != 0
+
+
+def test_walks_without_a_number_can_only_be_cut_short(monkeypatch: pytest.MonkeyPatch) -> None:
+    walk = simulation.walk_model
+
+    def walk_twice(model, options, end):
+        return walk(model, replace(options, traces=2), end)
+
+    monkeypatch.setattr(simulation, "walk_model", walk_twice)
+    assert "cut short" in str(run("Next", "-simulate", "-depth", "5"))
+
+
+def test_a_violation_that_the_evaluator_denies_is_not_listed(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    text = module_text(f"{COUNTER}Small == n < 8")
+    evaluator = evaluator_for(text, "INIT Init NEXT Next INVARIANT Small")
+    monkeypatch.setattr(Inspector, "check", lambda *_: None)
+    with pytest.raises(Disagreement, match="nothing is wrong with it"):
+        list_violations(evaluator, Limits())

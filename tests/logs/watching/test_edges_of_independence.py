@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from pathlib import Path
+from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 from opentelemetry.sdk.trace import TracerProvider
@@ -10,6 +12,8 @@ from opentelemetry.sdk.trace import TracerProvider
 import spectrace
 from spectrace.logs.spec.keys.dependence import SharedStateError
 from spectrace.logs.watching import timeline
+from spectrace.logs.watching.model import LimitReached
+from spectrace.logs.watching.stepper import Stepper
 
 from .keyed_specs import DECLARATIONS, ORDERS, load
 
@@ -54,3 +58,13 @@ def test_a_key_with_too_many_orders_is_not_checked(
         tracer.start_span(name, attributes={"order.id": "a"}, start_time=1).end(2)
     watcher.flush()
     assert watcher.verdict == verdict
+
+
+def test_a_step_with_too_large_a_value_is_not_ruled_out() -> None:
+    def follow(is_limit: bool) -> list[object]:
+        step = SimpleNamespace(state=None, error=Mock(is_limit=is_limit))
+        return list(Stepper._follow(Mock(), ((), 0), [step]))
+
+    assert follow(is_limit=False) == []
+    with pytest.raises(LimitReached):
+        follow(is_limit=True)

@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.logs.spec.keys.dependence import SharedStateError
+from spectrace.core.interface.spec import TRUE, Model, ir
+from spectrace.logs.spec.keys.dependence import Classifier, CouplingError, Scope, SharedStateError
 
 from .keyed_specs import DECLARATIONS, JOBS, load
 
@@ -71,3 +72,30 @@ def test_a_byzantine_key_could_forge_the_messages_of_others(tmp_path: Path) -> N
 def test_a_fault_of_one_message_links_no_keys(fault: str, tmp_path: Path) -> None:
     text = JOBS.replace("Worker = 2", f"Worker = 2, fault {fault} <= 1")
     assert spectrace.watch(load(tmp_path, text), "small", per="Job").verdict == "accept"
+
+
+@pytest.fixture
+def model(tmp_path: Path) -> Model:
+    return load(tmp_path, f"{DECLARATIONS}{ACTION}instance one: Key = 1, Worker = 2\n")
+
+
+def test_only_a_map_is_a_map_of_keys(model: Model) -> None:
+    classifier = Classifier(model, "Key")
+    maps = [x for x, v in model.vars.items() if classifier.is_map_of_keys(v.type)]
+    assert maps == ["n"]
+
+
+def test_a_fold_over_all_keys_links_them_even_if_it_gives_a_key(model: Model) -> None:
+    marked = ir.Read(model.vars["marked"].type, "marked")
+    key = ir.Local(marked.type.elem, "k")
+    least = ir.Fold(key.type, "min", key.name, marked, TRUE, key)
+    with pytest.raises(CouplingError, match=MANY):
+        Classifier(model, "Key").classify(least, Scope())
+
+
+def test_a_condition_about_all_keys_cannot_be_named(model: Model) -> None:
+    marked = ir.Read(model.vars["marked"].type, "marked")
+    is_same = ir.Apply(TRUE.type, "eq", (marked, marked))
+    named = ir.Let(TRUE.type, "is_same", is_same, ir.Local(TRUE.type, "is_same"))
+    with pytest.raises(CouplingError, match=MANY):
+        Classifier(model, "Key").classify(named, Scope())
