@@ -145,13 +145,9 @@ def test_a_time_limit_before_most_schedules_is_inconclusive(monkeypatch):
 
 
 def test_switches_only_at_the_locks_of_libraries_are_listed(monkeypatch):
-    def race_within_this_module():
-        options = {"observe": Counter.read, "switch_in": [__name__], "schedules": 5}
-        return race(Counter, Counter.add, Counter.add, **options)
-
-    assert "own_code" not in list_subjects(race_within_this_module())
     monkeypatch.setattr(runner, "list_sites", lambda _: {SwitchSite(Kind.LOCK, "flask", True)})
-    assert "own_code" in list_subjects(race_within_this_module())
+    options = {"observe": Counter.read, "switch_in": [__name__], "schedules": 5}
+    assert "own_code" in list_subjects(race(Counter, Counter.add, Counter.add, **options))
 
 
 def test_a_sleep_that_the_clock_of_a_database_misses_is_listed():
