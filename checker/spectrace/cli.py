@@ -3,6 +3,9 @@
 Each command is a file, `commands/NAME.py`, whose function `command` is decorated with its flags.
 Only the file of the given command is imported. With `--json` there is exactly one object on stdout,
 also after an error.
+
+The parser is built with typer, which takes longer to load than a small check. So `_dispatch` reads
+an ordinary command line without it, and uses it only for help, errors and unusual arguments.
 """
 
 from __future__ import annotations
@@ -84,14 +87,14 @@ PACKAGES = {name: package for package, names in PART_COMMANDS.items() for name i
 
 
 def import_command(name: str) -> ModuleType:
-    """The file of a command."""
+    """Imports the module that defines a command."""
     package = PACKAGES.get(name, "spectrace.core")
     return import_module(f"{package}.commands.{name}")
 
 
 @cache
 def load_parser() -> Parser:
-    """The whole command line, with its help and its errors."""
+    """Builds the parser of the whole command line, with its help and its error messages."""
     from spectrace.core.commands.parser import Parser
 
     sections = {"Main commands": {name: COMMANDS[name] for name in FIRST_COMMANDS}}
@@ -145,6 +148,7 @@ def _dispatch(argv: list[str]) -> int:
     return load_parser().dispatch(argv)
 
 
+# `app`, the typer application, is built only on demand: tests and the generator of the docs use it.
 def __getattr__(name: str) -> Any:
     if name != "app":
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

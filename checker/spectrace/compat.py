@@ -4,6 +4,8 @@
 first in `sys.meta_path`, because an upgrade leaves cache folders with the old names, which Python
 would take for packages. A program that begins with `import checker` gets here through
 old_name/checker.py.
+
+A user may have a module `checker` of their own. Such a *foreign* one takes precedence.
 """
 
 import os
@@ -308,7 +310,10 @@ class Finder:
 
 
 def _find_source(name: str, folder: str) -> "ModuleSpec | None":
-    """A module that has not moved. Asking the other finders adds a twentieth to a small check."""
+    """Finds the file of a module that has not moved, directly in the folder of its package.
+
+    This is a short cut: asking the other finders adds a twentieth to the time of a small check.
+    """
     stem = f"{folder}{os.sep}{name.rpartition('.')[2]}"
     for file in (f"{stem}.py", f"{stem}{os.sep}__init__.py"):
         if os.path.isfile(file):
@@ -336,7 +341,8 @@ def _replace_prefix(name: str, replacements: dict[str, str]) -> str:
 
 
 def get_exporter_name(name: str) -> object:
-    """The names that `spectrace.report.tla` had while it was the exporter."""
+    """Serves as `__getattr__` of `spectrace.report.tla`, for the names that it had as the
+    exporter."""
     if name not in ("RESERVED", "ExportError", "Exporter", "export", "identifier", "identity_name"):
         raise AttributeError(f"module 'spectrace.report.tla' has no attribute {name!r}")
     from importlib import import_module

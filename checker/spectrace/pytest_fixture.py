@@ -1,9 +1,12 @@
-"""The pytest fixture `spectrace`: functions of the library that fail the test. Also the summary of
-what the results of a session have not checked, and `--spectrace-strict`.
+"""The pytest fixture `spectrace`, and hooks that report what the tests have left unchecked.
 
-A result can pass although a part of its input was not checked, which it lists in `not_checked`.
-The hooks collect every result that the library returns during a test, and print these entries after
-the session. A *strict* test fails for an entry that the user has not declared as intended.
+The fixture has the functions of the library in a form that fails the test: with it,
+`spectrace.check("lock.spec")` needs no `assert`.
+
+A result can pass although a part of its input was not checked, which it lists in `not_checked`. The
+hooks collect every result that the library returns during a test, and print these entries after the
+session. With `--spectrace-strict`, a test is *strict*: it fails for an entry that the user has not
+declared as intended.
 
 pytest loads this module in every project of an environment, so it imports almost nothing.
 
@@ -175,7 +178,7 @@ class Checker:
             print(f"\n{line}", end=" ", file=sys.stderr, flush=True)
 
     def _add_folder(self, options: dict[str, Any]) -> dict[str, Any]:
-        """Failures are saved in pytest's root folder."""
+        """Returns the options with pytest's root folder as the default place for saved failures."""
         from spectrace.drivers.saved import DEFAULT_FOLDER
 
         if self._request and options.get("saved", True) is True:
@@ -222,6 +225,11 @@ class _Results:
         self.unread: dict[int, CommandResult] = {}  # failures, by their ids
 
     def add(self, returned: Any, strict: bool | None, caller: str) -> None:
+        """Records what a library function has returned, unless the library itself has called it.
+
+        `strict` is the argument of that call, which overrides the session's setting. `caller` is
+        the name of the calling module.
+        """
         from spectrace.core.base.command_result import CommandResult
 
         is_inner = caller.startswith(("spectrace.", "spectrace_impl.")) and caller != __name__
@@ -251,7 +259,10 @@ class _Results:
         object.__setattr__(result, "__class__", type(own.__name__, (own,), members))
 
     def judge(self) -> None:
-        """Fails a test that has passed so far, or warns."""
+        """Fails a passing test that is strict and has an unread or incomplete result.
+
+        A test that is not strict only gets a warning about an unread failure.
+        """
         for result in list(self.unread.values()):
             text = "this result is no pass, and the test has not read it"
             text += f"; assert its `exit`, or call the fixture `spectrace`\n{result}"
@@ -295,7 +306,10 @@ def pytest_runtest_call(item: pytest.Item) -> None:
 
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_makereport(item: pytest.Item, call: Any) -> Generator[None, Any, None]:
-    """The lines travel in the report, which xdist sends to the process that prints."""
+    """Attaches the lines about what was not checked to the test's report.
+
+    With xdist, only the report reaches the process that prints the summary.
+    """
     outcome = yield
     results = _RUNNING.get(item)
     if results and call.when == "setup":

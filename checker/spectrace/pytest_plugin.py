@@ -1,7 +1,10 @@
-"""The plugin for pytest: each instance of a spec is a test.
+"""The plugin for pytest that collects spec files, and makes a test of each instance in them.
 
-A project switches it on by `addopts = "-p spectrace.pytest_plugin"`. It is no entry
-point, as it would make tests of the specs in every project. The fixture `spectrace` is one.
+An instance gives a spec its sizes and says which result it expects; for TLA+, a `.cfg` file does.
+
+A project switches the plugin on by `addopts = "-p spectrace.pytest_plugin"`. It is not registered
+as an entry point, which would make tests of the specs in every project of the environment. The
+fixture `spectrace` (pytest_fixture.py) is registered, and so is always available.
 
 PYTEST_DONT_REWRITE: else pytest warns if a program has imported this module before it starts.
 """

@@ -1,5 +1,6 @@
-"""The core: loading, the two languages, stepping, the search, the audit and reports.
+"""The core of spectrace: loading, the two spec languages, stepping, the search and its reports.
 
-It imports no part. The parts use it through `interface`, and it calls them through `base/hooks.py`.
-docs/architecture.md describes its packages.
+The packages beside it, such as `proofs`, `logs` and `drivers`, are the *parts*. Each adds one use
+of a spec. The core imports no part. The parts use it through `interface`, and it calls them through
+`base/hooks.py`. docs/architecture.md describes its packages.
 """

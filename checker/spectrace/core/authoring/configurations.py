@@ -1,7 +1,15 @@
-"""Drafts a configuration for a TLA+ module that has none.
+r"""Drafts a TLC configuration for a TLA+ module that has none, for `spectrace new Module.tla`.
 
-Each constant starts with a value that fits its uses. Then one at a time gets another, as long as
-that makes more assumptions true or lets more states be evaluated.
+TLA+ has no types, so everything is a guess from names and uses, which the user has to review:
+
+- The behaviour is a temporal formula such as `Spec`, or else `Init` and `Next`.
+- Each constant starts with a value that fits most of its uses. `N + 1` suggests `N = 3`, and
+  `x \in Nodes` suggests `Nodes = {node1, node2, node3}`.
+- A *trial* loads the module with these values, and evaluates its assumptions and a few states.
+  While that shows a problem, one constant at a time gets another value. The change is kept if it
+  makes more assumptions true, or lets more states be evaluated.
+- Properties are definitions that the behaviour does not use, or that have names like `TypeOK`.
+  Doubtful ones are written as comments.
 """
 
 from __future__ import annotations
@@ -37,11 +45,13 @@ OPERANDS = {  # what the operands of an operator are
     **dict.fromkeys(["\\in", "\\notin"], ("", "set")),
     **dict.fromkeys(["/\\", "\\/", "=>", "~"], ("boolean",) * 2),
 }
+# The same for the constructs of the syntax. 99 stands for any number of operands.
 PARTS = {
     **dict.fromkeys([Kind.FUNCTION_SET, Kind.RECORD_SET, Kind.PRODUCT], ("set",) * 99),
     **dict.fromkeys([Kind.AND, Kind.OR], ("boolean",) * 99),
     Kind.IF: ("boolean",),
 }
+# What `x` is in `x \in S`, by the outermost name in S.
 ELEMENTS = {"Nat": "number", "Int": "number", "..": "number", "BOOLEAN": "boolean", "SUBSET": "set"}
 INVARIANT_NAME = re.compile("type|inv|safe|correct", re.I)
 CONSTRAINT_NAME = re.compile(r"constr(aint)?\d*$", re.I)
@@ -50,7 +60,10 @@ FAIRNESS = (Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS)
 
 
 class Trial(NamedTuple):
-    """How far a configuration gets. A larger one is better."""
+    """How far a configuration gets: the numbers of true assumptions and of evaluated states.
+
+    More is better. `problem` says what went wrong, and is empty if nothing did.
+    """
 
     assumptions: int = -1
     states: int = 0
@@ -58,7 +71,7 @@ class Trial(NamedTuple):
 
 
 class ConfigDraft:
-    """Raises SpecErrors or UsageError."""
+    """Drafts the configuration of one module; call `write`. Raises SpecErrors or UsageError."""
 
     def __init__(self, resolved: ResolvedModule) -> None:
         self._resolved = resolved
@@ -74,6 +87,8 @@ class ConfigDraft:
         self._behaviour = self._choose_behaviour()
         self._fixed = [f"{keyword} {name}" for keyword, name in self._behaviour.items()]
         self._initial_values: dict[str, object] = {}
+        # The state-level definitions that the behaviour does not use, and those that may be
+        # invariants. `_explore` records the values of the latter in the first initial state.
         self._unused = self._list_unused(Level.STATE)
         self._candidates = [
             x for x in self._list_at(Level.STATE) if x in self._unused or INVARIANT_NAME.search(x)
@@ -83,7 +98,7 @@ class ConfigDraft:
     # ── definitions ──
 
     def _list_reached(self, *names: str) -> list[object]:
-        """The syntax of these definitions, and of all that they use."""
+        """Returns the syntax nodes of these definitions, and of all definitions that they use."""
         pending = [syntax.original_of(self._definitions[name]) for name in names]
         seen, nodes = set(pending), []
         while pending:
@@ -96,7 +111,7 @@ class ConfigDraft:
         return nodes
 
     def _has(self, name: str, *forms: Kind | str) -> bool:
-        """forms: constructs, or the names of operators."""
+        """Does a definition, or one that it uses, contain one of these constructs or operators?"""
         nodes = self._list_reached(name)
         return any(getattr(x, "kind", getattr(x, "name", None)) in forms for x in nodes)
 
@@ -114,6 +129,9 @@ class ConfigDraft:
         ]
 
     def _choose_behaviour(self) -> dict[str, str]:
+        """Returns the entries SPECIFICATION, or INIT and NEXT, with the names of their
+        definitions."""
+
         def choose(names: list[str], usual: str) -> str | None:
             similar = [name for name in names if usual.lower() in name.lower()]
             return usual if usual in names else next(iter(similar), None)
@@ -137,7 +155,11 @@ class ConfigDraft:
     # ── constants ──
 
     def _count_uses(self) -> dict[str, Counter[str]]:
-        """By name, since an INSTANCE mostly passes constants on under theirs."""
+        """Counts how often each name is used as a number, as a set and as a Boolean.
+
+        Uses are matched by name, since an INSTANCE mostly passes constants on under their own
+        names.
+        """
         uses: dict[str, Counter[str]] = defaultdict(Counter)
         for node in walk_syntax(*self._resolved.loader.modules.values()):
             pairs: Iterator[tuple[object, str]] = iter(())
@@ -165,6 +187,7 @@ class ConfigDraft:
             for name in names
         }
         sets = [members[name] for name in names if kinds[name] == "set"]
+        # Sets of quorums, such as `{{n1, n2}, {n1, n3}, {n2, n3}}`.
         majorities = [_format_set(map(_format_set, combinations(own, 2))) for own in sets]
         options = {}
         for name in names:
@@ -181,7 +204,10 @@ class ConfigDraft:
         return options | dict(self._list_overrides())
 
     def _list_overrides(self) -> Iterator[tuple[str, list[str]]]:
-        """For definitions such as `Ballot == Nat` and `None == CHOOSE x : x \\notin S`."""
+        r"""Yields finite replacements for definitions that cannot be evaluated.
+
+        Examples are `Ballot == Nat` and `None == CHOOSE x : x \notin S`.
+        """
         for name, symbol in self._definitions.items():
             match getattr(symbol, "body", None):
                 case syntax.Reference(name="Nat" | "Int"):
@@ -209,7 +235,7 @@ class ConfigDraft:
         return Trial(count, states, problem)
 
     def _explore(self, loaded: LoadedSpec, evaluator: Evaluator) -> tuple[int, str]:
-        """How many states can be evaluated, and why the next one cannot."""
+        """Returns how many states can be evaluated, and why the next one cannot."""
         self._initial_values = {}
         if loaded.model.init is None:
             return 0, ""
@@ -237,6 +263,7 @@ class ConfigDraft:
         return TRIAL_STATES + 1, ""
 
     def _choose_values(self) -> tuple[dict[str, str], Trial]:
+        """Improves the values of the constants greedily, and returns them with their trial."""
         options = self._list_options()
         values = {name: own[0] for name, own in options.items()}
         best = self._try(values)
@@ -254,7 +281,8 @@ class ConfigDraft:
     # ── text ──
 
     def _list_properties(self) -> Iterator[str]:
-        """What may not be meant as a property is commented out."""
+        """Yields the INVARIANT, PROPERTY and CONSTRAINT lines, with the doubtful ones commented
+        out."""
         definitions = {name: syntax.original_of(x) for name, x in self._definitions.items()}
         named = {getattr(node, "name", "") for x in definitions.values() for node in _list_parts(x)}
         for name in self._candidates:
@@ -278,7 +306,7 @@ class ConfigDraft:
 
     @with_deep_stack
     def write(self) -> tuple[str, list[str]]:
-        """The text, and what its reader has to correct."""
+        """Returns the text of the configuration, and the problems that the user has to correct."""
         operators = [x for x in self._root.declarations if x.arities]
         values, trial = self._choose_values()
         problems = [f"define an operator for `{x.name}`, and name it here" for x in operators]

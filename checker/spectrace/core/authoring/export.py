@@ -1,4 +1,8 @@
-"""`spectrace export`: specs, traces and proofs in the formats of other tools."""
+"""`spectrace export`: specs, traces and proofs in the formats of other tools.
+
+This module validates the options and chooses the writer: a TLA+ module for TLC, a trace in ITF (the
+JSON format of Apalache), a drawing of the state graph, or proof obligations in SMT-LIB.
+"""
 
 from __future__ import annotations
 
@@ -39,9 +43,10 @@ DEPTH_SEARCH_LIMITS = Limits(max_states=1_000_000)
 
 
 def _find_depths(instance: Instance) -> tuple[Instance, bool]:
-    """The instance with the recursion depths that a bounded search needs.
+    """Returns the instance with the recursion depths that it needs, as found by a limited search.
 
-    Also returns whether that search was complete.
+    Also returns whether that search was complete. The exported module limits recursion to these
+    depths.
     """
     if not instance.view:
         with explore_with(instance, DEPTH_SEARCH_LIMITS, False) as (exploration, result):
@@ -80,7 +85,10 @@ def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
 
 
 def export_itf(result: Result, witness: str | None = None) -> Files:
-    """The witness, the counterexample, or else the trace that the search has returned."""
+    """Returns an ITF file with the trace to `witness`, or else with the result's own trace.
+
+    That is a counterexample, or without one a trace to a deepest state.
+    """
     report = make_report(result)
     spec, instance = report.names
     name = f"{spec}, instance {instance}"

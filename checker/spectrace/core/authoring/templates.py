@@ -1,4 +1,9 @@
-"""`spectrace new`: a spec to start from, a binding for a log, a driver or a configuration."""
+"""`spectrace new`: writes a first version of a file, for the user to edit.
+
+That is a small working spec (TEXT), a configuration for a TLA+ module, a *binding* (a TOML file
+that maps the events of a log to a spec), or the outline of a *driver* (a class that takes the steps
+of a spec in the user's code). Only the spec is made here; other modules draft the rest.
+"""
 
 from __future__ import annotations
 

@@ -48,7 +48,7 @@ class InvalidArgumentError(UsageError, ValueError, TypeError):
 
 
 def suggest_name(name: str, known: Iterable[str]) -> str | None:
-    """A hint: the known name that is most like this one, if any is."""
+    """Returns a "did you mean" hint with the known name that is most like `name`, or None."""
     from difflib import get_close_matches
 
     names = list(known)

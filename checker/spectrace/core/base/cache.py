@@ -73,7 +73,7 @@ def lock_entry(name: str) -> Iterator[None]:
 
 
 def is_new() -> bool:
-    """Has nothing been stored yet?"""
+    """Is the cache still unused, so that none of its folders exists?"""
     return not any(map(os.path.isdir, _folders()))
 
 

@@ -1,4 +1,12 @@
-"""The base class of what the functions of the library return."""
+"""The base class of what the functions of the library return.
+
+The command line only prints such a result and exits with its code, so it shows the same as the
+library. A subclass gives the `verdict`, the text (`lines`) and the JSON (`data`).
+
+A result also lists what its verdict does not cover, such as an action that never happened
+(not_checked.py). With `--strict`, such an entry turns a pass into the exit code of `unknown`,
+unless the user has declared it as intended.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,11 @@
-"""The data files and environment variables that a spec reads while it runs.
+"""Records the data files and environment variables that a spec reads while it runs.
 
-A saved result is valid only as long as they stay the same. Which they are may depend on the state,
-so each is recorded when it is read: `{"the file log.json": hash}`. These names are stored.
+A TLA+ module can read a log from a file, for example. A saved search, or a stored result of a
+sweep, is valid only as long as these inputs stay the same. Which they are may depend on the state,
+so each is recorded when it is read: `{"the file /work/log.json": hash}`. `find_changed_data`
+compares such a record with the present inputs.
+
+The names are stored with the results, so the texts below must not change.
 """
 
 from __future__ import annotations
@@ -27,13 +31,14 @@ def note_data(hashes: dict[str, str], name: str) -> None:
 
 
 def note_file(path: str | Path) -> None:
-    """Records a file that belongs to no model."""
+    """Records a file for the enclosing `record_data` blocks, without adding it to a model's
+    hashes."""
     note_data({}, f"{FILE}{os.path.abspath(path)}")
 
 
 @contextmanager
 def record_data() -> Iterator[dict[str, str]]:
-    """The inputs of all models that are evaluated in a block."""
+    """Yields a dict that collects the hashes of all inputs that are read in the block."""
     _recordings.append({})
     try:
         yield _recordings[-1]
@@ -42,7 +47,7 @@ def record_data() -> Iterator[dict[str, str]]:
 
 
 def find_changed_data(hashes: Mapping[str, str]) -> str | None:
-    """The name of an input that is not as it was recorded."""
+    """Returns the name of an input that has changed since it was recorded, or None."""
     return next((name for name, old in hashes.items() if _hash_data(name) != old), None)
 
 

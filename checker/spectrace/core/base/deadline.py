@@ -1,11 +1,17 @@
-"""Limits on time and memory, for any code in a block.
+"""Enforces `--time-limit` and `--max-memory` on any Python code in a `with` block.
 
-In the main thread an alarm signal raises `TimeLimitExceeded` or `MemoryLimitExceeded` in the
-running Python code. Native searches and solvers have their own timeouts; in other threads only
-those apply. Blocks can be nested: all limits hold, with one timer.
+    with enforce_limits(perf_counter() + 30, None):
+        ...  # TimeLimitExceeded is raised in here after 30 s
 
-Where an exception would do harm or be swallowed, it is deferred: the alarm comes again shortly, and
-the end of the block raises what is still deferred.
+So loading and evaluating a spec need not poll the clock. In the main thread an alarm signal raises
+`TimeLimitExceeded` or `MemoryLimitExceeded` in the running Python code. Native searches and solvers
+have their own timeouts; in other threads only those apply. Blocks can be nested: all limits hold,
+with one timer.
+
+An exception at an arbitrary point can do harm, as in the reference counting of Z3, or be swallowed,
+as in `__del__`. So the signal handler looks at the stack, and in such *protected* code it *defers*
+the exception: the alarm comes again shortly, and the end of the block raises what is still
+deferred. `interruptible` defers Ctrl-C in the same way.
 """
 
 from __future__ import annotations
@@ -99,7 +105,7 @@ def seconds_left(end: float | None) -> float:
 
 
 def cap_timeout(end: float | None, seconds: float | None) -> float | None:
-    """`seconds` (None: unlimited), capped at the time until `end`. Raises TimeLimitExceeded."""
+    """Caps a timeout (None: unlimited) at the time left until `end`. Raises TimeLimitExceeded."""
     if end is None:
         return seconds
     remaining = seconds_left(end)
@@ -180,7 +186,7 @@ def suspend_limits() -> Iterator[None]:
 
 
 def memory_limit(memory: int | None) -> int | None:
-    """The limit for the process if it may use `memory` bytes more than now."""
+    """Returns the limit for the whole process that lets it grow by `memory` bytes from now."""
     return None if memory is None else memory + memory_in_use()
 
 

@@ -1,4 +1,8 @@
-"""Makes text from a file safe for terminals and for generated files."""
+"""Makes text from a file safe for terminals and for generated files.
+
+Reports quote specs and logs, which may come from anyone. Their control characters could move the
+cursor or reorder the displayed text, and a single line could fill the screen.
+"""
 
 from __future__ import annotations
 

@@ -30,13 +30,13 @@ class StopCause(StrEnum):
     SIZE = "size"  # an inferred capacity keeps growing
 
     # The search is complete, but this leaves a property undecided.
-    BOUND = "bound"
-    VIEW = "view"
-    EFFECTS = "effects"
+    BOUND = "bound"  # behaviours may continue beyond the state constraint, or the depth of a proof
+    VIEW = "view"  # states with the same view were merged, which may hide some
+    EFFECTS = "effects"  # a temporal property depends on an operator such as `TLCGet`
 
     # The engines use these among themselves.
     DONE = "done"  # no state is left; results have None instead
-    LAYOUT = "layout"  # the search starts again with variables in parts
+    LAYOUT = "layout"  # a TLA+ search starts again, with large variables split into parts
     WORK = "work"  # the limit of a `Meter`
 
 
@@ -59,6 +59,7 @@ class Exit(IntEnum):
     INTERRUPTED = 130
 
 
+# The exit code for each verdict that a result can have.
 VERDICTS = {
     "holds": Exit.OK,
     "deadlock": Exit.DEADLOCK,
@@ -131,7 +132,7 @@ def system_error(
 
 
 def describe_error(error: BaseException) -> str:
-    """`no space left on device`: the reason for an error, without its number and file name."""
+    """Returns the reason for an error without its number and file name: "permission denied"."""
     return (getattr(error, "strerror", None) or str(error)).lower()
 
 

@@ -1,9 +1,13 @@
-"""A faster `dataclass`, for the classes that every run imports and for trees.
+"""A replacement for `dataclasses.dataclass` that makes spectrace start faster.
 
-The standard decorator compiles up to six methods per class at every start, and `frozen` slows down
-construction. Here only `__init__` is generated, the other methods are shared, and only the type
-checker enforces `frozen`. Public classes that must reject assignments use `strict_dataclass`. The
-standard one makes a short check take noticeably longer, and so does importing its module.
+It is for the classes that every run imports, and for the nodes of syntax trees. The standard
+decorator compiles up to six methods per class at every start, and `frozen` slows down construction.
+That makes a short check take noticeably longer, and so does importing its module.
+
+Here `__eq__`, `__hash__` and `__repr__` are shared by all classes, and read the class's table of
+fields (field_tables.py). Only `__init__` is generated, and only once a class has had several
+instances. `frozen` is enforced by the type checker alone, so public classes that must reject
+assignments use `strict_dataclass`.
 """
 
 from __future__ import annotations
@@ -77,7 +81,10 @@ else:
 
 
 class _LazyInit:
-    """Replaces itself by a compiled `__init__` after a few uses. Most classes have no more."""
+    """An `__init__` that sets the fields in a loop, and is compiled only after a few uses.
+
+    Most classes have no more instances than that, so they never pay for the compilation.
+    """
 
     def __init__(self, cls: Any) -> None:
         self._class = cls
@@ -110,7 +117,12 @@ class _LazyInit:
 
 
 def _make_init(cls: Any) -> FunctionType:
-    """Generates `__init__` with numbered names, so that similar classes share its compilation."""
+    """Generates the `__init__` of a class.
+
+    The source has numbered names, as in `def __init__(self, x0, x1): self.x0 = x0; self.x1 = x1`,
+    so that classes of the same shape share one compilation. The names of the fields are then put
+    into a copy of the code object.
+    """
     fields = {f"x{i}": f for i, f in enumerate(fields_of(cls))}
     scope: dict[str, Any] = {"__name__": cls.__module__, "MISSING": MISSING}
     defaults: dict[str, object] = {}
@@ -173,6 +185,7 @@ def content(cls: type) -> Callable[[Any], Any]:
 
 
 def _refuse_change(self: Any, name: str, *value: object) -> None:
+    """Serves as `__setattr__` and `__delattr__` of a `strict_dataclass`."""
     if _refuse_change is vars(type(self)).get("__setattr__") or name in read_fields(type(self)):
         from dataclasses import FrozenInstanceError
 

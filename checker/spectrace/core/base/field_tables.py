@@ -1,7 +1,11 @@
-"""The fields of the classes of fast_dataclass.py, without importing `dataclasses`.
+"""Builds the table of fields for each class of fast_dataclass.py, without importing `dataclasses`.
 
-These classes are still dataclasses for other code: the standard description of their fields is made
-when somebody asks for it.
+fast_dataclass.py replaces the standard decorator, to make spectrace start faster. Its classes keep
+their fields in the attribute `__field_table__`, a dict from names to `Field` objects.
+
+Other code must still be able to treat them as dataclasses, as in `dataclasses.asdict`. So the
+standard attributes, such as `__dataclass_fields__`, are descriptors that compute their value when
+somebody first asks for it.
 """
 
 from __future__ import annotations
@@ -50,7 +54,10 @@ def _convert(standard: Any) -> Field:
 
 
 def add_fields(cls: Any, slots: bool = False, kw_only: bool = False) -> Any:
-    """The class with its table of fields, and with their defaults as attributes."""
+    """Gives a class its table of fields, and their defaults as attributes.
+
+    Returns the class, or with `slots` a copy of it.
+    """
     table: dict[str, Field] = {}
     for base in reversed(cls.__mro__[1:]):
         table |= read_fields(base)
@@ -70,6 +77,7 @@ def add_fields(cls: Any, slots: bool = False, kw_only: bool = False) -> Any:
 
 
 def _take_field(cls: type, name: str, inherited: Field | None, kw_only: bool) -> Field:
+    """Makes the `Field` for an annotated name, and leaves only its default in the class."""
     given = vars(cls).get(name, inherited.default if inherited else MISSING)
     if type(given).__module__ == "dataclasses":
         given = _convert(given)
@@ -83,7 +91,7 @@ def _take_field(cls: type, name: str, inherited: Field | None, kw_only: bool) ->
 
 
 def _with_slots(cls: type, table: dict[str, Field]) -> type:
-    """A copy of the class, since slots cannot be added."""
+    """Returns a copy of the class with slots for its fields; an existing class cannot get slots."""
     inherited = {name for base in cls.__mro__[1:] for name in vars(base).get("__slots__", ())}
     dropped = {*table, "__dict__", "__weakref__"}
     members = {name: member for name, member in vars(cls).items() if name not in dropped}
@@ -94,7 +102,7 @@ def _with_slots(cls: type, table: dict[str, Field]) -> type:
 
 
 class _StandardAttribute:
-    """Replaces itself by the attribute of a standard dataclass with the same fields."""
+    """A descriptor that replaces itself by the attribute of an equal standard dataclass."""
 
     def __init__(self, cls: type, name: str) -> None:
         self._class = cls

@@ -1,4 +1,4 @@
-"""Tests of users' paths, and atomic writes of their files.
+"""Tells whether a user's path exists, and writes the user's files atomically.
 
 The new content is written to a file in the same folder, synced, and moved over the old file. So a
 full disk, a killed process or a power cut leaves either the old file or the new one. A file that

@@ -10,7 +10,10 @@ from spectrace.core.system.shell import join_words
 
 
 def suggest_install(*requirements: str) -> str:
-    """The command for this installation. The `python` of the user's shell may be another one."""
+    """Returns the shell command that installs these requirements beside spectrace.
+
+    It names this environment, since the `python` of the user's shell may be another one.
+    """
     environment = Path(sys.prefix)
     if (environment / "pipx_metadata.json").exists():
         command = ["pipx", "inject", environment.name]

@@ -1,4 +1,4 @@
-"""Limits of a search, and its progress.
+"""The limits at which a search stops early, and the snapshots by which it reports its progress.
 
 They are not in engines/results.py because the native search must not import that.
 """
@@ -8,6 +8,7 @@ from __future__ import annotations
 from spectrace.core.base import arguments
 from spectrace.core.base.fast_dataclass import strict_dataclass
 
+# Loading and compiling may take this much memory, however small `max_memory` is.
 PROGRAM_BYTES = 100 << 20
 
 

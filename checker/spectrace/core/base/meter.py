@@ -1,6 +1,12 @@
 """Counts the work of the reference interpreter, so that it can be stopped reproducibly.
 
-A unit is one operator, one statement, or one element that is enumerated.
+The reference interpreter is the slow Python code that defines what a spec means. Optional work,
+such as a hint or the audit of a verdict, has to give up if it takes too long. With a time limit,
+its result would depend on the machine. So it is limited in units of work instead. A unit is one
+operator, one statement, or one element that is enumerated.
+
+    with suppress(WorkLimitExceeded), Meter(50_000).running():
+        ...  # the interpreter charges its work to `active_meter()`
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Limits how deeply a text is nested, before a parser that is written in C gets it."""
+"""Limits how deeply a text is nested, before a parser that is written in C gets it.
+
+Such a parser recurses for each bracket, so a file like `[[[[…` could overflow its stack.
+"""
 
 from __future__ import annotations
 
@@ -40,14 +43,19 @@ def limit_nesting(text: str, token: str) -> None:
 
 
 def limit_json(text: AnyStr) -> AnyStr:
-    """The text, for a JSON decoder. Raises NestingError.
+    """Returns a JSON text unchanged, or raises NestingError if it is nested too deeply.
 
-    Logs go through here, so Python looks at single tokens only to locate an error."""
+    Whole logs go through here, so the depth is computed with operations on bytes. Python looks at
+    single tokens only to locate an error.
+    """
     if len(text) <= MAX_NESTING:
         return text
     data = text.encode(errors="replace") if isinstance(text, str) else text
     if data.count(b"[") + data.count(b"{") <= MAX_NESTING:
         return text
+    # Drop escaped backslashes and quotes, and keep only quotes and brackets, the latter as +1 and
+    # -1. Every second piece between quotes is outside the strings, and the running sum of these
+    # pieces is the depth.
     marks = data.replace(b"\\\\", b"").replace(b'\\"', b"").translate(_STEPS, _OTHER_BYTES)
     outside_strings = b"".join(marks.replace(b'""', b"").split(b'"')[::2])
     if max(accumulate(memoryview(outside_strings).cast("b")), default=0) > MAX_NESTING:

@@ -1,11 +1,16 @@
-"""What a user has supplied and a verdict does not cover.
+"""Lists what a user has supplied and a verdict does not cover, so that no pass claims too much.
+
+Examples are an action that never happens, and a field of a log that no rule reads. Each becomes a
+`NotChecked` *entry* of the result, and a line "not checked: …" of its report. With `--strict`, such
+an entry makes a pass fail.
 
 A command enters everything that it was given in an `Account`, and marks what it has demonstrably
 used. The rest is the result's `not_checked`. So code that forgets an item reports it.
 
 A user accepts an entry by a *declaration* such as `not_checked "action Reset"`, which makes it
-*intended*. A report explains each other entry, and sums the intended ones up in one line. A bare
-kind or a wildcard also covers entries that its author has never seen, so that line counts them.
+*intended*, so that it passes `--strict`. A report explains each other entry, and sums the intended
+ones up in one line. A bare kind (`"action"`) or a wildcard (`"action Re*"`) also covers entries
+that its author has never seen, so that line counts them.
 """
 
 from __future__ import annotations
@@ -98,7 +103,10 @@ class NotChecked:
         return self.subject if self.subject == self.kind else f"{self.kind} {self.subject}"
 
     def matches(self, declaration: str) -> bool:
-        """Does its kind, its subject, or both name it? A final `*` stands for any text."""
+        """Does a declaration name this entry, by its kind, its subject or both?
+
+        A final `*` stands for any text.
+        """
         names = (self.kind.value, self.subject, f"{self.kind}:{self.subject}", self.title)
         if declaration.endswith("*"):
             return any(name.startswith(declaration[:-1]) for name in names[1:])
@@ -134,7 +142,11 @@ class Account:
 
 
 def describe_saved_search(doubt: str) -> NotChecked:
-    """The entry for a doubt about `--resume`. A declaration would make it another spec."""
+    """Returns the entry for a doubt about the saved search that `--resume` continues.
+
+    It cannot be declared as intended: a declaration would change the spec, which then could not
+    resume that search.
+    """
     remedy = "search again without it"
     return NotChecked(
         Unchecked.CONFIGURATION, "--resume", doubt, remedy, warning=doubt, declare_as=()
@@ -203,7 +215,7 @@ def format_groups(entries: Iterable[NotChecked], limit: int | None = MAX_SUBJECT
 
 
 def _format_group(group: list[NotChecked], limit: int | None) -> str:
-    """not checked: field ts, state.count (log.ndjson:1): read by no rule; compare them in …"""
+    """Formats a group as "not checked: KIND NAMES (PLACE): REASON; REMEDY"."""
     first = group[0]
     what = _format_names(group, limit)
     if first.intended:
@@ -213,7 +225,7 @@ def _format_group(group: list[NotChecked], limit: int | None) -> str:
 
 
 def _format_names(group: list[NotChecked], limit: int | None = None) -> str:
-    """`action Read, Write`, for entries of one kind."""
+    """Names entries of one kind, as in `action Read, Write`."""
     subjects = list(dict.fromkeys(entry.subject for entry in group))
     names = ", ".join(subjects[:limit])
     if limit and len(names) > MAX_NAMES_WIDTH:
@@ -224,7 +236,7 @@ def _format_names(group: list[NotChecked], limit: int | None = None) -> str:
 
 
 def _format_number(group: list[NotChecked]) -> str:
-    """`2 actions`, for entries of one kind."""
+    """Counts entries of one kind, as in `2 actions`."""
     kind = group[0].kind
     count = len({entry.subject for entry in group})
     if kind in (Unchecked.DEADLOCK, Unchecked.IO):
@@ -236,7 +248,7 @@ def _format_number(group: list[NotChecked]) -> str:
 
 
 def _summarise_intended(entries: list[NotChecked]) -> str:
-    """One line with as much as fits: the reason, or else the names, or else their numbers."""
+    """Sums the intended entries up in one line: by reasons if they fit, else names, else counts."""
     kinds = dict.fromkeys(entry.kind for entry in entries)
     groups = [[entry for entry in entries if entry.kind == kind] for kind in kinds]
     covered = "".join(f"; {count}" for count in _count_covered(entries))
@@ -250,7 +262,7 @@ def _summarise_intended(entries: list[NotChecked]) -> str:
 
 
 def _count_covered(entries: list[NotChecked]) -> list[str]:
-    """`"action" covers 12`, for each bare kind and wildcard."""
+    """Says how many entries each bare kind and wildcard covers, as in `"action" covers 12`."""
     counts = Counter(entry.covered_by for entry in entries if entry.covered_by)
     return [one_line(f'"{pattern}" covers {count:,}') for pattern, count in counts.items()]
 
@@ -279,7 +291,10 @@ def format_strict_failure(entries: Iterable[NotChecked], owner: str = "") -> lis
 
 
 def _write_declarations(titles: list[str], where: DeclaredIn, present: Sequence[str]) -> list[str]:
-    """The lines to paste. A list replaces the `present` one, so it repeats those declarations."""
+    """Returns the declarations of these titles in the syntax of `where`, for the user to paste.
+
+    A list replaces the `present` one, so it repeats those declarations.
+    """
     import json
     import shlex
 

@@ -1,4 +1,8 @@
-"""The parameters of a function, without `inspect`, whose import would slow down every command."""
+"""Reads the parameters of a function without `inspect`, whose import would slow down every command.
+
+arguments.py needs them to validate each call of a library function. Several of these functions
+share a *group* of keywords, which is written `**keywords: Unpack[T]` for a TypedDict `T`.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +14,7 @@ HAS_VARARGS = 0x04  # a flag of code
 
 
 class Parameters:
-    """Those of the function within any decorators.
+    """The names, defaults and annotations of a function's parameters, beneath any decorators.
 
     Each key of `T` in `**keywords: Unpack[T]` is a parameter too, and its default is None.
     """
@@ -51,7 +55,7 @@ def _find_keyword_group(function: Callable[..., Any]) -> Any:
 
 
 class SpelledOut:
-    """Stands in `__wrapped__`, so that `inspect.signature` shows each keyword of the group."""
+    """A stand-in for `__wrapped__`, by which `inspect.signature` shows each keyword of a group."""
 
     def __init__(self, function: Callable[..., Any]) -> None:
         self.__wrapped__ = function

@@ -1,4 +1,8 @@
-"""Compiling Python code that spectrace has generated or checked."""
+"""Keeps Python's compiler quiet about code that spectrace has generated.
+
+Specs and the expressions of log bindings are compiled to Python. The user never sees that code, so
+a warning about it would only confuse.
+"""
 
 from __future__ import annotations
 

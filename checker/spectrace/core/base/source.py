@@ -1,4 +1,10 @@
-"""Source text, and locations in it."""
+"""The text of a spec's files, and the locations in it that error messages and traces point to.
+
+A `Span` does not name its file. A spec may import modules, whose declarations become part of it, so
+the file is encoded in the line number: line 12 of the second imported module has the number
+`2 * LINES_PER_MODULE + 12`. `Source.place` decodes that. A *lemma file*, `NAME.lemmas` beside a
+spec, has the extra invariants of its proof, and is numbered like a last imported module.
+"""
 
 from __future__ import annotations
 
@@ -55,7 +61,7 @@ class Span:
         return (self.line, self.column) == (self.end_line, self.end_column)
 
     def to(self, other: Span) -> Span:
-        """From the start of this to the end of the other."""
+        """Returns the span from the start of this one to the end of the other."""
         return Span(self.line, self.column, other.end_line, other.end_column)
 
 
@@ -66,7 +72,10 @@ LINES_PER_MODULE = 10_000_000
 
 
 def line_name(number: int, file: str | None = None) -> str:
-    """A line number for messages that do not name the spec. `file`: another one that it is in."""
+    """Formats a line number for a message that does not name the spec's file.
+
+    `file` is the name of the file that has the line, if that is not the spec itself.
+    """
     if file is not None:
         return f"{number % LINES_PER_MODULE} of {file}"
     if number < LINES_PER_MODULE:
@@ -146,7 +155,7 @@ class Source:
         return self.imported[module - 1], local
 
     def locate(self, span: Span | None) -> str | None:
-        """`file:line`"""
+        """Returns `file:line` for a span, or None without a span."""
         if span is None:
             return None
         source, span = self.place(span)

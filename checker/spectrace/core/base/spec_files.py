@@ -1,10 +1,16 @@
-"""Reads specs, and writes the files of commands.
+"""Finds and reads the specs that a command names, and writes the files that it produces.
 
-SPEC is `-` (standard input), the path of a file, or the name of a shipped protocol. The shipped
-file `specs/PROTOCOL/NAME.spec` is called PROTOCOL if both names are the same, else PROTOCOL/NAME.
+The argument SPEC of a command is `-` (standard input), the path of a file, or the name of a
+protocol that is shipped with spectrace. The shipped file `specs/PROTOCOL/NAME.spec` is called
+PROTOCOL if both names are the same, else PROTOCOL/NAME.
 
 Specs end in `.spec` or `.spectrace`. Files of PyInstaller and RPM end in `.spec`, too, so in a
-folder only those that begin with `protocol` are specs.
+folder only those that begin with `protocol` are specs. A TLA+ module owns the `.cfg` files beside
+it whose names begin with its own. A *lemma file*, `NAME.lemmas`, has the extra invariants for the
+proof of the spec beside it.
+
+`check --follow` checks again whenever an input changes, so each file that is read or looked for is
+reported to it.
 """
 
 from __future__ import annotations
@@ -60,13 +66,14 @@ def note_inputs(*paths: Path) -> None:
 
 
 def probe_input(path: str | Path) -> bool:
-    """Is it a file? If not, `check --follow` waits for it to appear."""
+    """Is there a file at this path? If not, `check --follow` waits for it to appear."""
     note_inputs(Path(path))
     return os.path.isfile(path)
 
 
 def note_output(path: Path) -> None:
-    """Tells `check --follow` of a file that the spec is about to write, which is not a save."""
+    """Tells `check --follow` of a file that the spec is about to write, so that it starts no
+    check."""
     for observe in OUTPUT_OBSERVERS:
         observe(path)
 
@@ -112,7 +119,10 @@ def is_tla(spec: object) -> bool:
 def find_configured_module(
     config: Path, is_file: Callable[[Path], bool] = os.path.isfile
 ) -> Path | None:
-    """The module beside a configuration with the longest name that begins the configuration's."""
+    """Returns the TLA+ module that a configuration is for: `Spec.tla` for `SpecSmall.cfg`.
+
+    It is the one in the same folder whose name is the longest prefix of the configuration's.
+    """
     prefixes = [config.stem[:length] for length in range(len(config.stem), 0, -1)]
     modules = (config.with_name(f"{prefix}.tla") for prefix in prefixes)
     return next(filter(is_file, modules), None)
@@ -324,7 +334,10 @@ def read(spec: str) -> Source:
 
 @lru_cache(maxsize=1)
 def _read_stream(stream: TextIO) -> bytes:
-    """Standard input is looked at before its language is known, and can be read only once."""
+    """Returns the bytes of standard input, which can be read only once.
+
+    They are cached, since they are first looked at to tell their language.
+    """
     return stream.buffer.read()
 
 

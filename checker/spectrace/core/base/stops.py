@@ -1,4 +1,8 @@
-"""Exceptions that end a part of a command, but must not discard what it has found."""
+"""Helps a command to keep what it has found when a later phase ends with an exception.
+
+A limit or Ctrl-C (STOPS) is recorded as the result's `stopped_by`. A bug in an optional phase, such
+as the computation of a hint, is recorded beside the verdict instead of replacing it.
+"""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ CURSOR_CONTROLS = dict.fromkeys((7, 8, 11, 12, 13))
 
 
 class Text:
-    """Styles have Rich's names, such as "bold red"."""
+    """A sequence of (string, style) pairs. Styles have Rich's names, such as "bold red"."""
 
     def __init__(self, text: str = "", style: str = "") -> None:
         self.parts: list[tuple[str, str]] = []

@@ -1,10 +1,13 @@
-"""How deep the calls of one thread may nest, whatever the recursion limit of the process is.
+"""Sets how deep the calls of one thread may nest, whatever the recursion limit of the process is.
 
-`sys.setrecursionlimit` acts on all threads, so a library must not call it. But CPython counts the
-calls that remain for each thread, and the blocks here add to this counter and take it back at their
-end. With a newer Python than LATEST_KNOWN, or where the counter is not found, they raise the limit
-of the process instead. Raise LATEST_KNOWN once tests/library/test_process_state.py passes on the
-new version.
+The passes over a spec recurse along its syntax tree, and a deeply nested spec needs more than
+Python's default limit. But `sys.setrecursionlimit` acts on all threads, so a library must not call
+it. CPython counts the calls that remain for each thread in its `PyThreadState`. The blocks here
+find this counter with ctypes, add to it, and take that back at their end.
+
+With a newer Python than LATEST_KNOWN, or where the counter is not found, they raise the limit of
+the process instead. Raise LATEST_KNOWN once tests/library/test_process_state.py passes on the new
+version.
 
 The passes stay recursive because explicit stacks would make the reference interpreter hard to read,
 and with the caller's limit the library would refuse specs that the command accepts. Earlier passes
@@ -52,7 +55,10 @@ def _set_counter(calls: int) -> Iterator[None]:
 
 @contextmanager
 def _set_process_limit(calls: int) -> Iterator[None]:
-    """The limit is the largest that a thread needs, and never below that of the program."""
+    """Allows `calls` nested calls in the block by the recursion limit of the whole process.
+
+    That limit is the largest that any thread needs, and never below the program's own.
+    """
     thread = threading.get_ident()
     outer = _limits.get(thread)
     _need_limit(thread, _measure_depth() + calls)

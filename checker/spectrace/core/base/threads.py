@@ -1,4 +1,7 @@
-"""Starts spectrace's own threads, with stacks that do not depend on `ulimit -s`."""
+"""Starts spectrace's own threads, with stacks that do not depend on `ulimit -s`.
+
+Loading and evaluating a spec can recurse deeply, which a small stack would not survive.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +28,11 @@ _stack_size_lock = threading.RLock()
 
 
 class OwnThread(threading.Thread):
-    """If it is a daemon, it holds no lock that a forked child needs."""
+    """A thread that spectrace has started, as opposed to one of the calling program.
+
+    A daemon of this class holds no lock that a forked child needs, so workers.py may fork beside
+    it.
+    """
 
 
 def start_thread(target: Callable[..., object], *args: object, daemon: bool = True) -> OwnThread:

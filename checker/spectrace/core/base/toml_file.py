@@ -1,4 +1,7 @@
-"""TOML files that users write. Errors name the line."""
+"""Reads the TOML files that users write, such as the bindings of logs, so that errors name a line.
+
+`tomllib` returns no positions. So an error about a key or a value searches the text for it.
+"""
 
 from __future__ import annotations
 
@@ -16,6 +19,7 @@ from spectrace.core.base.nesting import JSON_TOKEN, TOO_DEEP, limit_nesting
 from spectrace.core.base.source import decode_text
 from spectrace.core.base.spec_files import load_bytes
 
+# Strings and comments are matched whole, so that the brackets in them do not count as nesting.
 _TOKEN = "|".join([r"'''[\s\S]*?'''", r'"""(?:[^\\]|\\[\s\S])*?"""', "'.*?'", "#.*", JSON_TOKEN])
 
 

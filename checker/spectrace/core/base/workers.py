@@ -2,6 +2,10 @@
 
 A worker is usually a fork, which inherits the function and all that it refers to. Items and results
 are pickled. A worker sends None when it is ready, and then one result for each item that it gets.
+
+Solver queries, the parts of an audit and the runs of a sweep use this. Unlike a thread, a process
+can be killed when its item takes too long or too much memory. That item then gets a `NoResult`, and
+the others go on.
 """
 
 from __future__ import annotations
@@ -63,7 +67,10 @@ def can_fork() -> bool:
 
 
 def run_forked(tasks: Sequence[Callable[[], R]], processes: int, end: float | None) -> list[R]:
-    """The results in order. A task whose worker raises, dies or outlasts `end` runs again here."""
+    """Runs the tasks in forked workers, and returns their results in order.
+
+    A task whose worker raises, dies or outlasts `end` runs again in this process.
+    """
     if processes < 2:
         return [task() for task in tasks]
     results = dict(run_in_workers(lambda i: tasks[i](), range(len(tasks)), processes, end=end))
@@ -118,7 +125,7 @@ def run_in_workers(
 
 
 class _Worker:
-    """Starts a process. Raises OSError."""
+    """One worker process and the pipe to it. Raises OSError if it cannot be started."""
 
     def __init__(self, work: Callable[[Any], object] | str, memory: int | None) -> None:
         self.is_busy = self._is_ready = False
@@ -139,7 +146,8 @@ class _Worker:
             self.pipe.send(item)
 
     def receive(self, end: float) -> list[tuple[Any, Any]]:
-        """The item with its result, or nothing if the worker still has time."""
+        """Returns `[(item, result)]` if the item is finished or given up, else `[]`. It never
+        waits."""
         now = perf_counter()
         seconds = now - self._since
         try:
@@ -163,7 +171,7 @@ class _Worker:
         return [(self._item, result)]
 
     def kill(self) -> int:
-        """Returns the exit code."""
+        """Ends the process, and returns its exit code."""
         if self.pipe.closed:
             return 0
         self.pipe.close()

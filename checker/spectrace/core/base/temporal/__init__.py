@@ -1,4 +1,7 @@
-"""Temporal formulas over numbered atoms, for every input language.
+"""Linear temporal logic, for checking liveness in both spec languages.
+
+An *atom* is a condition on a state or a step, which is known here only by its number. A *lasso* is
+a behaviour that ends in a cycle, the form of every counterexample to liveness.
 
 - formulas.py: the formulas.
 - evaluation.py: their value on a lasso. This is the definition, and confirms counterexamples.

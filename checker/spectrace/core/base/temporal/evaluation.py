@@ -1,6 +1,10 @@
-"""The meaning of temporal formulas: their value on a behaviour that ends in a cycle.
+"""The meaning of temporal formulas: their value on a *lasso*, a behaviour that ends in a cycle.
 
-This shares no code with the normal form or the tableau, so it can confirm what they find.
+With `length` 4 and `loop` 2, the positions are 0 1 2 3 2 3 … So the future of position 1 is {1, 2,
+3}, and that of position 3 is {2, 3}. Fairness depends only on the cycle.
+
+This shares no code with the normal form or the tableau, by which the engines search for lassos. So
+it can confirm the counterexamples that they find.
 """
 
 from __future__ import annotations

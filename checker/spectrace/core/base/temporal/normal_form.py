@@ -1,6 +1,12 @@
-"""The negation normal form of temporal formulas.
+"""Puts temporal formulas into negation normal form, which tableau.py needs to search for
+violations.
 
-In it `Not` applies only to atoms, `Fair` is always strong, and constants are folded.
+In it `Not` applies only to atoms, `Fair` is always strong, and constants are folded. Weak fairness
+becomes `[]<>(~enabled or taken)`. For example, the negation of `[](p => <>q)` is `<>(p and []~q)`.
+
+The rules also simplify: `[][]f` is `[]f`, and `<>[]<>f` is `[]<>f`. `[]` is distributed over a
+conjunction with temporal operands, and `<>` over such a disjunction. A *proposition*, which is a
+formula without temporal operators, is kept whole.
 """
 
 from __future__ import annotations
@@ -88,7 +94,7 @@ def _flatten(kind: type[And | Or], operands: Iterable[Formula]) -> tuple[Formula
 
 
 def _recurrent_proposition(formula: Formula) -> Formula | None:
-    """`p` if the formula is `[]<>p`, and `p` has no temporal operator."""
+    """Returns `p` if the formula is `[]<>p` and `p` has no temporal operator, else None."""
     match formula:
         case Always(Eventually(body)) if is_proposition(body):
             return body

@@ -1,16 +1,26 @@
 """The tableau of a temporal formula: an automaton for the lassos that satisfy it.
 
+To check a liveness property, the engines run the tableau of its negation along the state graph. A
+*lasso* is a path, its *stem*, followed by a cycle. A *letter* is the set of atoms that are true at
+one position, and a *proposition* is a formula without temporal operators.
+
 A node is a set of obligations: temporal subformulas that the rest of the behaviour must satisfy.
 The automaton reads the stem of a lasso. It need not read the cycle, because there each subformula
 `[]f` or `<>f` has the same value at all positions. Choosing those that are true turns a node into
 an `Ending`, a condition on the set of states and steps in the cycle. So cycles are searched for in
 the state graph itself and not in the product, and no lasso has to unroll its cycle.
 
+For example, `p ~> q` is violated by `<>(p and []~q)`, whose tableau has two nodes:
+
+    node  obligation       next nodes                    ending
+    0     <>(p and []~q)   0; also 1 if p and ~q         stay in ~q, and visit p
+    1     []~q             1 if ~q; otherwise none       stay in ~q
+
 The choice of subformulas follows J. Esparza, J. Křetínský and S. Sickert, One theorem to rule them
 all: a unified translation of LTL into ω-automata, 2018.
 
-Neither language has a "next" operator, which this relies on. Fairness conditions add no nodes and
-no choices; the choices can be exponential in the number of other temporal operators.
+Neither spec language has a "next" operator, which this relies on. Fairness conditions add no nodes
+and no choices; the choices can be exponential in the number of other temporal operators.
 """
 
 from __future__ import annotations
@@ -43,9 +53,11 @@ MAX_ALTERNATIVES = 20_000  # nodes of a tableau, and endings of a node
 T = TypeVar("T")
 Letter = frozenset[Atom]  # the atoms that are true at a position
 Obligations = frozenset[int]  # by their numbers in the tableau
-# A proposition that implies a subformula, if the cycle satisfies these formulas. Each of them is
-# `[]p`, `[]<>p` or strong fairness, for a proposition `p`.
+# A way for a subformula to be true on a cycle, as (proposition, constraints): the proposition
+# implies the subformula if the cycle satisfies the constraints. Each of these is `[]p`, `[]<>p` or
+# strong fairness, for a proposition `p`. `a or <>b` has two choices: (a, ()) and (TRUE, ([]<>b,)).
 Choice = tuple[Formula, tuple[Formula, ...]]
+# A list of obligations stands for their disjunction. So this is "true", and [] is "false".
 NO_OBLIGATION: list[Obligations] = [frozenset()]
 
 
