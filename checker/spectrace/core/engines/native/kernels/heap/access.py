@@ -1,7 +1,24 @@
-"""The operators on ids that are short enough to be inlined into optimised code.
+r"""The TLA+ operators that are short enough to be inlined into the machine code of a model.
 
-Each takes the address of a context first. An operand of the wrong kind raises a doubt: the result
-is then meaningless but harmless, so the caller need not branch. A test returns 0 or 1.
+These are tests, arithmetic and lookups, which build no set or function (operators.py does that).
+The code that ../../tla/ generates calls them by name. Their conventions:
+
+- A value is an *id* of 32 bits, and equal values have equal ids (heap_fields.py). A *small* number
+  is encoded in its id; an *atom* is a Boolean, string, model value or big number; an *object* is a
+  set or function. A value's *class* is its rough type. The id 0 is no value.
+- `context` is the address of the thread's own data: its status, stack of ids, caches and memos.
+- A *unit* is a term of the model that has a function of machine code to itself.
+- No operator reports an error. It *raises a doubt*: it sets a flag, so that the reference
+  evaluator, in Python, evaluates the enclosing unit again and decides. The result is then
+  meaningless but harmless, so the caller need not branch.
+- A test returns 0 or 1, and not an id.
+
+Much of the code is there because TLC refuses to compare values of different classes. So `1 = "a"`
+and `1 \in {"a"}` must raise a doubt, though the ids alone would say FALSE. Only an *untyped*
+model value can be compared with everything.
+
+Rare cases go through `call_at` to a kernel whose address is in the context, which keeps the
+inlined code short.
 """
 
 import numpy as np
@@ -56,6 +73,7 @@ BINARY = "int64(int64, int64, int64)"
 
 @kernel(UNARY)
 def truth(context, value):
+    """Converts the id of a Boolean to 0 or 1."""
     if value | 1 << fields.RANK_SHIFT != fields.TRUE:  # FALSE and TRUE differ only in this bit
         return raise_doubt(context)
     return value >> fields.RANK_SHIFT
@@ -115,7 +133,10 @@ def has_domain(context, value, keys):
 
 @kernel(BINARY)
 def count_common_fields(context, value, names):
-    """How many of the first fields a record has too; 0 if it has another size."""
+    """Counts the leading field names that a record shares with the set `names`.
+
+    The result is 0 if the record has another number of fields.
+    """
     if not is_function(value):
         return 0 if is_untyped(value) else raise_doubt(context)
     own = domain_of(context, value)
@@ -134,7 +155,11 @@ def count_common_fields(context, value, names):
 
 @kernel("int64(int64, int64, int64, int64)")
 def calculate(context, operation, left, right):
-    """The arithmetic of specs. `add`, `subtract` and `multiply` count, and doubt a big number."""
+    """Applies an arithmetic operation of the spec, such as `fields.ADD`, to any two numbers.
+
+    The simpler `add`, `subtract` and `multiply` are for counting: they raise a doubt at a big
+    number.
+    """
     result = operate(operation & ~fields.INTERMEDIATE, to_number(left), to_number(right))
     if are_small(left, right) and fields.MIN_NUMBER <= result <= fields.MAX_NUMBER:
         return from_number(result)
@@ -148,7 +173,10 @@ def compare_numbers(context, left, right):
 
 @inlined
 def checked_number(context, operands, number):
-    """The id of a result. `operands` is the bitwise and of the ids that it was computed from."""
+    """Returns the id of a result, or raises a doubt unless it and its operands are small.
+
+    `operands` is the bitwise and of the ids that it was computed from.
+    """
     if not is_small(operands) or number < fields.MIN_NUMBER or number > fields.MAX_NUMBER:
         return raise_doubt(context)
     return from_number(number)
@@ -246,7 +274,7 @@ def check_absent_value(context, elements, value):
 
 @kernel("int64(int64, int64, int64, int64)")
 def look_up(context, function, key, is_strict):
-    """`function[key]`. If there is none, 0, and a doubt if it `is_strict`."""
+    """Returns `function[key]`, or 0 if that is undefined, which raises a doubt if `is_strict`."""
     if is_function(function):
         keys = domain_of(context, function)
         n = length_of(context, keys)
@@ -277,7 +305,7 @@ def look_up_quickly(context, function, key, is_strict):
 
 @kernel(BINARY)
 def peek(context, function, key):
-    """`function[key]`, or 0 if there is none. For the keys of memos."""
+    """Returns `function[key]`, or 0 without a doubt if that is undefined. Keys of memos use it."""
     return look_up_quickly(context, function, key, 0)
 
 
@@ -307,7 +335,7 @@ def locate(context, function, key):
 
 @kernel(BINARY)
 def count_copies(context, bag, value):
-    """The id that a bag has for a value; that of 0 if it has none."""
+    """Returns the id of the number of copies of a value in a bag."""
     if not is_function(bag):
         return raise_doubt(context)
     position = find_key(context, bag, value)
@@ -423,13 +451,15 @@ def resume(context):
 
 @kernel(NULLARY)
 def has_stopped(context):
-    """Is there no point in going on with a loop over steps?"""
+    """Returns the status, which is not 0 if a loop over steps should end early."""
     if load(load(context, fields.HEAP), fields.HALT):
         store(context, fields.STATUS, fields.FAILED)
     return load(context, fields.STATUS)
 
 
-# the values of units, through their memos
+# The values of units, through their memos. A memo is a direct-mapped cache from the ids that a unit
+# reads to its value. `recallN` looks up a key of N ids, and runs the unit on a miss. An entry holds
+# two ids in each word: the keys first, and then the value. A unit without keys is a constant.
 
 
 @kernel(UNARY)
@@ -450,7 +480,7 @@ def enter(context, unit):
 
 @inlined
 def remember(context, unit, words, first, second, third, fourth):
-    """`steps.remember` without a copy of its code."""
+    """Calls `steps.remember` by its address, so that its code is not copied into each caller."""
     address = load(context, fields.REMEMBER)
     return call_at(address, context, unit, words, first, second, third, fourth)
 

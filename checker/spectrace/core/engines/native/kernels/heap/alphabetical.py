@@ -1,6 +1,12 @@
-"""Sorts the parts of a value as `printing.show` does without an order: texts alphabetically.
+"""Reorders a TLA+ value alphabetically, so that `TLCFP` can hash a text that depends only on it.
 
-The result is only for writing its text. It is no value, since its sets are not in TLC's order.
+The heap keeps the elements of a set and the keys of a function in TLC's order, in which strings and
+model values are ranked by when they were first seen. So `{"a", "b"}` may be stored as "b", "a".
+`hash_value` in scalars.py needs the text that `printing.show` gives when it has no such ranking,
+with these names in alphabetical order.
+
+`alphabetise` builds that copy recursively, out of ordinary heap objects (values.py). The copy is
+only for writing its text. It is no valid value, since all other operators rely on TLC's order.
 """
 
 import numpy as np
@@ -72,6 +78,11 @@ def compare_sorted(context, left, right):
 
 @njit("int64(int64, int64)", **CALLED)
 def alphabetise(context, value):
+    """Returns the id of a copy of a value in which all sets and domains are sorted by text.
+
+    If the value is nested too deeply, it raises a doubt, which leaves the work to the reference
+    evaluator.
+    """
     if not is_object(value) or load(context, fields.STATUS):
         return value
     entry = cache_entry(context, value, value, TAG)
@@ -83,6 +94,8 @@ def alphabetise(context, value):
     keys = domain_of(context, value)
     domain = alphabetise(context, keys) if is_function(value) else np.int64(0)
     store(context, fields.STACK, skip_ids(first, n))
+    # The items of a set (`domain` is 0) are sorted by insertion. A value of a function goes to the
+    # position that its key has in the sorted domain.
     for index in range(n):
         position = index
         if domain and domain != keys:

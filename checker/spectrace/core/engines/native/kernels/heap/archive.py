@@ -1,17 +1,27 @@
-"""Converts between values in the heap and in an archive (../../tla/archive.py).
+"""Converts TLA+ values between the heap and an archive, in which similar values share memory.
 
-The archive stores lists of ids, each once. An object becomes the list of its items, followed by its
-domain or by NO_DOMAIN. A long list is cut into *chunks*, and replaced by the list of their ids,
-until it is short. That list, followed by the number of these rounds, stands for the object.
+The heap stores each set or function (an *object*) as one array of 32-bit ids. If a spec adds an
+element to a set in every step, all these sets together take quadratic memory. The search then keeps
+the values of its stored states in an *archive* (../../tla/archive.py), and *restores* a state to
+the heap only to evaluate it. `successors` and `screen` wrap the kernels of steps.py in these
+conversions. Two tables remember which ids correspond.
 
-The ids decide where a chunk ends, and not their positions. So one
-more item changes about one chunk in each round, wherever it is. With cuts after c and f:
+The archive is a second heap that stores lists of ids, each once. An object becomes the list of its
+items, followed by its domain or by NO_DOMAIN. A long list is cut into *chunks*, and replaced by the
+list of their ids, until it is short. That list, followed by the number of these rounds, stands for
+the object.
+
+The ids decide where a chunk ends, and not their positions. So one more item changes about one chunk
+in each round, wherever it is. With cuts after c and f:
 
     {a, b, c, d, e, f, g}       X = a b c    Y = d e f      Z = g NO_DOMAIN    X Y Z 1
     {a, b, c, d, d2, e, f, g}                W = d d2 e f                      X W Z 1
 
 Invariant: two values are equal exactly if their ids in the archive are, since the cuts depend only
 on the value, and the value can be read from its list.
+
+`archive` is the address of the words of archive_fields.py. `context` is that of the thread's data
+for the heap, such as its stack of ids, and `own` is the same for the archive.
 """
 
 import numpy as np
@@ -45,7 +55,9 @@ from .values import (
 )
 
 NO_DOMAIN = heap_words.FALSE
-FOLLOWER = heap_words.ELEMENT_CLASS  # a list needs no class; each class is below FIRST_ID
+# The word of a chunk that names the chunk that followed it. In a set it has the class of the
+# elements, which a list does not need. A class is below FIRST_ID, so it is not taken for a chunk.
+FOLLOWER = heap_words.ELEMENT_CLASS
 MIN_CHUNK = 12  # ids; only the last chunk of a list may have fewer
 MAX_CHUNK = 96
 CUT_FACTOR = 0x9E3779B1  # with CUT_BITS, a hash that is 0 for one id in 16
@@ -60,7 +72,7 @@ def locate_image(archive, table, value):
 
 @inlined
 def is_converted(archive, value):
-    """Does it have another id in the archive than in the heap?"""
+    """Does a value have another id in the archive than in the heap?"""
     return is_object(value) & (value >= load(archive, fields.FIRST_ID))
 
 
@@ -98,7 +110,7 @@ def replace_ids(context, archive, table, first):
 
 @inlined
 def intern_list(archive, first, n):
-    """It is stored like a set, but unsorted."""
+    """Returns the archive's id for a list of `n` ids, which is stored like a set, but unsorted."""
     own = load(archive, fields.CONTEXT)
     no_domain = np.int64(0)
     hashed = hash_items(first, n, no_domain)
@@ -253,7 +265,7 @@ def convert_rows(context, archive, table, rows, max_top):
 
 @inlined
 def restore_row(row, memo):
-    """The address of a restored copy; 0 if the heap is full."""
+    """Restores a copy of an archived state, and returns its address; 0 if the heap is full."""
     context = load(memo, heap_words.MEMO_CONTEXT)
     archive = load(memo, fields.MEMO_ARCHIVE)
     n = load(archive, fields.ROW_IDS)
@@ -280,7 +292,10 @@ def successors(row, out, cap, stats, event, memo):
 
 @kernel("int64(int64, int64, int64, int64)")
 def screen(row, parent, want, memo):
-    """The same for `screen`, which does not read the parent."""
+    """`screen` of steps.py, which checks the invariants, for an archived row.
+
+    That kernel does not read the parent, which is therefore not restored.
+    """
     state = restore_row(row, memo)
     if state == 0:
         return 0

@@ -1,4 +1,9 @@
-"""The words that describe an archive (archive.py)."""
+"""The indices of the 64-bit words that describe an archive to its kernels (archive.py).
+
+An archive is a second heap of TLA+ values, in which long collections share chunks. Stored states
+hold its ids, and are *restored* to the ordinary heap to be evaluated. ../../tla/archive.py fills in
+these words.
+"""
 
 from itertools import count
 

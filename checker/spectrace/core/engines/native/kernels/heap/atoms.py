@@ -1,9 +1,17 @@
-"""Interns strings and big numbers. The *rank* of each counts the atoms that came before it.
+"""Gives 32-bit ids to the TLA+ strings and big numbers that machine code computes.
 
-A table of atoms holds lists of 32-bit words: the code points of a string, or one number. It is a
-hash trie. Some bits of the hash choose a tree, and two more choose a link of each entry on the way.
-So entries never move, and only a thread that adds one takes the lock. Atoms outlive the objects of
-the heap, since the states on disk name them by their ids.
+These *atoms* do not fit into an id, so each is stored once in a table, and its id holds its *rank*:
+the number of atoms that entered the table before it. Equal atoms thus have equal ids. There is one
+table for texts and one for the numbers that need all 32 bits. Atoms outlive the sets and functions
+of the heap, since the states on disk name them by their ids.
+
+An entry holds a list of 32-bit words: the code points of a string, or one number. The table is a
+hash trie. Some bits of the hash choose a tree, and two more choose one of the four links of each
+entry on the way. So entries never move, and only a thread that adds one takes the lock.
+heap_fields.py has the layout.
+
+A new atom is built on the thread's stack of ids, from the address `first` to the top. `raise_doubt`
+leaves a case to the reference evaluator in Python, such as an error or a full table.
 """
 
 import numpy as np
@@ -27,7 +35,7 @@ from .values import (
 
 @inlined
 def add_atom(table, link, words, count):
-    """Fills a link, unless another thread has been faster or the table is full."""
+    """Adds an entry at an empty link, unless another thread was faster or the table is full."""
     while compare_and_swap(table, fields.ATOM_LOCK, 0, 1):
         pass
     entry = load(table, fields.ATOM_TOP)

@@ -1,4 +1,13 @@
-"""The longer loops of operators.py, which build subsets and functions on the stack."""
+"""The loops that build TLA+ values for `SUBSET`, `[S -> T]`, Cartesian products and `@@`.
+
+The kernels of operators.py call them. A value is a 32-bit id. A set or function is built by pushing
+the ids of its items on the thread's stack, from the address `first` on; `intern` (store.py) pops
+them and returns the id of the whole. The elements of a set must be pushed in TLC's order, and the
+values of a function in the order of its domain. Each loop here produces that order directly, so
+nothing has to be sorted.
+
+`raise_doubt` leaves an error, or a result that is too large, to the reference evaluator in Python.
+"""
 
 import numpy as np
 
@@ -24,7 +33,9 @@ NO_DOMAIN = np.int64(0)
 def push_subsets(context, elements, size):
     """Pushes the subsets of one size in TLC's order.
 
-    With the first element as the highest bit, their masks descend in that order.
+    A bit mask says which elements are absent, with the first element as the highest bit. These
+    masks ascend in TLC's order: for {a, b, c} and the size 2, the masks 001, 010 and 100 give {a,
+    b}, {a, c} and {b, c}.
     """
     n = length_of(context, elements)
     absent = (1 << (n - size)) - 1
@@ -36,14 +47,14 @@ def push_subsets(context, elements, size):
         push_id(context, intern(context, subset, NO_DOMAIN))
         if absent == 0:
             break
-        lowest = absent & -absent  # the next mask with as many bits
+        lowest = absent & -absent  # Gosper's hack: the next mask with as many bits
         carried = absent + lowest
         absent = carried | ((absent ^ carried) >> 2) // lowest
 
 
 @called
 def enumerate_functions(context, first, domain):
-    """All functions on a domain whose values are from the sets on the stack."""
+    """Returns the set of all functions on a domain whose i-th value is in the i-th pushed set."""
     n = count_pushed(context, first)
     total: int = np.int64(1)
     for position in range(n):
@@ -74,7 +85,10 @@ def enumerate_functions(context, first, domain):
 
 @inlined
 def push_extended(context, function, single, domain):
-    """Pushes the values of a function, and among them that of one new key."""
+    """Pushes the values of `function`, and at its place the value of `single`.
+
+    `single` is a function with one key, which `function` lacks. `domain` has the keys of both.
+    """
     position = find_position(
         context, domain, get32(items_of(context, domain_of(context, single)), 0)
     )
@@ -86,6 +100,7 @@ def push_extended(context, function, single, domain):
 
 @inlined
 def push_merged(context, left, right, domain):
+    """Pushes the values of `left @@ right`, whose domain is given. `left` wins at a common key."""
     in_left = np.int64(0)
     in_right = np.int64(0)
     for position in range(length_of(context, domain)):

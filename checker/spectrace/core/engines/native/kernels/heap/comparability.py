@@ -1,9 +1,14 @@
-"""Tests whether a value that a set does not have can be compared with its elements.
+r"""Finds the error that TLC reports if `x \in S` compares values that cannot be compared.
 
-For TLC it is an error if it cannot. A binary search decides that, but takes far longer than seeing
-that the value is absent. Sets have many values and their elements few, so each thread collects
-*families* of values that can all be compared with each other. If the value and the elements are in
-one family, no search is needed.
+Values are interned, so a scan of the ids shows at once that x is not in S. But the answer is FALSE
+only if x can be compared with the elements: `<<1>> \in {<<"a">>}` is an error for TLC. In that
+case these functions *raise a doubt*, which has the reference evaluator in Python evaluate the term
+again.
+
+A binary search for x decides the question, but takes far longer than the scan. A model has many
+different sets, but few different elements. So each thread collects *families* of values that can
+all be compared with each other. If x and the elements of S are in one family, no search is needed.
+A family that has refused a value is closed, and the binary search takes over.
 """
 
 import numpy as np
@@ -34,7 +39,7 @@ CLOSED = MAX_MEMBERS + 1  # that number once a value has been refused; the famil
 
 @called
 def can_compare(context, left, right):
-    """Leaves the status as it is."""
+    """Returns whether TLC can compare two values. It raises no doubt if it cannot."""
     status = load(context, fields.STATUS)
     store(context, fields.STATUS, 0)
     compare(context, left, right)
@@ -45,7 +50,10 @@ def can_compare(context, left, right):
 
 @called
 def add_member(context, family, slot, value):
-    """Returns whether the family takes the value."""
+    """Adds a value to a family, and returns True; or else closes the family.
+
+    The value is refused if the family is full, or has a member that it cannot be compared with.
+    """
     members = get32(family, MEMBERS)
     is_taken = members < MAX_MEMBERS
     for other in range(SLOTS):
@@ -68,7 +76,7 @@ def enter_family(context, family, value):
 
 @inlined
 def choose_family(context, value):
-    """Values that begin alike are likely to be comparable."""
+    """Returns the number of the family to try. Values that begin alike are often comparable."""
     keys = domain_of(context, value) if is_function(value) else 0
     first = class_of(get32(items_of(context, value), 0)) if length_of(context, value) else 0
     return hash_words(keys, first) & fields.FAMILY_COUNT - 1
@@ -76,6 +84,7 @@ def choose_family(context, value):
 
 @inlined
 def share_family(context, elements, value):
+    """Tries to put a value and all elements of a set into one family; returns whether they are."""
     number = choose_family(context, value)
     family = context + fields.FAMILIES + fields.FAMILY_BYTES * number
     if get32(family, MEMBERS) == CLOSED or load(context, fields.STATUS):
@@ -91,7 +100,11 @@ def share_family(context, elements, value):
 
 @called
 def check_neighbours(context, elements, value):
-    """If any element clashes with an object, one of its neighbours in the order does."""
+    """Raises a doubt if a set or function cannot be compared with the elements of a set.
+
+    If any element clashes with it, one of its neighbours in the order does. So it is enough to run
+    a binary search, whose comparisons raise the doubt.
+    """
     n = length_of(context, elements)
     if n > MAX_SCANNED or not share_family(context, elements, value):
         count_smaller(context, items_of(context, elements), n, value)

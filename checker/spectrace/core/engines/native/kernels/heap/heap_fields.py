@@ -1,6 +1,10 @@
-"""Constants of the heap of interned values, shared by its kernels and by ../../tla/.
+"""The memory layout of TLA+ values and threads, shared by the heap's kernels and by ../../tla/.
 
-A value is an id of 32 bits, and equal values have equal ids:
+Machine code and Python read the same raw memory, so each position in it has a name here. A constant
+from `next(...)` is the index of a 64-bit word. A comment that begins with "of" continues "the
+address" from a line above it.
+
+The *heap* stores each value once. A value is an id of 32 bits, and equal values have equal ids:
 
 | low bits | value | upper bits |
 |---|---|---|
@@ -9,9 +13,23 @@ A value is an id of 32 bits, and equal values have equal ids:
 | `000` | a set | half its offset in the heap |
 | `100` | a function | the same |
 
-The id 0 is no value; it reads like an empty set. An object in the heap consists of 32-bit words: a
-header, the domain of a function or the class of a set's elements, and the items. The items of a set
-are in TLC's order, and those of a function are its values in the order of its domain.
+An *atom* is a Boolean, a string, a model value or a big number, and its *rank* numbers it among its
+like. So the number 3 has the id 7, and TRUE has 0x102. The id 0 is no value; it reads like an empty
+set. A set or function is an *object*, which consists of 32-bit words: a header, the domain of a
+function or the class of a set's elements, and the items. The items of a set are in TLC's order, and
+those of a function are its values in the order of its domain.
+
+The heap begins with words that all threads share. Each thread also has a *context*, which holds, in
+this order: its own words, the values of bound names, a record for each unit, the caches of
+operators, and the tables of memos. The comments use these terms:
+
+    unit        a term of the model that has a function of machine code to itself (steps.py)
+    memo        a cache of a unit's value, by the ids that the unit reads (memos.py)
+    reference   the evaluator in Python, which takes over for errors and unusual cases
+    flat code   a unit's code for the shapes of values seen so far; *general* code is for all
+    row         a state as the search stores it: the ids of its variables, perhaps after a key
+    key         what identifies a state under SYMMETRY or VIEW
+    expansion   the computation of all successors of one state
 """
 
 from itertools import count

@@ -1,4 +1,10 @@
-"""Numba intrinsics for the heap: scans of ids, and atomic access."""
+"""Numba intrinsics for the heap of TLA+ values: instructions that Numba cannot express.
+
+A value is an id of 32 bits, and a set or function is an array of ids. The vector instructions here
+search, compare and copy such arrays eight ids at a time. They ignore the length of an array, so the
+caller has to discard what lies past its end. Each function emits LLVM IR with `builder`; kernels
+call it without that argument.
+"""
 
 from __future__ import annotations
 
@@ -45,13 +51,13 @@ def get_pair(builder: Any, base: Any, index: Any) -> Any:
 
 @instruction(void(int64, int64, int64))
 def release(builder: Any, base: Any, index: Any, value: Any) -> None:
-    """Stores a word for `acquire`."""
+    """Stores a word atomically. A thread that reads it with `acquire` sees all earlier writes."""
     builder.store_atomic(value, point_to(builder, base, index, I64), "release", 8)
 
 
 @instruction(int64())
 def frame_address(builder: Any) -> Any:
-    """An address in the frame of the running function."""
+    """An address in the frame of the running function, which shows how deep a recursion is."""
     kind = ir.FunctionType(I8.as_pointer(), [I32])
     function = builder.module.declare_intrinsic("llvm.frameaddress.p0", (), kind)
     return builder.ptrtoint(builder.call(function, [I32(0)]), I64)

@@ -1,7 +1,21 @@
-"""Sizes the memos of units by measurement. This affects the speed, and never a result.
+"""Decides by measurement how large each memo of a TLA+ model is. This never affects a result.
 
-Each thread has its own memos. Behind them is one table for all threads and units, so that a thread
-need not compute what another has, and its own tables can stay small.
+A *unit* is a term that has machine code of its own. Its *memo* is a direct-mapped cache from the
+ids of the values that it reads to its result. No one size suits all: a large table misses the
+processor's caches, and a lookup then costs more than many units do. So `remember` in steps.py,
+which handles a miss, collects two samples in the unit's `record` (heap_fields.py):
+
+- Some misses are timed, which gives the cost of running the unit.
+- Some keys that miss leave a fingerprint. If the same key misses again, a larger table would
+  probably have had it.
+
+After enough misses, `review_memo` compares the time that a larger table would save with what its
+slower lookups would cost, and perhaps lets the memo grow. A memo that costs more than it saves
+*rests*: it uses only its first entry for a while.
+
+Each thread has its own memos. Behind them is one *shared* table for all threads and units, so that
+a thread need not compute what another has, and its own tables can stay small. A unit uses that
+table while its *credit*, the time that it has lately saved there, is not negative.
 """
 
 import numpy as np
@@ -115,6 +129,8 @@ def review_memo(context, record, entry_bytes):
     store(record, fields.REPEATED, 0)
     store(record, fields.DURATION, 0)
     store(record, fields.EARLIER_HITS, load(record, fields.HITS))
+    # The four cases: the memo has no table yet, has rested long enough, should grow, or should
+    # rest. A negative count of misses puts off the next review.
     if load(record, fields.TABLE) == 0:
         grow_memo(context, record, FIRST_ENTRIES, entry_bytes)
     elif load(record, fields.RESTING_MASK):
@@ -193,7 +209,7 @@ def read_shared(entry, record, unit, key):
 
 @inlined
 def write_shared(entry, unit, key, value):
-    """Gives up if another thread is writing."""
+    """Writes a key and its value to an entry, unless another thread is writing there."""
     stamp = acquire(entry, STAMP) & ~WRITING
     if compare_and_swap(entry, STAMP, stamp, stamp | WRITING) == stamp:
         release(entry, SHARED_KEYS, key[0])

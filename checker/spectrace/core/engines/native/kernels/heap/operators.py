@@ -1,6 +1,20 @@
-"""The operators that build sets and functions. The conventions are those of access.py.
+"""The TLA+ operators that build sets, functions and sequences, for the machine code of a model.
 
-`first` is an address on the stack: the operator pops the ids from there on.
+The conventions are those of access.py. A value is a 32-bit id, and equal values have equal ids.
+`context` is the address of the thread's data. On an operand of the wrong kind, or a result that is
+too large, an operator *raises a doubt*: it returns a harmless id, and the reference evaluator in
+Python later evaluates the term again. Comparing values that TLC cannot compare raises one too,
+which is why `compare` is sometimes called for its effect alone.
+
+Most operators have the same three steps:
+
+1. Look for the result in a cache, by the ids of two operands and a *tag* for the operator. The
+*quick* cache is a smaller one, for operators that are cheaper than a read from main memory. 2. Push
+the ids of the result's items on the thread's stack, from the address `first` on: elements in TLC's
+order, or values in the order of the domain. 3. `intern` them (store.py), which pops them and
+returns the id of the whole, and cache that.
+
+A kernel with the parameter `first` gets items that its caller has pushed, and pops them.
 """
 
 import numpy as np
@@ -90,7 +104,10 @@ def check_pair(context, left, right):
 
 @kernel(BINARY)
 def check_absent(context, elements, value):
-    """The same for a set or function, and the elements of a nonempty set that does not have it."""
+    """Raises a doubt if `value` cannot be compared with the elements of a set. Returns 0.
+
+    `value` is a set or function, and `elements` is a nonempty set that does not have it.
+    """
     least = get32(items_of(context, elements), 0)
     # Objects of a class are ordered by length first, so a shorter one has no other neighbour.
     if is_object(least) and length_of(context, value) < length_of(context, least):
@@ -147,6 +164,10 @@ def index_objects(context, end):
 
 @kernel("int64(int64)")
 def close_blocks(heap):
+    """Makes each thread give up its block of the heap, and returns the bytes in use.
+
+    No object is added below that offset afterwards, so this prefix of the heap can be saved.
+    """
     for shard in range(fields.SHARDS):
         call_at(load(heap, fields.LOCK), shard_record(heap, shard) + fields.MUTEX)
     store(heap, fields.EPOCH, load(heap, fields.EPOCH) + 1)
@@ -323,10 +344,11 @@ def find_field(context, domain, field):
 
 @kernel("int64(int64, int64, int64, int64, int64)")
 def select(context, elements, field, wanted, is_chained):
-    """The elements whose field has the wanted value. It never raises a doubt.
+    r"""Returns `{e \in elements : e[field] = wanted}`. It never raises a doubt.
 
-    If that test fails for some element, the result is the whole set with the bit UNDECIDED, which
-    a selection that `is_chained` to this one leaves as it is. The result is 0 for what is no set.
+    If that test is an error for some element, the result is the whole set with the bit UNDECIDED,
+    which a selection that `is_chained` to this one leaves as it is. The result is 0 for what is no
+    set.
     """
     if not is_set(elements) or elements == 0:
         return elements if elements & fields.KIND_BITS == UNDECIDED and is_chained else 0
@@ -370,7 +392,7 @@ def select(context, elements, field, wanted, is_chained):
 
 @kernel(UNARY)
 def flatten(context, sets):
-    """UNION."""
+    """Returns `UNION sets`."""
     if not is_set(sets):
         return raise_doubt(context)
     first = load(context, fields.STACK)

@@ -1,13 +1,27 @@
-"""Sets and functions that a state holds in parts (../../tla/partition.py).
+"""Splits a TLA+ set or function into the parts in which a state holds it, and joins them again.
 
-The *pivots* are a sorted set. Part n has the elements, or the keys, from pivot n - 1 up to pivot n,
-so the parts in their order are the whole in TLC's order. If `by_prefix` is set, the elements are
-records or tuples, and a pivot counts only up to its first entry that a permutation could change. So
-no permutation moves an element to another part.
+Every value is stored once in a heap, and named by a 32-bit id. A set of messages has about as many
+values as there are states, so it would fill the heap and miss every cache. Its messages of one kind
+have far fewer values. So a state may hold such a variable as several ids, its *columns*, each for
+one range of the elements or keys. ../../tla/partition.py says which variables these are.
+
+The *pivots* are a sorted set. Part n has the elements, or the keys, from pivot n - 1 up to but
+without pivot n, so the parts in their order are the whole in TLC's order. With the pivots {3, 7}:
+
+    {1, 3, 4, 9}    has the columns    {1}      {3, 4}     {9}
+    {"a"}           has the columns    {"a"}    UNSPLIT    UNSPLIT
 
 A value *fits* if it is a set or function whose elements or keys can all be compared with the
-pivots. Then those of different parts can be compared with each other. Another value is whole in
-the first column, and the others have UNSPLIT.
+pivots. Then those of different parts can be compared with each other. Any other value, like the
+second above, is whole in the first column.
+
+`by_prefix` is for models with SYMMETRY. The elements are then records or tuples, and a pivot counts
+only up to its first entry that a permutation could change. So no permutation moves an element to
+another part.
+
+`compare` (store.py) *raises a doubt*, a flag in the thread's status, where TLC cannot compare two
+values. `choose_part` uses that flag as a test. `equal_parts` leaves it set, so that the reference
+evaluator reports the error.
 """
 
 import numpy as np
@@ -44,7 +58,7 @@ def keys_of(context, value):
 
 @inlined
 def is_moved(context, value):
-    """Might a permutation change it?"""
+    """Might a permutation of the symmetry change this value?"""
     identity = load(load(context, fields.HEAP), fields.IDENTITY)
     return is_object(value) or (
         identity != 0 and find_position(context, domain_of(context, identity), value) >= 0
@@ -119,7 +133,7 @@ def cut_out(context, value, start, end):
 
 @called
 def write_parts(context, pivots, by_prefix, value, columns):
-    """Returns whether the value fits."""
+    """Writes the parts of a value to the address `columns`, and returns whether the value fits."""
     if not is_object(value) or load(context, fields.STATUS):
         return False
     keys = items_of(context, keys_of(context, value))
@@ -209,7 +223,10 @@ def read_key(context, columns, part, position):
 
 @called
 def find_different_keys(context, left, right, count):
-    """The first elements or keys that differ in two values of one size, as a pair; 0 if none do."""
+    """Finds the first elements or keys that differ in two split values of the same size.
+
+    Returns them as a pair of ids in one word, or 0 if none differ.
+    """
     for part in range(count):
         own, other = keys_of(context, get32(left, part)), keys_of(context, get32(right, part))
         if own != other:
@@ -226,7 +243,10 @@ def find_different_keys(context, left, right, count):
 
 @inlined
 def has_plain_keys(context, columns, count):
-    """Is it a set, or a function that is no record or sequence with any entries?"""
+    """Is a split value a set, an empty function, or a function whose keys are sets or functions?
+
+    Records and sequences are not: TLC has further errors for comparing those.
+    """
     if not is_function(get32(columns, 0)) or count_items(context, columns, count) == 0:
         return True
     return is_object(read_key(context, columns, 0, 0))
@@ -234,7 +254,11 @@ def has_plain_keys(context, columns, count):
 
 @kernel("int64(int64, int64, int64, int64)")
 def equal_parts(context, left, right, count):
-    """`equal` for the columns at two addresses. It compares the same, mostly without a join."""
+    """Returns whether two split values, whose columns are at `left` and `right`, are equal.
+
+    The ids decide that. The rest of the code makes the comparison that `equal` would make of the
+    whole values, so that it raises the same doubts, but mostly without joining them.
+    """
     first = np.int64(0)
     while first < count and get32(left, first) == get32(right, first):
         first += 1

@@ -1,4 +1,10 @@
-"""The words of a bank of registers (../../tla/registers.py)."""
+"""The layout of a *bank*: the 64-bit words in which a thread keeps its TLA+ registers.
+
+A register is what `TLCSet(key, value)` writes and `TLCGet(key)` reads; its word has the 32-bit id
+of the value. A bank has a few fields, among them the random generator, then the registers, and then
+an undo log. That log restores the registers when a term has to be evaluated a second time. The
+kernels in registers.py and ../../tla/registers.py share these indices.
+"""
 
 from .heap_fields import BOUND_NAMES
 

@@ -1,11 +1,14 @@
-"""Registers, their undo log, and the random numbers of tla/semantics/sampling.py.
+"""Kernels for the side effects of TLA+ models: `TLCSet`, `TLCGet` and random choices.
 
 A *register* is what `TLCSet(key, value)` writes and `TLCGet(key)` reads. The registers of a thread
-are words of its *bank*, which also holds its random generator (register_fields.py).
+are words of its *bank*, which also holds its random generator (register_fields.py). The random
+numbers are those of tla/semantics/sampling.py. Keys and values are 32-bit ids (heap_fields.py).
 
-A unit of code may be evaluated again after it has written registers or drawn numbers
-(../../tla/registers.py). So it opens a *savepoint*, which is a position in the undo log. While one
-is open, each write logs the old word, and `close_savepoint` can restore these in reverse order.
+When machine code meets an unusual case, it *raises a doubt*, and the reference evaluator in Python
+evaluates the whole term again. `TLCSet(1, TLCGet(1) + 1)` would then count twice
+(../../tla/registers.py). So a term with effects opens a *savepoint*, which is a position in the
+undo log. While one is open, each write logs the old word, and `close_savepoint` can restore these
+in reverse order. The first entry of a savepoint has the state of the generator.
 
 Appending to the sequence in a register only adds a *link* to a chain, since interning each longer
 sequence would take quadratic memory. `get_register` joins the chain when the whole is read.
@@ -51,6 +54,7 @@ from .values import (
 
 @inlined
 def find_word(key):
+    """Returns the index of a key's register in the bank; NO_REGISTER if it has none."""
     word = fields.FIRST_REGISTER + (key if is_small(key) else 2 * (key >> RANK_SHIFT))
     is_key = is_small(key) or class_of(key) == STRING
     return word if is_key and word < fields.LOG else fields.NO_REGISTER
@@ -67,7 +71,11 @@ def append_to_log(bank, word):
 
 @kernel("int64(int64, int64)")
 def may_set_register(context, key):
-    """Not 0 if a key may be set. The reference evaluator decides which strings name registers."""
+    """Returns a number other than 0 if machine code may set the register with this key.
+
+    The reference evaluator decides which strings name registers, so a string must have a value
+    already.
+    """
     word = find_word(key)
     is_numbered = is_small(key) and word != fields.NO_REGISTER
     return 1 if is_numbered else load(load(context, fields.BANK), word)
@@ -75,7 +83,7 @@ def may_set_register(context, key):
 
 @inlined
 def start_of(context, word):
-    """The sequence to which items were appended, if any."""
+    """Returns the sequence in a register's word, without the items that are still in links."""
     return get32(items_of(context, lower_id(word)), fields.START) if upper_id(word) else word
 
 
@@ -138,7 +146,7 @@ def set_register(context, key, value):
 
 @kernel("int64(int64, int64)")
 def get_appendable(context, key):
-    """The word of a register that has a sequence."""
+    """Returns the word of a register, or raises a doubt unless it holds a sequence."""
     word = load(load(context, fields.BANK), find_word(key))
     if word >= fields.ONE_APPENDED or (word != 0 and is_sequence(context, word)):
         return word
@@ -163,7 +171,10 @@ def open_savepoint(context):
 
 @kernel("int64(int64, int64, int64)")
 def close_savepoint(context, savepoint, emits_rows):
-    """Undoes the work since a savepoint if the reference, or a run with more room, repeats it."""
+    """Closes a savepoint, and undoes the effects since then if the work will be repeated.
+
+    That is so after a doubt or an error, and if the successors did not fit into their buffer.
+    """
     bank = load(context, fields.BANK)
     length = load(bank, fields.LOG_LENGTH)
     is_repeated = load(context, STATUS) != 0 and load(context, STATUS) & STOPPED == 0
@@ -171,6 +182,7 @@ def close_savepoint(context, savepoint, emits_rows):
     if is_repeated:
         for entry in range(fields.LOG + length - 2, fields.LOG + savepoint - 2, -2):
             store(bank, load(bank, entry), load(bank, entry + 1))
+    # Otherwise the entries stay in the log, since an enclosing savepoint may need them.
     if is_repeated or savepoint == 0 or length == savepoint + 2:
         store(bank, fields.LOG_LENGTH, savepoint)
     return 0

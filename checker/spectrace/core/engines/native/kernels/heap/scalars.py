@@ -1,6 +1,14 @@
-"""Arithmetic with big numbers, and values as text. The conventions are those of access.py.
+"""Kernels for TLA+ that turn values into text, and do the arithmetic that is too rare to inline.
 
-Text is built on the stack, with one word for each character. It is that of `printing.show`.
+The text is for `ToString`, `ToJson`, `Print` and `TLCFP`. It must be the same as that of
+`printing.show`, which the reference evaluator in Python uses. It is built on the thread's stack of
+ids, with one 32-bit word for each character, and then printed or interned as a string. Kernels have
+no string constants, so `pack` turns the punctuation into integers.
+
+The conventions are those of access.py: a value is a 32-bit id, and `context` is the address of the
+thread's data. A kernel that meets an error or a hard case *raises a doubt*, which has the reference
+evaluator evaluate the term again. A *big* number is one that needs all 32 bits, so that it does not
+fit into an id.
 """
 
 import numpy as np
@@ -110,7 +118,7 @@ def push_digits(context, number):
 
 @called
 def push_name(context, atom, quote):
-    """quote: the character around it, or 0."""
+    """Pushes the text of a string or model value. `quote` is the character around it, or 0."""
     characters, count = content_of(context, fields.TEXTS, atom)
     push_characters(context, characters, count, quote)
 
@@ -229,7 +237,7 @@ def hash_value(context, value):
 
 @kernel("int64(int64, int64)")
 def push_code_points(context, string):
-    """Returns the address of the first."""
+    """Pushes the code points of a string as numbers, and returns the address of the first."""
     first = load(context, fields.STACK)
     if not is_string(string):
         return first + raise_doubt(context)
@@ -259,7 +267,10 @@ def to_json(context, value):
 
 @kernel("int64(int64, int64, int64)")
 def write_lines(context, ids, count):
-    """Leaves a line for each on the stack of an idle context. Returns the bytes, or 0."""
+    """Writes a line of text for each of `count` ids to the stack of an idle context.
+
+    Returns the size of the text in bytes, or 0 if that failed.
+    """
     begin(context)
     first = load(context, fields.STACK)
     for position in range(count):
@@ -278,6 +289,8 @@ def print_line(context, output, result):
     if result:
         push_packed(context, GAP)
         push_text(context, result, TLA)
+    # Speculative code may have to take all steps of the state again, which would print twice. So it
+    # gives up here, and the general code prints.
     if load(context, fields.STATUS) == 0 and load(context, fields.MAY_RETRY):
         store(context, fields.STATUS, fields.RETRY)
     if load(context, fields.STATUS) == 0:

@@ -1,15 +1,21 @@
 """The loop of the TLA+ search that stores and checks each state as soon as it is generated.
 
-../../tla/sequential.py says what that is for. `explore` expands one state at a time, the *source*.
-The code of `Next` calls `emit_and_store` for each successor, which inserts it, updates the
-statistics of `TLCGet`, and evaluates the properties, all before the next successor is computed.
+The usual search inserts successors in batches. That is faster, but it cannot go depth first, nor
+give a spec the exact `TLCGet("distinct")`. This one works like a single worker of TLC;
+../../tla/sequential.py drives it.
+
+`explore` expands one state at a time, the *source*. The code of `Next` calls `emit_and_store` for
+each successor, which inserts it, updates the statistics of `TLCGet`, and evaluates the properties,
+all before the next successor is computed. A stored state is a *row* of words in one array, the
+*arena*, and a hash table finds it (../table.py).
 
 States are numbered in the order in which they are found. Breadth first, the next source is thus the
 next number. Depth first, it is the last new state, or else the previous sibling of the source or of
 its nearest ancestor that has one. So neither order needs a queue or a stack of its own.
 
-`search` has the fields of ../fields.py, and `own` is the address of those of sequential_fields.py.
-An *ending* is the reason why the search is over.
+The kernels work on three blocks of words: `search` describes the stored states (../fields.py, here
+`k`), `context` the thread's evaluation (heap_fields.py, here `h`), and `own` this loop
+(sequential_fields.py). An *ending* is the reason why the search is over.
 """
 
 import numpy as np
@@ -86,7 +92,10 @@ def insert_row(search, row):
 
 @kernel("int64(int64, int64)")
 def undo_expansion(context, own):
-    """Removes the new states. They are the last in their groups, so this leaves no gaps."""
+    """Removes the states that the last expansion has added, so that it can be repeated.
+
+    They are the last in their groups of the hash table, so this leaves no gaps.
+    """
     search = load(own, fields.SEARCH)
     table, bits = load(search, k.TABLE), load(search, k.BITS)
     for state in range(load(own, fields.OLD_DISTINCT), load(search, k.COUNT)):
@@ -109,6 +118,10 @@ def end_expansion(context, own, ending):
 
 @inlined
 def passes(context, own, field):
+    """Evaluates the property in this field of the heap, and returns whether the search goes on.
+
+    If there is a function NOTE, a violation is reported to it, and ends nothing.
+    """
     holds = steps.holds(context, load(load(context, h.HEAP), field))
     if holds or load(context, h.STATUS) or not load(own, fields.NOTE):
         return holds

@@ -1,4 +1,9 @@
-"""The fields of a sequential search (../../tla/sequential.py)."""
+"""The indices of the 64-bit words that ../../tla/sequential.py shares with its kernels.
+
+They describe the TLA+ search that stores and checks one state at a time (sequential.py). It keeps
+the statistics that a spec can read with `TLCGet` exact, by writing them to the thread's *bank* of
+registers (register_fields.py). An *expansion* computes the successors of one state.
+"""
 
 from itertools import count
 

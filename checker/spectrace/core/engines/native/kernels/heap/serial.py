@@ -1,6 +1,12 @@
-"""Writes values as bytes that do not depend on their ids, and reads them again.
+"""Writes TLA+ values as bytes that do not depend on the heap, and reads them again.
 
-A value starts with a *token*, in base 128. That of a number or an atom is its id. Otherwise:
+In memory, a set or function (an *object*) is a 32-bit id that points into the heap. The search from
+disk (../../tla/disk.py) empties the heap again and again, so it stores states as these bytes, and
+compares them in this form. The ids of numbers and *atoms*, such as strings, stay valid.
+
+To keep states short, a *dictionary* that all threads share numbers the short objects that are seen
+first. A value starts with a *token*, an integer in base 128. That of a number or an atom is its id.
+Otherwise:
 
 | low bits | value | upper bits |
 |---|---|---|
@@ -8,9 +14,12 @@ A value starts with a *token*, in base 128. That of a number or an atom is its i
 | `0100` | a set, whose elements follow | their number |
 | `1100` | a function, whose domain and values follow | their number |
 
-Invariant: equal values have equal bytes. For an object enters the dictionary when it is first
-written or never, since no reason to refuse it ever ends. `dictionary` is the address of the words
-of serial_fields.py.
+So {1, 2}, whose elements have the ids 3 and 5, is the bytes 0x24 3 5. If these become entry 1 of
+the dictionary, the set is written as the one byte 8.
+
+Invariant: equal values have equal bytes. That needs an object to enter the dictionary when it is
+first written or never, which holds because no reason to refuse it ever ends: entries are not
+removed. `dictionary` is the address of the words of serial_fields.py.
 """
 
 import numpy as np
@@ -118,7 +127,8 @@ def has_room(dictionary, shape, size):
 @called
 def enter_object(context, dictionary, shape, start, size):
     """The number of the entry with these bytes, which is added if there is room; else 0."""
-    # This comes first, as another thread may give the last room to the same object.
+    # The room is tested before the lookup, as another thread may give the last room to the same
+    # object in between.
     may_add = has_room(dictionary, shape, size)
     number = find_slot(dictionary, start, size)[0]
     if number or not may_add:
@@ -166,6 +176,7 @@ def token_slot(dictionary, value):
 
 @njit("int64(int64, int64, int64, int64, int64, int64)", **CALLED)
 def write_values(context, dictionary, ids, n, out, end):
+    """Writes the `n` values whose ids are at the address `ids` to `out`."""
     if frame_address() < load(context, heap_fields.FRAME_LIMIT):
         return end
     for position in range(n):

@@ -1,4 +1,10 @@
-"""The fields of the dictionary of serialised values, for serial.py and ../../tla/serialiser.py."""
+"""The indices of the words that describe the dictionary of serialised TLA+ values.
+
+The search from disk writes states as bytes, in which a frequent set or function is only the number
+of its entry in this dictionary. A *token* is the code that starts a value there, and a *shape* is a
+rough type, each of which may fill only a share of the dictionary. serial.py has the format and the
+kernels, and ../../tla/serialiser.py allocates the memory.
+"""
 
 from itertools import count
 

@@ -100,7 +100,11 @@ def call_unit(context, unit):
 
 @inlined
 def count_retry(context, unit):
-    """Counts a retry, and returns whether it has a point. After a doubt, values have no shape."""
+    """Counts a failed assumption of flat code, and returns whether to run the general code.
+
+    It returns False after a doubt or an error: values are then meaningless, and so are their
+    shapes.
+    """
     status = load(context, fields.STATUS)
     if status and status & fields.STOPPED == 0:
         return False
@@ -166,7 +170,12 @@ def fill_memo_entry(entry, words, key, value):
 
 @kernel("int64(int64, int64, int64, int64, int64, int64, int64)")
 def remember(context, unit, words, first, second, third, fourth):
-    """Runs a unit, and enters its value into its memo under a key of this many words."""
+    """Handles a miss in a unit's memo: returns the unit's value, and enters it under the key.
+
+    A memo caches that value by the ids that the unit reads. They are packed into `first` to
+    `fourth`, and `words` is the size of an entry, or 0 for a constant. The measurements are for
+    memos.py.
+    """
     if words == 0:
         return compute_constant(context, unit)
     record = unit_record(context, unit)
@@ -239,6 +248,7 @@ def begin(context):
 
 @inlined
 def write_view(context, state, row):
+    """Writes a state's key to the start of a row: some of its ids, or the value of the VIEW."""
     heap = load(context, fields.HEAP)
     store(row, load(heap, fields.KEY_WORDS) - 1, 0)
     places = load(heap, fields.KEY_PLACES)
@@ -296,6 +306,7 @@ def draft_row(context, state, source):
 
 @inlined
 def keep_row(context):
+    """Counts the row that `draft_row` has written, and adds its action and its key."""
     heap = load(context, fields.HEAP)
     rows = load(context, fields.ROWS)
     store(context, fields.ROWS, rows + 1)
@@ -404,6 +415,7 @@ def restart(context):
 
 @inlined
 def sample_state(context, state):
+    """Copies some of the expanded states to a ring, from which flat code gets its shapes."""
     expanded = load(context, fields.EXPANDED)
     store(context, fields.EXPANDED, expanded + 1)
     if expanded < fields.SAMPLED_STATES or expanded % fields.SAMPLING_PERIOD == 0:
@@ -476,7 +488,10 @@ def prefetch_values(context, row):
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
 def successors(row, out, cap, stats, event, memo):
-    """`Kernel.successors` of the search. It takes no steps after an error, as errors are slow."""
+    """Writes the successors of a row to `out`, and returns their number, which may exceed `cap`.
+
+    This is `Kernel.successors` of the search. It takes no steps after an error, as errors are slow.
+    """
     context = load(memo, fields.MEMO_CONTEXT)
     store(memo, fields.MEMO_EXTRA_STEPS, 0)
     prefetch_values(context, row)
@@ -504,7 +519,10 @@ def successors(row, out, cap, stats, event, memo):
 
 @kernel("int64(int64, int64, int64, int64)")
 def screen(row, _parent, _want, memo):
-    """`Kernel.screen` of the search: 1 for the first state in which an invariant is not true."""
+    """Checks the invariants in a row, as `Kernel.screen` of the search.
+
+    Returns 1 for this thread's first state in which one is not true, and else 0.
+    """
     context = load(memo, fields.MEMO_CONTEXT)
     if load(context, fields.REPORTED) & fields.INVARIANT_EVENT:
         return 0

@@ -1,12 +1,19 @@
-"""Interns sets and functions, and orders values as TLC does.
+"""Stores each TLA+ set and function once, and orders values as TLC does.
 
-All threads share the heap. Objects never change, and a hash table finds them; its entries are
-pack_ids(id, hash). Its shards have a lock each, and move to the next larger table one by one.
-Readers take no lock. A reader that misses takes the lock and looks again, so it does no harm that a
-replaced table reads as empty. Each thread adds objects to a block of its own.
+To *intern* such an *object* is to find or add it in the heap, and return its 32-bit id
+(heap_fields.py has the layout). So equal values have equal ids, on which all operators rely. A set
+has only one form because its elements are sorted by `compare`. Where TLC cannot compare two values,
+that function *raises a doubt*: it sets a flag in the thread's `context`, so that the reference
+evaluator in Python takes over. The small caches for the results of operators are here too.
 
 An object is built on the stack of the context, from the address `first` to the top. Each function
 that interns one pops it.
+
+All threads share the heap. Objects never change, and a hash table finds them; its entries are
+pack_ids(id, hash). The upper bits of the hash choose a *shard* of the table. The shards have a lock
+each, and move to the next larger table one by one. Readers take no lock. A reader that misses takes
+the lock and looks again, so it does no harm that a replaced table reads as empty. Each thread adds
+objects to a block of the heap of its own.
 """
 
 import numpy as np
@@ -150,7 +157,7 @@ def add_entry(table, bits, entry):
 
 @called
 def grow_shard(heap, shard, bits):
-    """The last shard to leave a table frees it."""
+    """Moves a shard to the table of twice the size. The last shard to leave a table frees it."""
     table = table_address(heap, bits, shard)
     for slot in range(1 << bits - fields.LOG_SHARDS):
         if load(table, slot):
@@ -207,7 +214,10 @@ def has_room(heap, end):
 
 @inlined
 def align(top, domain):
-    """The first offset whose id says whether it is a function."""
+    """Returns the first offset from `top` on whose id has the low bits for the object's kind.
+
+    An id is half the offset. So a set is at a multiple of 16, and a function 8 bytes after one.
+    """
     return top + ((top ^ (2 * fields.FUNCTION if domain else 0)) & 8)
 
 
@@ -249,7 +259,7 @@ def allocate_shared(context, first, n, domain, size):
 
 @called
 def write_object(heap, offset, first, n, domain, hashed):
-    """Returns its id; 0 if the table is full."""
+    """Writes an object at an offset and enters it into the table. Returns its id; 0 if full."""
     address = heap + offset
     if domain:
         flags = get32(heap + offset_of(domain), fields.HEADER) & fields.SEQUENCE
@@ -311,7 +321,7 @@ def intern(context, first, domain):
 
 @inlined
 def push_items(context, items, n):
-    """It copies whole vectors. What it writes above the new top is not in use."""
+    """Pushes `n` ids. It copies whole vectors, so it may overwrite the space above the new top."""
     top = load(context, fields.STACK)
     for start in range(0, n, SCAN_IDS):
         copy_ids(skip_ids(items, start), skip_ids(top, start))
@@ -329,7 +339,10 @@ def cache_entry(context, left, right, tag):
 
 @inlined
 def quick_entry(context, left, right, tag):
-    """For an operator that is quick, so that only an entry in the processor's cache helps."""
+    """Like `cache_entry`, in a smaller cache.
+
+    That is for operators so quick that only an entry in the processor's cache helps.
+    """
     hashed = hash_words(pack_ids(left, right), tag)
     return context + fields.QUICK_CACHE + cache_offset(hashed, fields.QUICK_CACHE_BYTES)
 
@@ -345,7 +358,7 @@ def read_cache(entry, left, right, tag):
 
 @inlined
 def write_cache(context, entry, left, right, tag, result):
-    """Returns the result.
+    """Caches the result of an operator, and returns it.
 
     A result with a doubt is not kept. So a hit shows that the operands have passed the checks of
     the operator, which may therefore come after the lookup.
@@ -374,7 +387,11 @@ def kind_rank(own_class):
 
 @called
 def compare(context, left, right):
-    """Negative, 0 or positive. The order is total, but raises a doubt where TLC has none."""
+    """Compares two values, and returns a negative number, 0 or a positive one.
+
+    The order is total, but raises a doubt where TLC has none. Objects of one kind are ordered by
+    length, then by domain, and then by their first different item.
+    """
     while left != right:
         if are_small(left, right):
             return to_number(left) - to_number(right)
@@ -411,7 +428,7 @@ def compare(context, left, right):
 
 @inlined
 def is_smaller(context, left, right):
-    """`compare` through a cache. Sets have many values, but their elements have few."""
+    """Is `left` less than `right`? It is cached, as the same elements recur in many sets."""
     if not are_objects(left, right):
         return compare(context, left, right) < 0
     entry = cache_entry(context, left, right, fields.ORDER)

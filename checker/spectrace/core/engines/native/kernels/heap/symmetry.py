@@ -1,8 +1,23 @@
-"""The least permutation of a state of ids.
+"""Symmetry reduction for TLA+: maps a state to the least of its images under the permutations.
 
-A permutation is an interned function of model values. Variables are compared one by one, and only
-the permutations that are still tied go on to the next. These are an interned set, so one
-lookup in the cache handles a variable, however large the group is.
+With `SYMMETRY`, the search identifies a state by this canonical form (`write_keys` in steps.py). A
+state is a list of 32-bit ids, one for each variable. A permutation is an ordinary function of model
+values in the heap, and to *rename* a value is to apply one throughout it.
+
+Renaming the whole state with every permutation would be slow. So the variables are minimised one by
+one, and only the permutations that are still *tied*, because they gave the least image of all
+variables so far, go on to the next. For the permutations of {a, b, c}, with a < b < c:
+
+    leader = b       the least image is a         tied: the two that map b to a
+    voted = {b, c}   the least image is {a, b}    tied: the one of these that maps c to b
+
+The tied permutations are an interned set, so they have one id. A cache maps (value, tied) to (least
+image, still tied). One lookup thus usually handles a variable, however large the group is. On a
+miss, functions are compared key by key, and long sets by their least element first, so that few
+whole images have to be built.
+
+Any fixed order gives a canonical form, so images are compared by their ids if possible. `is_exact`
+asks for TLC's order instead. That is needed with a VIEW, and if ids change during the search.
 """
 
 import numpy as np
@@ -75,6 +90,7 @@ def recall_image(context, value, permutation):
 
 @njit("int64(int64, int64, int64)", **CALLED)
 def rename_object(context, value, permutation):
+    """Builds and caches the image of a set or function under a permutation."""
     if load(context, fields.STATUS):
         return np.int64(0)
     first = load(context, fields.STACK)
@@ -144,7 +160,10 @@ def is_long(context, value):
 
 @called
 def find_least(context, value, tied, is_exact):
-    """The least image of a value, and in the upper half the permutations that give it."""
+    """Finds the least image of a value under the permutations `tied`.
+
+    Returns one word with two ids: the image, and in the upper half the set of those that give it.
+    """
     first = load(context, fields.STACK)
     least = np.int64(0)
     for index in range(length_of(context, tied)):
@@ -206,7 +225,10 @@ def narrow_by_elements(context, elements, tied, is_exact):
 
 @inlined
 def has_atomic_keys(context, value):
-    """Sets and functions are greater than all atoms, so the last key tells."""
+    """Is the value a nonempty function none of whose keys is a set or function?
+
+    Sets and functions are greater than all atoms, so the last key tells.
+    """
     if not is_function(value) or length_of(context, value) == 0:
         return False
     keys = items_of(context, domain_of(context, value))
@@ -252,6 +274,7 @@ def find_least_function(context, function, tied, is_exact):
 
 @njit(forceinline=False, **CALLED)  # or Numba passes the option of the caller on
 def find_least_variable(context, value, tied, is_exact):
+    """Like `find_least`, by the quickest method for the kind of the value."""
     if length_of(context, tied) == 1:
         return pack_ids(rename(context, value, get32(items_of(context, tied), 0)), tied)
     is_by_id = not is_exact and load(load(context, fields.HEAP), fields.FUNCTIONS_BY_ID) != 0
@@ -276,7 +299,12 @@ def minimise(context, value, tied, is_exact):
 
 @inlined
 def minimise_variable(context, index, states, stride, count, out, is_exact, takes_long):
-    """Takes one variable of some states. Returns whether it has left out any value."""
+    """Minimises one variable in `count` states, and narrows the tied permutations of each.
+
+    `index` is the variable's position, perhaps with the flag HIDDEN or KEYS_ONLY (heap_fields.py).
+    Unless `is_exact`, it takes only the long values or only the others, as `takes_long` says.
+    Returns whether it has left out any value for that reason.
+    """
     out_stride = fields.ID_BYTES * (load(load(context, fields.HEAP), fields.VARIABLES) + 2)
     place = index & fields.ID_MASK
     has_left_out = False
@@ -302,15 +330,15 @@ def minimise_variable(context, index, states, stride, count, out, is_exact, take
 
 @called
 def canonicalise(context, states, stride, count, is_exact):
-    """Pushes the same permutation of a state for every state of its orbit, for several states.
+    """Pushes the canonical forms of `count` states, and returns the address of the first variable.
 
-    Each has a word before its variables, and the level after them. Variables that the view does
-    not read may be left out. Each lookup waits for that of the variable before, so the states take
-    turns. Returns the address of the first variable.
+    Each form has a word for its tied permutations before its variables, and one for the level after
+    them. Variables that the view does not read may be left out. Each lookup waits for that of the
+    variable before, so the states take turns.
 
     stride: the bytes from one state to the next.
-    is_exact: it must be the least in TLC's order. Otherwise ids are compared, and short values
-        come first; a permutation changes no length.
+    is_exact: the form must be the least in TLC's order. Otherwise ids are compared, and short
+        values come first; a permutation changes no length.
     """
     heap = load(context, fields.HEAP)
     n = load(heap, fields.VARIABLES)

@@ -1,4 +1,19 @@
-"""Reads ids and the objects that they name (heap_fields.py)."""
+"""The accessors for TLA+ values that all kernels of the heap use: tests of bits, and raw reads.
+
+A value is an id of 32 bits, whose low bits give its kind (heap_fields.py has the layout):
+
+    small    a number of up to 31 bits, which is in the id itself: 2 * n + 1
+    atom     a Boolean, string, model value or bigger number; the id has its class and its index
+    object   a set or function; the id is half its offset in the heap, where it is stored once
+
+A *class* is a rough type, such as number, string or set. TLC compares only values of one class,
+except that an *untyped* model value can be compared with all.
+
+`context` is the address of the thread's data. That has the address of the heap, a status, a stack
+of ids on which new values are built, and a record and a memo for each *unit*, which is a term with
+machine code of its own. The functions check nothing: the caller must know the kind of a value
+before it reads its parts.
+"""
 
 import numpy as np
 
@@ -30,7 +45,7 @@ def are_small(left, right):
 
 @inlined
 def is_atom(value):
-    """For a value that is known not to be small."""
+    """Is the value an atom? It must be known not to be small."""
     return value & fields.ATOM_BIT != 0
 
 
@@ -101,7 +116,7 @@ def to_unsigned(value):
 
 @inlined
 def from_number(number):
-    """This keeps the order: as signed numbers of 32 bits, small ids compare like their numbers."""
+    """Returns the id of a small number. As signed 32-bit words, ids compare like their numbers."""
     return (number << 1 | fields.SMALL_BIT) & fields.ID_MASK
 
 
@@ -166,7 +181,11 @@ def any_number(context, value):
 
 @inlined
 def operate(operation, left, right):
-    """The result for two plain numbers. It has more than 32 bits if this is no usual case."""
+    """Applies an arithmetic operation to two plain numbers.
+
+    The result has more than 32 bits if the caller has to take the slow path, as for a divisor that
+    is not positive.
+    """
     if operation == fields.ADD:
         return left + right
     if operation == fields.SUBTRACT:
@@ -225,7 +244,10 @@ def is_sequence(context, value):
 
 @inlined
 def refuses(context, left, right):
-    """A record refuses any other function, and a sequence one of its size over other keys."""
+    """Would TLC fail to compare the function `left` with `right`, because of their domains?
+
+    A record refuses any other function, and a sequence one of its size over other keys.
+    """
     keys = domain_of(context, right)
     if length_of(context, keys) == 0:
         return False
@@ -240,7 +262,10 @@ def refuses(context, left, right):
 
 @inlined
 def have_clashing_domains(context, left, right):
-    """For two functions. Nearly always both are records, and no record refuses another."""
+    """Do the domains of two functions make it an error to compare them?
+
+    Nearly always both are records, and no record refuses another.
+    """
     if (
         element_class(context, domain_of(context, left))
         == element_class(context, domain_of(context, right))
