@@ -1,4 +1,8 @@
-"""Finds keys and values that differ, although they were probably meant to be the same."""
+"""Finds keys and values that differ, although they were probably meant to be the same.
+
+If a log calls one order `1000` and, elsewhere, `1,000`, these are two orders for the spec. Their
+lines are then never checked against each other, so the report warns of such a pair.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,8 @@ HEXADECIMAL = re.compile(r"(?:0x)?[\da-fA-F-]{8,}", re.ASCII)  # also a UUID
 
 
 def find_look_alikes(names: Collection[str]) -> tuple[str, str] | None:
-    """Two names that differ only in spaces, accents' encoding, notation, or a float's rounding."""
+    """Returns two names that differ only in spaces, the encoding of accents, notation, or a float's
+    rounding; None if there are none."""
     spellings: dict[str, str] = {}
     for name in names:
         is_hexadecimal = not name.islower() and HEXADECIMAL.fullmatch(name)
@@ -40,7 +45,7 @@ def warn_of_look_alikes(sort: str, names: Collection[str]) -> list[str]:
 
 
 def is_same(one: Any, other: Any) -> bool:
-    """Are these forms of one value?"""
+    """Are these two notations of one value, such as 7 and "7"?"""
     if type(one) is type(other) and type(one) in (int, str):
         return bool(one == other)
     return repr(normalize(one)) == repr(normalize(other))

@@ -1,4 +1,8 @@
-"""Reads the numbers of logs without losing digits."""
+"""Reads the numbers of logs without losing digits.
+
+Two long decimals, such as times in nanoseconds, can round to the same float. Such a number is read
+as a `WrittenFloat`, a float that keeps its text for exact comparisons.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Chooses the language of the spec for `validate`, `mutate` and `new --binding`."""
+"""Chooses the language of the spec for `validate`, `mutate` and `new --binding`.
+
+These commands take a TLA+ module or a file in spectrace's own language, `.spec`. `ChosenSpec` hides
+the difference from them. It also finds the *binding*, the TOML file that maps the lines of a log to
+steps of the spec, and chooses the order of the events if the binding states none.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +44,7 @@ class ChosenSpec:
     sizes: Sizes
 
     def require_model(self, what: str) -> Model:
-        """The model for something that only `.spec` offers. Raises UsageError."""
+        """Returns the `.spec` model for the feature `what`. Raises UsageError for TLA+."""
         if isinstance(self.source, TlaOptions):
             raise UsageError(f"{what} does not work for TLA+")
         return self.source
@@ -52,7 +57,7 @@ class ChosenSpec:
         )
 
     def load_binding(self, given: str | Path | Binding | None, traces: list[str]) -> Binding:
-        """The given binding, or else the one near the logs. TLA+ needs none."""
+        """Loads the given binding, or else the one near the logs. TLA+ needs none."""
         find = find_binding if isinstance(self.source, Model) else find_nearby_binding
         found = given or find(self.name, traces) or Binding("", "")
         binding = found if isinstance(found, Binding) else load_binding(found)
@@ -91,7 +96,11 @@ def choose_spec(spec: str | Path | Model, options: LoadOptions) -> ChosenSpec:
 
 
 def _find_order(binding: Binding, traces: list[str]) -> OrderSection:
-    """Vector clocks order several logs, and must agree with the lines of a single one."""
+    """Chooses the order of the events for a binding that states none.
+
+    Vector clocks order several logs. A single log keeps the order of its lines, which must agree
+    with its clocks if it has any.
+    """
     order = binding.order
     get_clock = FieldCompiler(binding.fields, binding).read_leniently(order.clock)
     files = [Log(trace) for trace in traces if Path(trace).is_file()]
@@ -100,6 +109,7 @@ def _find_order(binding: Binding, traces: list[str]) -> OrderSection:
         return replace(order, checks_clocks=bool(clocked))
     if binding.file and not clocked:
         return order
+    # Several logs need clocks, except for those that are empty.
     for line in (line for log in files if log not in clocked for line in islice(log, 1)):
         raise UsageError(
             f"{line.place}: without a vector clock `{order.clock}`, "

@@ -1,4 +1,13 @@
-"""`mutate`: measures which small changes of a log validation detects."""
+"""`mutate`: measures which small changes of a log validation detects.
+
+An accepted log says little if the spec, or the binding that maps lines to its steps, would accept
+almost anything. So *mutants* of the log, each with one changed field or line, are validated too.
+This module checks the arguments and makes sure that the original is accepted; ../mutation/ draws
+and validates the mutants.
+
+The input is either a log with a binding, or a *record*: the log that `spectrace run` writes, which
+needs no binding and has a validator of its own.
+"""
 
 from __future__ import annotations
 
@@ -127,6 +136,12 @@ def _prepare_record(model: Model, files: list[list[LogLine]], horizon: int) -> M
 
 
 def _prepare_log(validation: Validation, files: list[list[LogLine]], horizon: int) -> Mutation:
+    """Prepares the validation of mutants of a log that has a binding.
+
+    A greedy search is tried first. If there are silent (unlogged) steps or several possible orders,
+    it may miss an explanation, so a thorough one follows it.
+    """
+
     def make_validators() -> list[Validator]:
         cheap = LogValidator.of(validation, thorough=False)
         if cheap.search.rules.silent_rules or cheap.search.reorders:

@@ -1,4 +1,18 @@
-"""The result of `mutate`, as text and JSON."""
+"""The result of `mutate`, as text and JSON.
+
+A *mutant* is an accepted log with one small change, which validation should notice. The report has
+a row for each kind of change, with these columns:
+
+    rejected    the share of the mutants that validation rejects
+    at it       the share of those rejections that are at the changed event
+    within 3    the share that are at most three events after it
+    same        accepted, as the change makes no difference to what the line means
+    explained   accepted, as the changed log is another behaviour of the spec
+    unread      accepted, as nothing reads the changed field
+
+"same" and "explained" mutants are *equivalent*: no checker of this spec could reject them, so the
+score leaves them out.
+"""
 
 from __future__ import annotations
 
@@ -82,6 +96,7 @@ class Scores(ReportedResult):
         }
 
     def _farthest(self) -> list[MutantOutcome]:
+        """Returns the mutants whose rejection is farthest from the change."""
         far = [
             outcome
             for outcome in self.outcomes

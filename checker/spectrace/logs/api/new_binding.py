@@ -1,4 +1,10 @@
-"""Guesses a binding for a log, tries it on that log, and says what is left to edit."""
+"""Guesses a binding for a log, tries it on that log, and says what is left to edit.
+
+This is `spectrace new --binding`. A binding is the TOML file that maps the lines of a log to the
+steps and variables of a spec. Its text comes from ../spec/template.py or ../tla/template.py, which
+leave marked comments where they have no guess. The list of what to edit is made from these
+comments, and from the reasons why the trial failed.
+"""
 
 from __future__ import annotations
 
@@ -21,6 +27,7 @@ from spectrace.logs.validation.account import list_not_checked
 TRIAL_LINES = 10_000
 TRIAL_SECONDS = 10.0
 MAX_REASONS = 3
+# a commented-out line that a template writes in place of a guess, such as `# do = "…"`
 PLACEHOLDER = re.compile(r'# (.+?) = "(?:.* = )?…"')
 
 
@@ -46,7 +53,7 @@ class GuessedBinding:
 def draft_binding(
     log: str, spec: str | Path | Model | None, loading: LoadOptions, name: str
 ) -> GuessedBinding:
-    """`new --binding`. `name` is that of the file to be written."""
+    """Guesses a binding for `new --binding`. `name` is that of the file to be written."""
     chosen = choose_spec(spec, loading) if spec else None
     return guess_binding(log, chosen, name)
 
@@ -62,7 +69,7 @@ def guess_binding(file: str, spec: ChosenSpec | None, output: str) -> GuessedBin
 
 
 def _try_binding(text: str, output: str, log: Log, spec: ChosenSpec) -> tuple[str, str, list[str]]:
-    """The verdict on the first lines of the log, a summary, and the reasons for a failure."""
+    """Validates the first lines of the log. Returns the verdict, a summary, and the problems."""
     lines = list(islice(log, TRIAL_LINES + 1))
     tried = f"tried on {log.name}"
     if len(lines) > TRIAL_LINES:
@@ -89,7 +96,7 @@ def _try_binding(text: str, output: str, log: Log, spec: ChosenSpec) -> tuple[st
 
 
 def _find_placeholders(text: str, output: str) -> list[str]:
-    """The lines for which there was no guess."""
+    """Describes each line of the binding for which there was no guess."""
     items = []
     section = ""
     lines = text.split("\n")

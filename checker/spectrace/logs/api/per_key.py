@@ -1,10 +1,15 @@
 """Runs `validate --per` (../spec/keys/keyed_search.py), and makes its result.
 
-That search checks each *key*, such as an order, in an instance with a single one, and runs the spec
-only once for all keys that take the same step in the same state. So its own counts say little. They
-are rebuilt from how often each *edge* of its automaton was used, as if the whole log had been
-searched. A rejected event is tried again in an instance whose key has the name from the log, so
-that the diagnosis shows that name.
+With `--per Order`, each order in the log is a *key*, and its lines are checked in an instance of
+the spec that has a single order. The search caches its work in an automaton that all keys share, so
+it runs the spec only once for all keys that take the same step in the same state.
+
+The report should still look like that of an ordinary validation, which takes two corrections:
+
+- The search's own counts of steps and comparisons say little. They are rebuilt from how often each
+  edge of the automaton was used, as if the whole log had been searched.
+- The single key of the instance does not have the name from the log. So a rejected event is tried
+  again in an instance whose key has that name, and the diagnosis shows it.
 """
 
 from __future__ import annotations
@@ -27,7 +32,7 @@ from spectrace.logs.spec.keys.keyed_search import KeyedSearch, Stop
 from spectrace.logs.validation.coverage import Coverage
 from spectrace.logs.validation.validate import LogResult, StopPoint
 
-MAX_OVERLAPPING = 5  # spans that a diagnosis names
+MAX_OVERLAPPING = 5  # OpenTelemetry spans that a diagnosis names
 
 
 class KeyedCoverage(Coverage):
@@ -91,8 +96,11 @@ def whole_binding(search: KeyedSearch) -> Binding:
 
 
 def _summarise(keyed: KeyedSearch) -> LogResult:
-    """The result, with the counts that a search of the whole instance would have."""
+    """Builds an accepting result, with the counts that a search of the whole instance would
+    have."""
     search = keyed.search
+    # Add up what the edges did, weighted by their uses: which actions and branches they took (a bit
+    # mask), their steps by each rule for silent steps, and their comparisons with the log.
     edges: dict[int, int] = {}
     silent = [0] * len(keyed.rules.silent_rules)
     compared: dict[int, int] = {}
@@ -102,6 +110,7 @@ def _summarise(keyed: KeyedSearch) -> LogResult:
             silent[rule] += steps * count
         for comparison_id in usage.compared:
             compared[comparison_id] = compared.get(comparison_id, 0) + count
+    # Write the totals where the report of an ordinary validation reads them.
     for kind in keyed.rules.kinds:
         for comparison in (*kind.before, *kind.after):
             comparison.seen = compared.get(id(comparison), 0)
@@ -133,6 +142,7 @@ def _diagnose(
 ) -> Diagnosis:
     """Diagnoses the event in an instance whose only key has the name that the log uses."""
     bound = keyed.search.instance
+    # Sizes that were derived from the log are fixed as they were found, so it is not read again.
     known = {name: list(bound.names.get(name, ())) or size for name, size in bound.sorts.items()}
     found = {name: known.get(name, bound.sizes.get(name)) for name in keyed.binding.sizes}
     binding = replace(keyed.binding, sizes={n: v for n, v in found.items() if v is not None})

@@ -37,7 +37,7 @@ class Report:
 
     @property
     def facts(self) -> list[str]:
-        """The details and warnings, for a diagram."""
+        """The details and warnings, as a diagram shows them."""
         return [
             *self.details,
             *self.not_checked,
@@ -55,7 +55,10 @@ class Report:
         return to_lines(lines)
 
     def shorten(self, rows: int, expendable: list[str]) -> None:
-        """Removes the sections with these titles, and then the end, until the text fits."""
+        """Shortens the body until the report fits on `rows` rows of a terminal.
+
+        The sections with the titles in `expendable` go first, then lines from the end.
+        """
         body = self.body
         while len(body) > MIN_BODY and sum(map(_count_rows, self.lines())) > rows:
             title = next((title for title in expendable if title in body), None)

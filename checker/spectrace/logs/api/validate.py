@@ -1,4 +1,16 @@
-"""`validate`: checks a log against a spec."""
+"""`validate`: checks a log against a spec.
+
+This module enforces the limits of time and memory, and chooses the checker for the input:
+
+    a record of `spectrace run`   is checked in `spectrace_impl`, through `hooks`
+    an ITF file                   is a model checker's trace of states: ../spec/itf.py
+    a log, with `per`             each key, such as an order, is checked by itself: per_key.py
+    any other log                 is checked in one instance of the spec: ../validation/
+
+The last two need a *binding*, the TOML file that maps lines to steps of the spec. A binding may
+take sizes of the instance from the log, such as the set of nodes. If the log is read while it is
+written (`--follow`), these sizes can grow, and the validation then starts again.
+"""
 
 from __future__ import annotations
 
@@ -147,7 +159,11 @@ def _validate(options: ValidateOptions) -> Validated:
 
 
 def _validate_itf(model: Model, itf: Log, options: ValidateOptions) -> Validated:
-    """The trace of a run has the sizes of that run, unless the user chooses others."""
+    """Validates a trace of states.
+
+    One that was made from a record of `spectrace run` has the sizes of that run, unless the user
+    chooses others.
+    """
     spec = options.spec
     if not (spec.instance or spec.sizes):
         result: Validated | None = hooks.report_itf_of_run(model, options.traces, itf)
@@ -164,12 +180,13 @@ def _load_binding(options: ValidateOptions) -> Binding:
 
 
 def _has_growing_sizes(binding: Binding) -> bool:
+    """Does the binding derive a size from the log, other than the number of keys of `per`?"""
     sizes = binding.sizes.items()
     return any(isinstance(size, dict) and name != binding.per for name, size in sizes)
 
 
 def _is_decided_early(binding: Binding) -> bool:
-    """Can no later line undo a rejection? Then there is no need to wait for the end of a pipe."""
+    """Is a rejection final whatever lines follow? Then the end of a pipe need not be awaited."""
     return binding.order.by == "file" and not (_has_growing_sizes(binding) or binding.unlogged.do)
 
 
@@ -187,7 +204,7 @@ def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
 
 
 def _validate_logs(binding: Binding, logs: list[Log], options: ValidateOptions) -> LogReport:
-    for log in logs:  # a binding may read the requests themselves
+    for log in logs:  # a binding may read OpenTelemetry's export requests instead of their spans
         log.flattens_otlp = "resourceSpans" not in binding.text
     has_spans = all(log.is_otlp() for log in logs) and any(log.has_spans() for log in logs)
     order = _span_order(binding.order) if has_spans else None
@@ -212,7 +229,8 @@ def _validate_logs(binding: Binding, logs: list[Log], options: ValidateOptions) 
 
 
 def _span_order(given: OrderSection) -> OrderSection | None:
-    """The order of spans by their starts and ends; None if the binding has an order of its own."""
+    """Returns the order of OpenTelemetry spans by their starts and ends, or None if the binding has
+    an order of its own."""
     default = OrderSection()
     if replace(given, node=default.node, uncertainty=0.0, lateness=default.lateness) != default:
         return None
@@ -277,9 +295,11 @@ def _is_open(log: Log) -> bool:
 def _run_with_growing_sizes(
     make: Callable[[], Validation], run: Callable[[Validation], LogReport], log: FollowedLog
 ) -> LogReport:
-    """Validates a log again from its beginning while the sizes that it determines have grown.
+    """Validates a followed log, and starts again whenever the sizes derived from it have grown.
 
-    They may never stop growing, so a line that fails twice has failed for good.
+    A line may fail only because it names a node that was unknown when the instance was made. So
+    after a failure the sizes are derived again from the lines so far. They may never stop growing,
+    so a line that fails twice has failed for good.
     """
     validation = make()
     failed_at = None

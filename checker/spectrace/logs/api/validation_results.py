@@ -1,4 +1,14 @@
-"""The results of `validate`, as text, JSON and diagrams."""
+"""The results of `validate`, as text, JSON and diagrams.
+
+`Validated` is the base class for every kind of input. `LogReport` presents a finished search, and
+`Unfinished` one that a limit or Ctrl-C has stopped. The reports use these terms:
+
+    binding        the TOML file that maps the lines of a log to steps of the spec
+    explanation    a state of the spec that the lines so far can lead to, also called a candidate
+    silent step    a step that the binding allows without a line in the log
+    not checked    what a pass does not cover, such as unread fields and ignored lines
+    scope          lines of text about the model that was used
+"""
 
 from __future__ import annotations
 
@@ -95,7 +105,7 @@ class Validated(ReportedResult):
         }
 
     def _collect_data(self) -> dict[str, Any]:
-        """The values for `data` that this kind of input has, and its further keys."""
+        """Returns the values for `data` that this kind of input has, and its further keys."""
         raise NotImplementedError
 
     def warnings(self) -> list[str]:
@@ -275,6 +285,7 @@ class LogReport(Validated):
 
 
 def _explain(diagnosis: Diagnosis) -> list[str]:
+    """Formats the sections of a diagnosis that follow the rejected event."""
     return [
         *section(f"why ({diagnosis.about}):", diagnosis.reasons or ["no step is possible"]),
         *section("possible instead:", diagnosis.enabled[:6]),

@@ -1,14 +1,29 @@
 """Checks properties incrementally: the cost depends on what changed, not on the size of the state.
 
-A property is split into clauses. A clause is a `forall` over processes with a guard, and either a
-plain body or a body for every index of a sequence (a *scan*). Logs grow, and what held for their
-first entries still holds while its inputs are unchanged. So a scan caches up to which index its
-body held, and for which inputs. It resumes at the first index that a change can affect: a changed
-item at (or near) the index, or a comparison of the index with a changed number. Any other change
-restarts it. Where two sequences must have a common *prefix*, the length already compared is
-cached.
+Log validation checks every property after every step. Sequences in the state, such as Raft's logs,
+grow with the run, so evaluating a property afresh each time would take quadratic time. This module
+splits a property into *clauses*, its conjuncts, and properties.py decides which to check. Take
+
+    forall s, t: Server. s != t implies
+        forall i in indices(log[s]). i < commit[t] implies log[s][i] == log[t][i]
+
+    binders   the outer quantified variables, `s` and `t`. A *row* gives a value to each
+    guard     the condition `s != t`
+    scan      the quantifier over the indices of a sequence
+    inputs    what the scan's body reads besides `i`: items of both logs, and the bound `commit[t]`
+    frame     one expression that evaluates the guard and then all inputs
+    cells     the variables that are read, with the binders that index them: `log` by `s` and `t`
+
+For each row, a scan caches up to which index its body held, and for which inputs. It resumes at the
+first index that a change can affect: a changed item at (or near) the index, or a comparison of the
+index with a changed number. If `commit[t]` goes from 90 to 92, it resumes at 90. Any other change
+restarts it. Instead of a scan, a clause may have a plain body, or compare *prefixes*, as in
+`a[0:n] == b[0:n]`. Then the length already compared is cached.
 
 Invariant: a cached result is true for the inputs cached with it, whatever was checked in between.
+
+In the expression tree (`ir`), `and` and `implies` are both `If` nodes, and `Fit` is a conversion of
+types. A *fault* is an evaluation error.
 """
 
 from __future__ import annotations
@@ -29,7 +44,8 @@ from spectrace.core.spec.typed.values import Value
 from spectrace.logs.compiled.shared import SharedSequence
 from spectrace.logs.compiled.shared import common_prefix as shared_prefix
 
-# These cannot collide with a spec's own names, which are numbered.
+# The variables for the range of indices that a scan has left to check. They cannot collide with a
+# spec's own names, which are numbered.
 FIRST = "first"
 END = "end"
 MAX_CASES = 64  # quantifiers over at most this many values are expanded
@@ -51,9 +67,9 @@ class ClauseInput:
     names: tuple[tuple[str, Value], ...] = ()  # values of the quantified variables in `expr`
 
     def unchanged_until(self, old: Any, new: Any) -> int:
-        """The first index at which the change from `old` to `new` can matter."""
+        """Returns the first index at which the change from `old` to `new` can matter."""
         if old is new or (self.kind != "items" and old == new):
-            return 1 << 62
+            return 1 << 62  # beyond every index
         if self.kind == "items":
             return common_prefix_length(old, new) - self.offset
         return min(old, new) if self.kind == "bound" else 0
@@ -67,7 +83,7 @@ class Scan:
     over: ir.Expr  # the sequence
     inputs: list[ClauseInput]
     rest: ir.Expr  # the same quantifier, over the indices from FIRST to END only
-    # row → the inputs, and the index up to which the body held
+    # id of a row → the values of the inputs, and the index up to which the body held
     known: dict[int, tuple[tuple[Any, ...], int]] = field(default_factory=dict)
 
     def exprs(self) -> tuple[ir.Expr, ...]:
@@ -92,9 +108,9 @@ class Prefix:
         return a, _length(a) if m is None else m, b, _length(b) if n is None else n
 
     def same(self, row: dict[str, Value], inputs: tuple[Any, ...]) -> bool | None:
-        """Are the prefixes equal?
+        """Are the prefixes equal? Returns None if a length is outside of its sequence.
 
-        `inputs`: the values of `exprs`. None if a length is outside of its sequence.
+        `inputs` has the values of `exprs`.
         """
         a, m, b, n = inputs
         if not (
@@ -138,7 +154,7 @@ class PropertyClause:
     rows_by_binder: dict[tuple[str, Value], list[dict[str, Value]]] = field(default_factory=dict)
 
     def is_keyed(self) -> bool:
-        """Has it too many rows to list them?"""
+        """Has the clause too many rows to list them? Then keyed.py checks it."""
         return _has_many_cases(self.binders)
 
     def first_expr(self) -> ir.Expr:
@@ -146,7 +162,10 @@ class PropertyClause:
         return self.body if self.frame is None else self.frame
 
     def holds_given(self, row: dict[str, Value], inputs: Any, value: Evaluate) -> bool:
-        """Does it hold, given the value of `first_expr`? Raises EvaluationError."""
+        """Does the clause hold in a row, where `first_expr` has the value `inputs`?
+
+        Raises EvaluationError.
+        """
         if self.frame is None or inputs is None:
             return inputs is None or bool(inputs)
         if self.prefix is not None:
@@ -233,6 +252,7 @@ def split_into_clauses(instance: Instance, prop: Property) -> Iterator[PropertyC
 
 
 def find_cells(instance: Instance, exprs: Iterable[ir.Expr], binders: frozenset[str]) -> Cells:
+    """Maps each variable that the expressions read to the binders that index it (see `Cells`)."""
     cells: Cells = {}
     for e in exprs:
         for var, binder in reads_at(instance, e, binders):
@@ -246,7 +266,10 @@ def _has_many_cases(binders: tuple[tuple[str, Type], ...]) -> bool:
 
 
 def _frame(guard: ir.Expr | None, source: Scan | Prefix | None) -> ir.Expr | None:
-    """The inputs of a scan or prefix as one expression, as they are evaluated often."""
+    """Combines the inputs of a scan or prefix into one expression, as they are evaluated often.
+
+    Its value is none if the guard is false.
+    """
     if source is None:
         return None
     exprs = source.exprs()
@@ -292,12 +315,15 @@ def _and(guards: tuple[ir.Expr, ...]) -> ir.Expr:
     return ir.If(first.type, first, _and(tuple(rest)), ir.Const(first.type, False))
 
 
+# the binders, guards, body and scan of a clause
 Part = tuple[tuple[tuple[str, Type], ...], tuple[ir.Expr, ...], ir.Expr, Scan | None]
 
 
 def _split(
     e: ir.Expr, binders: tuple[tuple[str, Type], ...], guards: tuple[ir.Expr, ...]
 ) -> Iterator[Part]:
+    """Yields the conjuncts of an expression, moving its `forall`s and premises into `binders` and
+    `guards`."""
     match e:
         case ir.Quant(kind="forall", name=n, domain=ir.Apply(op="all", attr=t), body=body) if card(
             t
@@ -324,7 +350,7 @@ def _split(
 
 
 def _scan(e: ir.Quant, i: str, over: ir.Expr, body: ir.Expr) -> Scan:
-    """`forall i in indices(over): body`.
+    """Makes the scan for `forall i in indices(over): body`.
 
     Inputs that read no variable are constant in a row, and are left out.
     """
@@ -361,6 +387,7 @@ def _prefix(e: ir.Expr) -> Prefix | None:
 
 
 def _side(e: ir.Expr) -> tuple[ir.Expr, ir.Expr | None]:
+    """Splits `s[0:end]` into `s` and `end`. Any other sequence has None as its end."""
     match e:
         case ir.Apply(op="slice", args=(s, ir.Const(value=0), end)):
             return s, end
@@ -368,7 +395,10 @@ def _side(e: ir.Expr) -> tuple[ir.Expr, ir.Expr | None]:
 
 
 def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> Iterator[ClauseInput]:
-    """What an expression depends on besides the index i."""
+    """Yields what an expression depends on besides the index i.
+
+    Quantifiers over small types are expanded, and `names` has the values of their variables.
+    """
     own_names = tuple((n, v) for n, v in names if n in free_names(e))
     if i not in free_names(e):
         if not isinstance(e, ir.Const):
@@ -399,10 +429,11 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
                     if n in free_names(dependency.expr)
                     else dependency
                 )
-        # the index by another name
+        # A `let` that only gives the index another name.
         case ir.Let(name=n, value=v, body=body) if i not in free_names(body) and _offset(v, i) == 0:
             yield from _inputs(body, n, names)
-        # its bound variable has no value outside
+        # Its parts cannot be evaluated without its bound variable, so all state variables in it
+        # count.
         case ir.Quant() | ir.Fold() | ir.SetOf() | ir.Mapping() | ir.Let():
             yield from (ClauseInput("value", x) for x in _reads(e))
         case _:
@@ -445,7 +476,7 @@ def reads_messages(e: ir.Expr) -> bool:
 
 
 def _offset(e: ir.Expr, i: str) -> int | None:
-    """k, if the expression is i + k."""
+    """Returns k if the expression is i + k for a constant k, and else None."""
     while isinstance(e, ir.Fit):
         e = e.value
     match e:
@@ -460,7 +491,7 @@ def _offset(e: ir.Expr, i: str) -> int | None:
 
 
 def _is_expensive(e: ir.Expr) -> bool:
-    """Does it quantify over anything but a small type?"""
+    """Does an expression quantify over anything but a small type?"""
     if _small_domain(e) is not None:
         return any(map(_is_expensive, _quantified_parts(e)))
     if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping):

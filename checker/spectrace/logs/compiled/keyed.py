@@ -1,8 +1,17 @@
 """Checks a `forall` over many ids only for the ids that a step changed.
 
-That keeps the time for a log with thousands of orders or sessions linear in its length. With
-several such variables, as in `forall a, b: Order. held[a] and held[b] implies a == b`, a changed id
-is combined only with the ids that satisfy their part of the guard.
+Log validation checks the properties after each step, and this keeps the time for a log with
+thousands of orders or sessions linear in its length. A *clause* is a conjunct of a property
+(clauses.py), its *binders* are its quantified variables, and a *row* gives a value to each of them.
+A *cell* is the entry of a variable for one id, such as `held[a]`. A row held before the step, so it
+still holds if none of its cells changed.
+
+With several binders, as in `forall a, b: Order. held[a] and held[b] implies a == b`, a changed id
+would still have to be paired with all others. So a `GuardFilter` tracks the ids that satisfy their
+part of the premise, here those with `held[b]`, and a changed id is combined only with these.
+
+A *step property* is about the states before and after a step, and needs more care: see
+`_allows_stuttering`.
 """
 
 from __future__ import annotations
@@ -40,7 +49,10 @@ class KeyedClause:
                     self._filters[name] = GuardFilter(name, self._domains[name], guard, valuations)
 
     def suspects(self, before: State | None, after: State) -> Iterator[Row]:
-        """The rows that are false or have an evaluation error; `before` is None at the start."""
+        """Yields the rows that are false or have an evaluation error after a step.
+
+        `before` is None for an initial state.
+        """
         if before is None and self.is_step:
             self._check_stuttering(self._rows(None, after), after)
             return
@@ -116,7 +128,10 @@ class GuardFilter:
 
 
 def changed_ids(cells: Cells, before: State, after: State) -> dict[str, set[Value]] | None:
-    """For each quantified variable, the ids whose cells differ; None if all may be affected."""
+    """Maps each binder to the ids whose cells differ between two states.
+
+    Returns None if all ids may be affected.
+    """
     changed: dict[str, set[Value]] = {}
     for var, binders in cells.items():
         old = before[var]
@@ -150,7 +165,7 @@ def _leading_guards(body: ir.Expr) -> Iterator[ir.Expr]:
 
 
 def _is_total(e: ir.Expr) -> bool:
-    """Does it only compare cells, ids and constants?"""
+    """Is an expression sure not to fail, as it only compares cells, ids and constants?"""
     match e:
         case ir.Local() | ir.Read() | ir.Const():
             return True

@@ -3,6 +3,10 @@
 A plain `Map` is copied on every update. A `LayeredMap` shares a large base with its
 predecessors and copies only a small overlay of recent changes. When the overlay grows to about the
 square root of the base's size, the two are merged. It equals the plain map with the same pairs.
+
+A state is hashed and compared with its predecessor after each step, so neither may visit all keys.
+The hash is a sum over the pairs, which an update adjusts. And each map remembers its last few
+predecessors, with the keys that were set since.
 """
 
 from __future__ import annotations
@@ -21,8 +25,11 @@ MAX_PREDECESSORS = 7  # how many a map remembers, besides the direct one
 class LayeredMap(Map):
     """A total map with many keys.
 
+    The dict that it inherits from stays empty, so every lookup goes to `__missing__`. `_made` has
+    pairs of a weak reference to a predecessor and the key that was set in it, the latest first.
+
     Invariant: the keys of `_overlay` are also in `_base`; `_sum` is the sum of the hashes of all
-    pairs.
+    pairs, or None until it is needed.
     """
 
     __slots__ = ("_base", "_overlay", "_sum")
@@ -103,6 +110,7 @@ class LayeredMap(Map):
         return None
 
     def new(self, old: Map) -> list[tuple[Value, Value]]:
+        """Returns the items whose values are not the same objects as in `old`."""
         if (keys := self._since(old)) is not None:
             return [(k, x) for k in keys if (x := self[k]) is not old[k]]
         if isinstance(old, LayeredMap) and self._base is old._base:
@@ -112,6 +120,7 @@ class LayeredMap(Map):
         return [(k, x) for k, x in self.items() if x is not old[k]]
 
     def among(self, new: Mapping[Value, Value]) -> Map:
+        """Returns a copy with other values for some keys."""
         result: Map = self
         for key, value in new.items():
             result = result.set(key, value)

@@ -1,8 +1,18 @@
-"""Checks the properties of a spec after each step.
+"""Checks the safety properties of a spec after each step of a log, evaluating only what has
+changed.
 
-Of `forall p, q: P`, only the cases that the step can have changed are evaluated. Such a case, an
-assignment of values to the binders, is a *row*. `split_into_clauses` limits the cost of each.
-A property whose evaluation fails does not hold.
+Each property is split into *clauses*, its conjuncts (clauses.py, which also limits the cost of
+each). A clause has the form `forall p, q: P`. Its *binders* are `p` and `q`, and a *row* is an
+assignment of values to them. If `P` reads `term[p]` and `term[q]`, and a step changes only
+`term[n1]`, then only the rows with n1 are evaluated. The others held before the step, and still do.
+The same changes recur, so the clauses and rows for a set of changes are cached as a *plan*. Clauses
+with too many rows to list are left to keyed.py.
+
+A *step property* relates the states before and after a step. A row that the last step changed is
+checked once more, since its new values may not allow even a step that leaves them alone.
+
+A property whose evaluation fails (a *fault*) does not hold, unless a value has only exceeded a
+capacity of the tool. Then the property is reported as not checked.
 """
 
 from __future__ import annotations
@@ -27,6 +37,7 @@ from spectrace.logs.compiled.keyed import KeyedClause
 from spectrace.logs.compiled.valuations import Valuation, Valuations, is_overflow
 
 Rows = list[dict[str, Value]]
+# the variables that a step changed, each with its changed keys, or None if it is not a map
 Changed = tuple[tuple[str, tuple[Value, ...] | None], ...]
 Plan = list[tuple[PropertyClause, Valuation, Rows]]  # the clauses to check, with their rows
 MAX_PLANS = 1000  # cached plans
@@ -66,7 +77,8 @@ class PropertyChecker:
         self.overflowed: dict[str, EvaluationError] = {}
 
     def breach(self, before: State | None, after: State) -> PropertyViolation | None:
-        """The first property that a step violates. `before` is None for an initial state."""
+        """Returns the first property that a step violates. `before` is None for an initial
+        state."""
         if before is None or before is not self.last:
             self.pending.clear()
         self.last = None
@@ -117,7 +129,11 @@ class PropertyChecker:
         after: State | None,
         value: Evaluate,
     ) -> PropertyViolation | None:
-        """The first of `rows` in which a clause does not hold."""
+        """Returns the violation in the first of `rows` in which a clause does not hold.
+
+        `first_value` computes the clause's `first_expr`: its body, or the inputs of its cached
+        check. True and None (a false premise) need no further work.
+        """
         for row in rows:
             try:
                 first = first_value(state, after, row)
@@ -135,6 +151,7 @@ class PropertyChecker:
     def _check_without_frame(
         self, clause: PropertyClause, row: dict[str, Value], value: Evaluate
     ) -> PropertyViolation | None:
+        """Evaluates a row directly, without the caches, to tell a violation from a fault."""
         try:
             return None if clause.holds_without_frame(row, value) else _make_violation(clause, row)
         except EvaluationError as fault:
@@ -165,7 +182,7 @@ class PropertyChecker:
     # ── which rows to check ──
 
     def _make_plan(self, changed: Changed | None) -> Plan:
-        """The clauses to check after these variables changed, with their rows; None: all."""
+        """Lists and caches the clauses and rows to check after some changes; all for None."""
         plan: Plan = []
         for clause in self.clauses:
             first_value = self.values.function(clause.first_expr())

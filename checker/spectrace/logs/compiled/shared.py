@@ -1,9 +1,14 @@
 """`SharedSequence`: a tuple that shares its items with all sequences that have the same prefix.
 
-The long logs of nodes in a run differ only at their ends. All sequences that grow from one
-`new_root` are paths in one tree. A `Chain` is a run of items; where a sequence continues
-differently, another chain branches off. Appending, taking a prefix and comparing two sequences
-take constant time, however long they are.
+When the record of a run is checked, the nodes' replicated logs are long and differ only at their
+ends. Plain tuples would be copied and compared in full at each step. Here, all sequences that grow
+from one `new_root` are paths in one tree. A `Chain` is a run of items; where a sequence continues
+differently, another chain branches off:
+
+    chain 1, start 0:   a b c d       (a, b, c) is chain 1 with n = 3
+    chain 2, start 2:       x y       (a, b, x) is chain 2 with n = 3
+
+Appending, taking a prefix and comparing two sequences take constant time, however long they are.
 
 A SharedSequence equals, and hashes like, the tuple of its items. The underlying tuple is empty, so
 C code that reads tuples directly must not be given one.
@@ -95,10 +100,11 @@ class SharedSequence(tuple[Any, ...]):
         return _make_sequence(c, n + 1)
 
     def _between(self, start: int, stop: int) -> list[Any]:
+        """Collects the items from `start` up to `stop`, chain by chain."""
         items: list[Any] = []
         while start < stop:
             c = self.chain.at(start)
-            j = len(c.before) + 1
+            j = len(c.before) + 1  # the index of the next chain on the path, where `c` is left
             if c is self.chain:
                 end = stop
             elif j < len(self.chain.starts):

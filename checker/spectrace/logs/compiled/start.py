@@ -1,4 +1,5 @@
-"""The states in which a log, a record or a run can start."""
+"""Lists the initial states of a spec, from which a log is followed, and explains if there is
+none."""
 
 from __future__ import annotations
 
@@ -13,9 +14,9 @@ from spectrace.core.spec.typed.values import Value
 
 
 def start_states(instance: Instance) -> Iterator[State]:
-    """The initial states.
+    """Yields the initial states, with every choice for the variables that have several.
 
-    Raises UsageError if there is none, BindError if an initial value faults.
+    Raises UsageError if there is none, BindError if an initial value cannot be evaluated.
     """
     without_value: dict[str, Var] = {}
 

@@ -1,7 +1,16 @@
 """A `.spec` instance as a `StateMachine` that runs generated Python (engines/python).
 
-It runs an action with the parameters, choices and received message that an event gives. Other
-parameters are enumerated if they have few values.
+Log validation and `watch` take their steps with it. It runs an action with the parameters, choices
+and received message that an event of the log gives. Other parameters are enumerated if they have
+few values. Properties are checked incrementally (properties.py).
+
+A *handler* is an action that receives a message. It may begin with `discard EXPR`, which marks a
+message as useless to its receiver for good, so that the network can drop it. The network is a set,
+a bag or fifo channels. A message is a record whose last values are its receiver and its sender, if
+it has them.
+
+A compiled action returns the next state, the sent messages and a bit mask of the branches that it
+took. If it is not enabled, it returns an int: the number of the statement that refused the step.
 """
 
 from __future__ import annotations
@@ -163,7 +172,7 @@ class CompiledMachine(SpecMachine):
         return expression._replace(evaluate=evaluate)
 
     def deliverable(self, state: State, m: MessageType, receiver: Value) -> Iterable[Rec]:
-        """The messages of a kind that a receiver (None: any) can take now, in any order."""
+        """Returns the messages of a kind that a receiver (None: any) can take now, in any order."""
         if receiver is None and m.to is not None and self.instance.network == "fifo":
             return [
                 x for to in values(m.to) for x in self.compiled.deliverable_messages(m, state, to)
@@ -202,6 +211,7 @@ class CompiledMachine(SpecMachine):
             return {**state, var: content | {message}}
         if self.instance.network == "bag":
             return {**state, var: content.add(message)}
+        # A fifo network has a channel for each sender and receiver. The message goes to its front.
         sender = message.values[-1]
         to = message.values[-2]
         channel = (message, *content[sender][to])

@@ -1,4 +1,10 @@
-"""Compiles expressions over the states of an instance, and describes their faults."""
+"""Compiles expressions over the states of an instance, and describes their faults.
+
+The expressions are properties and the spec's side of comparisons with a log. They are evaluated
+after every step, so each becomes a Python function, a *valuation*. A *fault* is an evaluation
+error. It is either a mistake in the spec, or an *overflow*: a value exceeds a capacity that only
+the tool imposes. An overflow must not count as a violation.
+"""
 
 from __future__ import annotations
 
@@ -16,13 +22,15 @@ from spectrace.core.spec.typed.subtyping import is_subtype
 from spectrace.core.spec.typed.traversal import free_names
 from spectrace.core.spec.typed.values import Value
 
+# (state, next state for primed variables, local names) → value
 Valuation = Callable[[State, State | None, Mapping[str, Value]], Value]
 
 
 def is_overflow(fault: EvaluationError) -> bool:
     """Is the fault an overflow of a capacity, and not an error in the spec?
 
-    Compiled code does not set `fault.needs`, so for its faults the types of the `Fit` are compared.
+    Compiled code does not set `fault.needs`. Its fault is an overflow if it is in a conversion
+    (`Fit`) whose two types would fit but for their capacities.
     """
     e = fault.node
     return bool(fault.needs) or (

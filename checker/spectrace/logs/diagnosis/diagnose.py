@@ -1,8 +1,18 @@
 """Diagnoses a rejection: what blocks each candidate step, what is enabled, and what would help.
 
-The search runs again from the last configurations and takes notes, so the reasons are those of the
-actual search. Then small changes of the log are tried: a line removed, two lines swapped, a step
-that left no line. Those that help are reported.
+`validate` rejects a log at the first event that no step of the spec explains. Its search keeps
+*configurations*: the states of the spec that the events so far allow, each with its messages in
+flight and postponed events. The diagnosis starts from those before the rejected event:
+
+1. The search runs that event again and leaves a *note* wherever a step fails, so the reasons are
+   those of the actual search. ../validation/reasons.py puts them into words.
+2. Small changes of the log are tried: a line removed, two lines swapped, a step that left no line.
+   Those that explain the event and the next few are reported as *remedies*.
+
+Of the `StopPoint` that the search hands over, `past` has the events before the rejected one,
+`later` those read after it, and `ahead` the next ones that have not happened, including postponed
+ones. An event's `kind` is the rule of the binding (the user's map from lines to steps) that matches
+it.
 """
 
 from __future__ import annotations
@@ -92,7 +102,12 @@ class Diagnoser:
         )
 
     def _reasons(self) -> tuple[list[RejectionNote], list[RejectionNote]]:
-        """Why steps do not explain the event; and the properties violated by steps that would."""
+        """Returns the notes on why steps do not explain the event, and those on the properties that
+        are violated by steps that would.
+
+        The event is first run without properties. If a step then matches the line, only a property
+        stands in the way, and another run with properties finds it.
+        """
         self.search.checks_properties = False
         self.search.checks_hidden_steps = True  # reasons are about states that the spec can reach
         notes, reached = self._notes()
@@ -121,7 +136,8 @@ class Diagnoser:
             self.search.notes = None
 
     def _happen(self, configs: list[Config], events: Events) -> list[Config]:
-        """The configurations after these events in this very order; none if one cannot be read."""
+        """Returns the configurations after these events in this very order, or none if an event
+        cannot be read."""
         with suppress(UsageError):
             for e, kind in events:
                 decoded = self.search.decode(configs, e, kind) if configs else None
@@ -148,7 +164,10 @@ class Diagnoser:
     # ── context ──
 
     def _find_disorder(self) -> list[str]:
-        """A shuffled log is often rejected before the first line that contradicts its clock."""
+        """Names a later line that contradicts its vector clock, as a possible cause.
+
+        A shuffled log is often rejected before the first such line.
+        """
         if self.stopped.event.clock_error or not self.search.order.binding.order.checks_clocks:
             return []
         misplaced = (e for e, _ in self.stopped.later if e.clock_error)
@@ -164,7 +183,8 @@ class Diagnoser:
     # ── remedies ──
 
     def _remedies(self) -> Iterator[tuple[str, bool]]:
-        """Pairs: what would explain the event, and whether that concerns the order."""
+        """Yields the changes that would explain the event, each with whether it concerns the
+        order."""
         event = self.stopped.event, self.stopped.kind
         after = self.stopped.ahead
         tests = [
@@ -242,6 +262,7 @@ class Diagnoser:
 
 
 def _waits_for(c: Config, positions: set[int]) -> bool:
+    """Has a configuration postponed one of the events at these positions?"""
     return any(w.decoded.event.seq in positions for w in c.waiting)
 
 

@@ -1,7 +1,24 @@
 """The file format of bindings, which map the lines of a log to a spec.
 
-`validation/rules` interprets them, and `spectrace docs validate` explains them with examples.
-Errors name the line of the binding where possible. Unknown keys are errors.
+A binding is a TOML file that the user writes for `validate`:
+
+    [names]
+    self = "RM = node"              # the field `node` is the spec's `self`, of type RM
+
+    [after]
+    "rm_state[self]" = "state"      # after each event, this equals the field `state`
+
+    [[event]]
+    when = "ev == 'prepare'"        # a line for which this holds
+    do = "Prepare"                  # stands for this step of the spec
+
+Each dataclass here is one kind of table, and its attributes are the keys, with their defaults. Most
+strings are expressions over the fields of a line (expressions.py), in which `missing` is the value
+of an absent field. This module only checks keys and types. Errors name the line of the binding
+where possible. Unknown keys are errors.
+
+`validation/rules` interprets the tables. `spectrace docs validate` explains them with examples, and
+docs/reference/bindings.md lists all keys.
 """
 
 from __future__ import annotations
@@ -13,12 +30,16 @@ from typing import Any
 from spectrace.core.interface.files import TomlFile, read_toml
 from spectrace.core.interface.reports import truncate
 
+# a table whose values are expressions or constants
 Texts = dict[str, Any]
 
 
 @dataclass
 class EventSection:
-    """One kind of event."""
+    """An `[[event]]`: the steps that the lines matching `when` stand for, and what to compare.
+
+    `before` and `after` map expressions of the spec to the fields that they must equal.
+    """
 
     name: str = ""
     when: str = "true"
@@ -38,7 +59,7 @@ class EventSection:
 
 @dataclass
 class SilentSteps:
-    """Steps that are not logged."""
+    """A `[[silent]]`: steps that are not logged."""
 
     do: str = ""
     when: str = "true"  # they may happen before events that match this
@@ -51,7 +72,7 @@ class SilentSteps:
 
 @dataclass
 class UnloggedSteps:
-    """A step that a killed process may have taken without logging it."""
+    """`[unlogged]`: a step that a killed process may have taken without logging it."""
 
     when: str = "false"  # matches the event with which the process restarts
     do: str | list[str] = ""  # the candidates for the step
@@ -60,7 +81,7 @@ class UnloggedSteps:
 
 @dataclass
 class Sends:
-    """The messages that an event sent."""
+    """`[send]`: where a line has the messages that its event sent."""
 
     each: str = "[]"  # their list
     as_: str = "it"  # the name of one item, in the expressions below
@@ -73,7 +94,7 @@ class Sends:
 
 @dataclass
 class Receives:
-    """The message that an event received."""
+    """`[receive]`: where a line has the message that its event received."""
 
     when: str = "false"
     message: str = "msg"
@@ -137,7 +158,8 @@ class OrderSection:
     sent: str = "missing"  # by time: the id of the message that an event sends
     # the id that it receives; if no earlier line has sent that, the event is not postponed
     received: str = "missing"
-    # no key: without `by`, the lines of a single file must not contradict their clocks
+    # Not a key of the file. It is set if a binding has no `by`, and a single log has vector clocks,
+    # which its lines must then not contradict.
     checks_clocks: bool = False
 
 
@@ -197,11 +219,11 @@ class Binding(TomlFile):
     initial: str = "spec"  # without effect; accepted because released bindings may have it
     states: int = 20_000  # limit on the states that explain a prefix of the log
     repeat: int = 64  # limit on the repetitions of `*` in one event
-    not_checked: list[str] = field(default_factory=list)  # the entries that are intended
+    not_checked: list[str] = field(default_factory=list)  # what the user means to leave unchecked
 
     @property
     def states_order(self) -> bool:
-        """Does it say how the events are ordered?"""
+        """Does the binding say how the events are ordered?"""
         return self.order.by != "file" or self.order.merge or "by" in self.data().get("order", {})
 
 

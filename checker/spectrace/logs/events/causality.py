@@ -1,8 +1,17 @@
 """Finds the next event of a log that is ordered by vector clocks, or by send/receive pairs.
 
+`validate` needs the events of all nodes in one sequence in which causes come before their effects.
+order.py reads events and adds them here, and takes them out in such a sequence. An event of `a`
+with the clock `{"a": 3, "b": 2}` is *ready* once the second event of `b` was taken. By pairs, an
+event that receives the message 7 is ready once an event that sends 7 was taken.
+
 There is one queue of events for each file or node. The head of a queue is either ready, or waits
 for one thing: a message to be sent, or another node's clock to reach a count. So each event is
 examined only a few times, however many queues there are.
+
+If no event is ready, because a log is truncated or the limit of reading ahead is reached, one is
+*forced*: it is taken without its cause. If that cause turns up later, `misordered` tells the caller
+that the sequence was wrong. Events that contradict their clocks are marked with a `clock_error`.
 """
 
 from __future__ import annotations
@@ -15,6 +24,8 @@ from typing import Any
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, Fields, Getter
 
+# Entries are (sort key, number in reading order, event). Those of events that were taken are
+# removed only when they reach the top (`_top`).
 Heap = list[tuple[Any, int, LogEvent]]
 SHUFFLED = "; if lines are written out of order, write `shuffled = true` in [order]"
 
@@ -101,6 +112,7 @@ class CausalOrder:
                 self.skipped_counts[node] = max(count, self.skipped_counts.get(node, count))
 
     def _was_skipped(self, event: LogEvent) -> bool:
+        """Is this new event the cause of one that was forced?"""
         if self.by == "pairs" and self.sent:
             return not self.skipped_ids.isdisjoint(self.sent(event.data))
         node = str(event.node)
@@ -194,7 +206,7 @@ class CausalOrder:
         return _top(self.ready)
 
     def forced(self) -> LogEvent | None:
-        """The next event when none is ready. May set its `log_truncated` or `clock_error`.
+        """Chooses the next event when none is ready. May set its `log_truncated` or `clock_error`.
 
         That is the first whose predecessors are missing from the logs, and not just queued. If
         there is none, it is the first that was read.
@@ -230,7 +242,7 @@ class CausalOrder:
         return event is not None and event.clock[node] <= count
 
     def _queued_cause(self, event: LogEvent) -> str | None:
-        """A queued event that happened before this one."""
+        """Returns the location of a queued event that happened before this one."""
         before = (
             _top(self.own[n])
             for n, k in event.clock.items()

@@ -1,12 +1,20 @@
 """Compiles expressions over fields to Python code that can only read the fields of a line.
 
-People share bindings, so their expressions are untrusted. Python parses the text, and a new syntax
-tree is built from the result: each allowed kind of node has a method that translates it, and all
-other kinds are refused.
+A binding, the file that maps a log to a spec, has expressions in a subset of Python over the JSON
+fields of a line. People share bindings, so these are untrusted, and cannot simply go to `eval`.
+Python parses the text, and a new syntax tree is built from the result: each allowed kind of node
+has a method that translates it, and all other kinds are refused.
 
-Invariant: no name, attribute or target of the text gets into the code. Fields become constant
-keys, variables of comprehensions are renamed, functions come from the module `functions`, and there
-is no attribute access.
+    msg.term > 2            becomes   _get(_get(_line, 'msg'), 'term') > 2
+    [x.v for x in items]    becomes   [_get(v1, 'v') for v1 in _each(_get(_line, 'items'))]
+
+Operators become calls such as `_Eq` and `_plus` where Python's own could build a huge value, or
+would mistake a number in quotes for a text. functions.py defines these, and expressions.py runs the
+code.
+
+Invariant: no name, attribute or target of the text gets into the code. Fields become constant keys,
+variables of comprehensions are renamed, functions come from the module `functions`, and there is no
+attribute access.
 """
 
 from __future__ import annotations
@@ -31,8 +39,8 @@ COMPUTATIONS = (ast.Call, ast.BinOp, ast.UnaryOp, ast.Slice, ast.comprehension)
 # names in the generated code
 LINE = "_line"
 GET = "_get"
-FIND = "_find"  # an item of a comprehension, which may well be empty
-NAMED = "_named"
+FIND = "_find"  # like GET, for an item of a comprehension, which may well be empty
+NAMED = "_named"  # evaluates a name that the binding's [fields] defines
 MISSING_NAME = "_missing"
 
 # A field may be named like a Python keyword, except for the keywords that expressions use.
@@ -74,6 +82,7 @@ def parse_expression(text: str) -> ast.expr:
         raise UsageError(
             f"`{shorten(text)}` is not an expression over fields: {reason.replace(MARK, '')}"
         ) from None
+    # Go through the tree level by level, to remove the marks and to limit its depth.
     level: list[ast.AST] = [tree]
     for _ in range(MAX_DEPTH):
         for x in level:
@@ -102,7 +111,8 @@ def free_names(e: ast.AST, bound: frozenset[str] = frozenset()) -> Iterator[str]
 
 
 def with_raw_field(tree: ast.expr, name: str) -> ast.expr:
-    """In its own definition, as in `queue = "tla(queue)"`, a name is the field of the line."""
+    """Makes `name` refer to the field of the line within its own definition, as in
+    `queue = "tla(queue)"`. The name `_` is the whole line."""
     bound = (x.id for x in ast.walk(tree) if isinstance(x, ast.Name) and type(x.ctx) is ast.Store)
 
     class Replacer(ast.NodeTransformer):
@@ -293,7 +303,7 @@ class Formula:
         return _call("_each", node) if None in e.keys else node
 
     def comprehension(self, e: Any, is_lazy: bool = False) -> ast.expr:
-        """A generator becomes a list, unless it `is_lazy`."""
+        """Translates a comprehension. A generator becomes a list, unless it `is_lazy`."""
         kind: Any = ast.ListComp if type(e) is ast.GeneratorExp and not is_lazy else type(e)
         outer_names = self.bound
         self.bound = dict(self.bound)
@@ -346,7 +356,10 @@ KINDS: dict[type, Callable[[Formula, Any], ast.expr]] = {
 
 
 def keys_of(e: ast.expr, names: FieldDefinitions, bound: dict[str, str]) -> Keys | None:
-    """The keys of an expression that only selects a part of a line; None for any other."""
+    """Returns the keys of an expression that only selects a part of a line, and else None.
+
+    `msg.entries[0]` has the keys `("msg", "entries", 0)`.
+    """
     match e:
         case ast.Name(id=name) if name not in bound and name != "missing" and name not in WORDS:
             if name in names.trees:
@@ -370,9 +383,10 @@ def keys_of(e: ast.expr, names: FieldDefinitions, bound: dict[str, str]) -> Keys
 
 
 def _attempt(e: ast.expr) -> ast.expr:
-    """Keeps a missing operand from ending more than `e`, as in `get(len(queue), 0)`.
+    """Wraps `e` so that a missing field makes only `e` missing, as `get(len(queue), 0)` needs.
 
-    A generator of one item delays the evaluation.
+    Computing with a missing field raises an exception that ends the whole expression. A generator
+    of one item delays the evaluation until `_attempt` in functions.py can catch that.
     """
     once = ast.comprehension(ast.Name("v0", ast.Store()), ast.Constant("."), [], 0)
     return _call("_attempt", ast.GeneratorExp(e, [once]))

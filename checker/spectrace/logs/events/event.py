@@ -1,8 +1,9 @@
 """Events: one line of a log, or a group of lines, that counts as atomic.
 
-The binding's `[group]` says which lines belong together: those in a row with the same value of
-`by`, such as a transaction, or those from a `begin` up to an `end` or the next `begin`. "In a row"
-counts only the lines of one node (`per`), so the groups of different nodes may interleave.
+`validate` explains a log event by event. The `[group]` of the binding, the user's description of
+the log, says which lines belong together: those in a row with the same value of `by`, such as a
+transaction, or those from a `begin` up to an `end` or the next `begin`. "In a row" counts only the
+lines of one node (`per`), so the groups of different nodes may interleave.
 
 Events come in the order of their first lines. A finished group therefore waits until all that began
 before it have finished too.
@@ -23,7 +24,11 @@ from spectrace.logs.files.lines import LogLine
 
 @dataclass(slots=True)
 class LogEvent:
-    """One atomic event: its lines and their fields."""
+    """One atomic event: its lines and their fields.
+
+    The attributes from `node` on are filled in when the events are ordered (order.py,
+    causality.py).
+    """
 
     lines: list[LogLine]
     data: Fields
@@ -84,13 +89,16 @@ class Grouping:
         yield from map(_event, waiting)
 
     def read_keys(self, data: Fields) -> list[Any]:
-        """What has made the lines of an event a group."""
+        """Returns the values that made the lines of an event a group, so that they count as
+        read."""
         getters = [get for get in (self.by, self.begin, self.end) if get]
         return [get(line) for get in [*getters, self.per] if getters for line in data["lines"]]
 
     def _add(
         self, line: LogLine, waiting: deque[_OpenGroup], current: dict[Any, _OpenGroup]
     ) -> None:
+        """Adds a line to the open group of its node in `current`, or starts a group in
+        `waiting`."""
         node = name_or_none(self.per(line.data))
         group = current.get(node)
         key = name_or_none(self.by(line.data)) if self.by else None

@@ -1,7 +1,9 @@
 """Errors of expressions over fields, and the line of the log that causes one.
 
-An expression sees only fields, and lines are read ahead, merged and grouped. So that no evaluation
-pays for carrying a location, the line is searched for when a message needs it.
+The user's binding has expressions such as `len(queue)`, which are evaluated on the JSON fields of
+each line. If one fails, the message should name the line. But an expression sees only fields, and
+lines are read ahead, merged and grouped. So that no evaluation pays for carrying a location, the
+logs are read again to find the line when a message needs it.
 """
 
 from __future__ import annotations
@@ -42,7 +44,7 @@ class ExpressionError(UsageError):
 
 
 def find_misspelt_fields(log: Log, paths: Iterable[str]) -> dict[str, str]:
-    """The names in the log that are not read, each with a similar one that is checked but absent.
+    """Maps names in the log that nothing reads to similar ones that the binding checks.
 
     `paths`: the fields of the lines, such as `post.term`.
     """
@@ -57,7 +59,7 @@ def find_misspelt_fields(log: Log, paths: Iterable[str]) -> dict[str, str]:
 
 
 def with_line(message: str, fields: dict[str, Any], logs: Sequence[Log]) -> str:
-    """A message about some fields, after the location of their line."""
+    """Prefixes a message with the location of the line that has these fields."""
     return f"{find_place(fields, logs)}: {message}" if logs else message
 
 

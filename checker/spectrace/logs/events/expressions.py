@@ -1,12 +1,22 @@
 """Expressions over the fields of a line, such as `ev == "recv" and msg.entries[0][1] > 2`.
 
-They are a subset of Python's. Names are fields of the line (`_["in"]` for a field named like an
-operator), `.` and `[…]` select parts, `null`, `true` and `false` are as in JSON. A missing field
-is `missing`; so is anything computed from it, except that comparisons with it are false (`!=` and
-`not in`: true). What fails on a present field, as `len(null)` does, is an error: a missing value
-is not compared, so it would hide a bug.
+Users write them in bindings, which map a log to a spec, and in the rules of `extract`.
+`FieldCompiler` turns each into a `Getter`, a function of the JSON fields of a line.
 
-`compiler` accepts this subset only, `functions` limits its cost.
+They are a subset of Python's. Names are fields of the line (`_["in"]` for a field named like an
+operator), `.` and `[…]` select parts, `null`, `true` and `false` are as in JSON. A missing field is
+`missing`; so is anything computed from it, except that comparisons with it are false (`!=` and
+`not in`: true). What fails on a present field, as `len(null)` does, is an error: a missing value is
+not compared, so it would hide a bug. compiler.py accepts this subset only, and functions.py limits
+its cost.
+
+Two features serve the report of what an accepted log has left unchecked:
+
+- `read_value` tells an absent field from a part that cannot exist, such as `null.term`. The fast
+  code only notes that it met such a part. A slower copy of the expression then finds out which.
+- The *survey* (../validation/survey.py) finds unread values by trying one line of each kind. Lines
+  are of different kinds if they take different *branches* of an expression: `a if c else b` reads
+  `a` only where `c` holds. `read_branches` extracts such conditions.
 """
 
 from __future__ import annotations
@@ -81,7 +91,10 @@ class NoSuchPart(Missing):
 
 
 class Round(dict[str, Any]):
-    """The fields of a line in one round of a repeated step. `i`: the number of the round."""
+    """The fields of a line in one round of a repeated step, as in `Append{len(new)}(v = new[i])`.
+
+    The additional field `i` is the number of the round.
+    """
 
     def __init__(self, line: Fields, i: int) -> None:
         super().__init__(line, i=i)
@@ -108,7 +121,7 @@ def get(base: Any, key: Any) -> Any:
 
 
 def _get_or_explain(base: Any, key: Any) -> Any:
-    """Like `get`, but only a field that an object omits is plainly MISSING."""
+    """Like `get`, but returns a NoSuchPart unless the part is a field that an object just omits."""
     if type(base) is dict and type(key) is str:
         return base.get(key, MISSING)
     if type(base) in (list, tuple) and type(key) is int and -len(base) <= key < len(base):
@@ -145,7 +158,10 @@ def _show(value: Any) -> str:
 
 
 def key_of(x: Any) -> Any:
-    """A value as a dict key: its name, or MISSING if it has none, as null."""
+    """Converts a value to a dict key: its name, so that 7 and "7" are one key.
+
+    Returns MISSING for a value without a name, such as null.
+    """
     if type(x) is str or x is MISSING:
         return x
     try:
@@ -155,7 +171,7 @@ def key_of(x: Any) -> Any:
 
 
 def _list_conditions(node: ast.AST) -> list[str]:
-    """The conditions on which it depends whether an expression skips a part of its operands."""
+    """Returns the conditions that decide whether a node skips some of its operands."""
     match node:
         case ast.IfExp(test):
             return [ast.unparse(test)]
@@ -170,9 +186,10 @@ def _list_conditions(node: ast.AST) -> list[str]:
 
 
 def _list_computed_filters(loop: ast.comprehension) -> Iterator[str]:
-    """For each filter such as `x.to == node` or `x.age > 3`, the condition that it keeps all items.
+    """Yields, for each filter such as `x.to == node` or `x.age > 3`, the condition that it keeps
+    all items.
 
-    A filter by a word needs none, since the survey tells items apart by their words.
+    A filter by a constant text needs none, since the survey tells items apart by such texts.
     """
     for test in loop.ifs:
         reads_line = set(free_names(test)) - {*free_names(loop.target), *WORDS, "has"}
@@ -182,7 +199,7 @@ def _list_computed_filters(loop: ast.comprehension) -> Iterator[str]:
 
 
 def _list_cuts(node: ast.AST) -> Iterator[str]:
-    """For each list in `zip(xs, ys)` or `xs[:n]`, the condition that it loses items."""
+    """Yields, for each list in `zip(xs, ys)` or `xs[:n]`, the condition that it loses items."""
     match node:
         case ast.Call(ast.Name("zip"), [_, _, *_] as lists):
             lengths = [f"len({ast.unparse(x)})" for x in lists]
@@ -225,7 +242,7 @@ class FieldCompiler:
     ) -> None:
         self.defined = defined or {}
         self.logs = logs
-        self.skipped: dict[str, NotChecked] = {}  # by the expression
+        self.skipped: dict[str, NotChecked] = {}  # comparisons left out, by the expression
         self.optional: set[str] = set()  # fields that are null where they are absent
         self.has_missed_part = False  # until then, no missing value needs an explanation
         self.file = file
@@ -246,8 +263,9 @@ class FieldCompiler:
             name: self._guard(self._code(tree, self.defined[name], None)[0], self.defined[name])
             for name, tree in self.names.trees.items()
         }
-        # names that depend on the round
+        # the defined names that depend on `i`, and so differ between the rounds of a repeated step
         self.by_round = {name for name, uses in self.names.uses.items() if "i" in uses}
+        # the line for which `cached_values` has the values of defined names
         self.line: Fields | None = None
         self.cached_values: dict[str, Any] = {}
 
@@ -276,7 +294,7 @@ class FieldCompiler:
         return self.cached_values[name]
 
     def field(self, name: str) -> Getter:
-        """The field of this name, even if it is a keyword of Python."""
+        """Returns a getter for the field of this name, even if that is a keyword of Python."""
         if name in self.names.trees:
             return self.read(name)
         for log in self.logs:
@@ -414,6 +432,7 @@ class FieldCompiler:
         return FieldCompiler(self.defined)
 
     def _get_and_note(self, base: Any, key: Any) -> Any:
+        """Like `get`, but sets `has_missed_part` if the part cannot exist."""
         if type(base) is dict and type(key) is str:
             return base.get(key, MISSING)
         if type(base) is list and type(key) is int and 0 <= key < len(base):
@@ -517,6 +536,7 @@ _parse_cached = lru_cache(maxsize=1024)(parse_expression)
 
 @lru_cache(maxsize=1024)
 def _list_names(text: str) -> set[str]:
+    """Returns the names of the fields and parts in an expression, without those of functions."""
     tree = _parse_cached(text)
     names = Counter(free_names(tree))
     for node in ast.walk(tree):
@@ -529,7 +549,10 @@ def _list_names(text: str) -> set[str]:
 
 
 class _Compiled:
-    """What the compilers with equal definitions share. Each pass of a validation needs it again."""
+    """The code that compilers with equal definitions share.
+
+    Each pass of a validation needs the same expressions again.
+    """
 
     def __init__(self) -> None:
         self.names: FieldDefinitions | None = None

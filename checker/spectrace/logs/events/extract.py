@@ -1,9 +1,24 @@
 """Extracts events from text logs, with the regular expressions in a TOML file (`extract_rules`).
 
-Each log belongs to one node and is in order. Between logs, messages come before their receipts;
-otherwise time decides. `ExtractionReport` counts whatever is left out.
+This is `spectrace extract`, which prepares plain text for `validate`. With suitable rules,
 
-Invariant: the result is never empty; `mismatch` explains why no line is an event.
+    2026-03-04T10:00:01Z INFO order a: hold
+
+becomes
+
+    {"i":2,"ts":1772618401.0,"ev":"hold","order_id":"a","at":"server.log:1"}
+
+1. Each log is cut into *records*, usually single lines, and each record into named *groups*: those
+   of a regular expression, or the fields of JSON or logfmt (line_groups.py).
+2. The first rule that matches the groups computes the fields of the event (`give`). It may also
+   store values in tables for later lines (`learn`).
+3. Sends are paired with their receipts, and the logs are merged. Each log belongs to one node and
+   is in order. Between logs, messages come before their receipts; otherwise time decides.
+
+A line that is silently left out could hide a bug. So `ExtractionReport` counts whatever is left
+out, and lines that almost match a rule are reported.
+
+Invariant: the result is never empty; mismatch.py explains why no line is an event.
 """
 
 from __future__ import annotations
@@ -44,6 +59,7 @@ from spectrace.logs.files.times import tiebreak
 
 CAUSAL = ("vc", "mid")  # the fields that order events without times
 SEVERE_LEVEL = re.compile(r"\b(WARN(ING)?|ERROR|CRITICAL|FATAL|warn(ing)?|error)\b")
+# the name of a rotated file, such as `app.log.2.gz` or `app.log-20260304`
 ROTATED = re.compile(
     r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?"
 )
@@ -104,7 +120,11 @@ def extract_events(
 
 
 def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[ExtractedEvent]:
-    """The events of one log. Those of `each` are sorted by time: batches have no order."""
+    """Returns the events of one log, from its rotated files in order.
+
+    If a line holds a batch of events (`each` in the rules), they are sorted by time, as batches
+    have no order.
+    """
     events = [event for reader in pieces for event in reader.events()]
     if not events:
         report.empty_logs.append(pieces[-1].name)
@@ -237,6 +257,7 @@ class _LogReader:
                 self.report.note("level", "lines that match only at a lower level", place)
 
     def _note_near_match(self, groups: dict[str, Any], place: str) -> None:
+        """Reports a line that would match a rule if its numbers and words could be any text."""
         try:
             is_near = bool(self.wide_kinds and self._find_rule(groups, is_wide=True))
         except ExpressionError:  # `when` fails on such a value
@@ -248,7 +269,8 @@ class _LogReader:
     def _find_rule(
         self, groups: dict[str, Any], place: str = "", is_wide: bool = False
     ) -> tuple[int, dict[str, Any]] | None:
-        """The index of the first rule that applies, and the groups with those of its patterns.
+        """Returns the index of the first rule that applies, and `groups` with what its patterns
+        have captured. Returns None if no rule applies.
 
         `place`: the line, if conditions without a value are to be reported.
         `is_wide`: find a rule that applies only with `widen_groups`.
@@ -378,7 +400,7 @@ class _LogReader:
 
 
 def _copy(x: Any) -> Any:
-    """A copy that later lines do not change."""
+    """Copies a value, so that later lines do not change it through a table of `learn`."""
     if type(x) in (str, int):
         return x
     if isinstance(x, set):

@@ -1,4 +1,10 @@
-"""Counts the lines of text logs: the events of each rule, and what was left out."""
+"""Counts the lines of text logs: the events of each rule, and what was left out.
+
+`spectrace extract` turns lines into events by the user's rules. If a program rewords a message, its
+rule stops matching, and the remaining events may still be accepted. So each possible loss becomes a
+`NotChecked` entry, which fails `--strict` unless the rules declare it as intended in `not_checked`.
+A rule makes events if it has a `give`, and only stores values for later lines if it has a `learn`.
+"""
 
 from __future__ import annotations
 
@@ -30,14 +36,14 @@ class ExtractionReport:
     empty_logs: list[str] = field(default_factory=list)
 
     def note(self, subject: str, problem: str, place: str) -> None:
-        """Counts a problem. `subject`: the name by which it is declared."""
+        """Counts a problem. `subject` is the name by which `not_checked` can declare it."""
         self.problems.setdefault((subject, problem), Tally()).add(place)
 
     def warnings(self) -> list[str]:
         return [entry.warning for entry in self.list_not_checked() if entry.warning]
 
     def list_not_checked(self) -> list[NotChecked]:
-        """What may have kept events, or parts of them, out of the result."""
+        """Lists what may have kept events, or parts of them, out of the result."""
         remedy = "correct the rules, or list it in their `not_checked`"
         warnings = [(name, f"{name} has no events") for name in self.empty_logs]
         warnings += [(x, f"{problem}: {tally}") for (x, problem), tally in self.problems.items()]

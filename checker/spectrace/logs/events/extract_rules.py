@@ -1,4 +1,16 @@
-"""Rules for `spectrace extract`: which lines are events, and which fields the events get.
+r"""Rules for `spectrace extract`: which lines of a text log are events, and which fields these get.
+
+This module parses, checks and compiles the user's TOML file, and extract.py applies it:
+
+    line = '^(?P<time>\S+) (?P<level>\w+) (?P<text>.*)$'
+
+    [[event]]
+    match = { text = '^order (?P<order>\w+): (?P<step>\w+)$' }
+    give = { ev = "step", order_id = "order" }
+
+`line` splits each line into named *groups*; fields in JSON or logfmt count as groups too. An
+`[[event]]` selects lines by patterns for some groups, which may capture further ones. The values
+of `give` are expressions over the groups, and are compiled to `Getter` functions (expressions.py).
 
 `spectrace docs extract` explains the file format. Errors give the line number.
 """
@@ -36,6 +48,7 @@ KEYS = (
     "not_checked",
 )
 Pattern = re.Pattern[str]
+# the usual names of the field with the time, in JSON and logfmt
 TIMES = (
     "time",
     "ts",
@@ -118,7 +131,10 @@ def spans_lines(pattern: Pattern) -> bool:
 
 
 def widen_groups(pattern: Pattern) -> Pattern:
-    """The pattern in which a group for a number or a word takes any text without spaces."""
+    """Returns the pattern in which a group for a number or a word takes any text without spaces.
+
+    It finds lines that a rule misses only because of an unexpected value, such as -1.
+    """
     return re.compile(WORD_GROUP.sub(r"\1\\S+)", pattern.pattern), pattern.flags)
 
 
@@ -249,7 +265,11 @@ class _RuleParser:
         return rules
 
     def check_groups(self, rules: ExtractionRules) -> None:
-        """Raises UsageError for an unknown group, and marks the rules that read whole lines."""
+        """Raises UsageError for an unknown group, and sets `unread_groups` and `reads_text` of each
+        rule.
+
+        Names can be checked only if all groups come from patterns, and none from JSON or logfmt.
+        """
         of_line = {name for p in (*rules.line, rules.file) for name in p.groupindex}
         self.reader.optional = set(of_line)  # a group that took no part in a match
         of_line |= {table for rule in rules.events for table in rule.learn}

@@ -1,8 +1,15 @@
 """Functions and operators of expressions over fields, with limits on memory and time.
 
+Users write such expressions, as in `len(msg.entries) + 1`, to read the JSON fields of a log's
+lines. They are untrusted. compiler.py translates them to Python code that calls only what is
+defined here.
+
 Comprehensions, and operations that can build a large value, are charged to a budget; more than
 MAX_ITEMS for one expression on one line raises TooCostly. Nothing here reads attributes, so
 expressions only ever see JSON values.
+
+An absent field has the value MISSING. It is false and equals nothing. Computing with it raises
+`MissingOperand`, which makes the whole expression missing.
 
 Logs often have numbers in quotes. As everywhere, "7" equals 7. Where Python would treat such a
 number as a text, as in `"1" * 2` or `"10" < "9"`, the expression fails.
@@ -76,20 +83,23 @@ MISSING = Missing()
 
 
 class ParsedText(str):
-    """A text for which `json` returns a given value. That value need not be JSON."""
+    """A text for which `json` returns a given value. That value need not be JSON.
+
+    ../validation/embedded.py uses it to try other values inside a field that holds JSON.
+    """
 
     value: Any
 
 
 def present(x: Any) -> Any:
-    """The value itself. Raises MissingOperand if it is missing."""
+    """Returns its argument, or raises MissingOperand if that is missing."""
     if isinstance(x, Missing):
         raise MissingOperand(x)
     return x
 
 
 def other_notation(x: Any) -> Any:
-    """7 for "7" and the reverse; any other value as it is."""
+    """Returns 7 for "7" and the reverse, and any other value as it is."""
     if type(x) is str:
         return normalize(x)
     return str(x) if type(x) in (int, float) else x
@@ -123,6 +133,7 @@ class ExpressionBudget:
             "enumerate": self.with_charge(lambda x: list(enumerate(x))),
             "zip": self.zip,
         }
+        # The compiler calls these in place of Python's operators. Users cannot name them.
         self.operators: dict[str, Callable[..., Any]] = {
             "_each": self.charge_iterable,
             "_attempt": _attempt,
@@ -163,7 +174,7 @@ class ExpressionBudget:
         return call_and_charge
 
     def charge_iterable(self, xs: Any) -> Any:
-        """The iterable of a comprehension."""
+        """Charges for the items that a comprehension will visit, and returns them."""
         self.spend(len(xs if type(xs) is list else present(xs)))
         return xs
 
@@ -238,6 +249,8 @@ class ExpressionBudget:
 
 
 def _attempt(delayed: Iterator[Any]) -> Any:
+    """Evaluates the first argument of `has` or `get`, which may be computed from a missing
+    field."""
     try:
         return next(delayed)
     except MissingOperand as operand:

@@ -1,7 +1,12 @@
 """Cuts a text log into records, and splits each into named groups.
 
-A record is a single line, or several that belong together. Its groups come from a regular
-expression, and from parsing JSON or logfmt.
+This is the first stage of `spectrace extract`, whose rules then make events from the groups. A
+record is a single line, or several that belong together: the match of a pattern with line breaks,
+or an indented JSON object. Its groups come from the regular expression `line` of the rules, and
+from parsing some of these as JSON or logfmt (`key=value` pairs). With `each`, a record holds a list
+of objects, and yields one set of groups for each.
+
+Setting `WATCHDOG.pattern` puts a match under the time limit of regex.py.
 """
 
 from __future__ import annotations
@@ -55,7 +60,10 @@ class LineGroups:
         return None
 
     def objects(self, groups: Fields) -> list[Fields] | None:
-        """The groups of a line with the fields of each object in it; None for another format."""
+        """Returns the groups of a line once for each object in it, with that object's fields.
+
+        Returns None if the line is in another format than the rules expect.
+        """
         if not self._add_fields(groups):
             return [PlainLine(groups)] if self.reads_text else None
         if self.rules.each is None:

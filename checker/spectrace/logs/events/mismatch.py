@@ -1,7 +1,14 @@
-"""Explains why the rules for text logs match no line.
+r"""Explains why the rules of `spectrace extract` match no line of a text log.
 
 The error shows the closest line, and where the match ends. For that, a regular expression is cut
-after each of its parts, and the longest prefix that matches is found by bisection.
+after each of its parts, and the longest prefix that matches is found by bisection. For the pattern
+`(?P<t>\d+) INFO (?P<m>.*)` and the line `17 WARN up`, it says:
+
+    it matches up to `(?P<t>\d+) `, but then `INFO (?P<m>.*)` is not in `WARN up`
+
+A line can fail at three stages: the pattern `line` does not split it, it has none of the expected
+JSON or logfmt fields, or no `[[event]]` matches its parts. The error is about the last stage that
+any line has reached.
 """
 
 from __future__ import annotations
@@ -19,6 +26,7 @@ from spectrace.logs.events.regex import TooCostly, search, shorten
 
 MAX_LINES = 8  # lines that are compared with every rule
 MAX_SHOWN = 50  # characters of a pattern or line in a message
+# An opening parenthesis, with its kind. A kind that ends in `)`, such as `(?i)`, opens no group.
 GROUP_START = re.compile(
     r"\((?:\?(?P<kind>P<\w+>|:|=|!|<=|<!|>|[aiLmsux]+\)|[aiLmsux-]+:|P=\w+\)|#[^)]*\)|\(\w+\)))?"
 )
@@ -59,9 +67,11 @@ class PartialMatch:
 
 
 def cut_positions(pattern: str) -> list[tuple[int, int]]:
-    """The positions where a regular expression can be cut, with the number of groups open there.
+    """Returns the positions where a regular expression can be cut, each with the number of groups
+    that are open there.
 
-    A prefix up to a cut matches whatever the whole pattern matches.
+    A prefix up to a cut, with its groups closed, matches whatever the whole pattern matches. So
+    there is no cut inside a group that has alternatives, has a quantifier, or is a lookaround.
     """
     positions: list[tuple[int, int]] = []
     open_groups: list[_Group] = []
@@ -81,7 +91,7 @@ def cut_positions(pattern: str) -> list[tuple[int, int]]:
             open_groups[-1].whole = True
             i += 1
             continue
-        if char == "[":
+        if char == "[":  # skip the class; a `]` that is first or escaped does not end it
             end = pattern.find("]", i + (3 if pattern[i + 1 : i + 2] == "^" else 2))
             i = end + 1 if end > 0 else len(pattern)
             while end > 0 and pattern[end - 1] == "\\" and pattern[end - 2] != "\\":

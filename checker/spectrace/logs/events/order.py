@@ -1,8 +1,23 @@
 """Puts the events of a log in a linear extension of their partial order.
 
-`Ordering.events` streams such an order. `may_wait(e, f)` says whether e, which came first, may
-also happen after f. It defines the partial order: an order of the events is possible if it
-reverses only such pairs.
+The logs of a distributed system seldom fix one order of their events, and `validate` accepts them
+if the spec allows any order that is possible. `[order]` in the user's binding says what is known:
+
+    by = "file"    the order of the lines; with `merge`, files are merged by their times
+    by = "clock"   vector clocks; with `shuffled`, even the lines of one node are out of order
+    by = "pairs"   each node's own order, and each send before its receipt
+    by = "time"    timestamps, which may be off by an `uncertainty`
+
+`Ordering.events` streams one possible order, and the search (../validation/orders.py) derives
+others from it by postponing events. `may_wait(e, f)` says whether e, which came first, may also
+happen after f. It defines the partial order: an order of the events is possible if it reverses only
+such pairs. For that test, pairs are turned into vector clocks, and times into *deadlines*. With an
+uncertainty of 2, an event at time 10 has the deadline 12, and only events of other nodes up to that
+time may overtake it.
+
+On the way, events are marked if they contradict their clocks, or an `[[agree]]` rule of the
+binding. The two *accounts* (order_account.py) collect what the clocks and times leave open, for the
+report.
 """
 
 from __future__ import annotations
@@ -45,6 +60,7 @@ class Ordering:
             raise binding.error(
                 f"the order is by file, clock, time or pairs, not by `{self.kind}`", self.kind
             )
+        # These are functions of an event's fields; `OrderSection` in binding.py explains each.
         self.node = reader.read(binding.order.node)
         self.clock = reader.read(binding.order.clock)
         self.time = reader.read(binding.order.time)
@@ -114,16 +130,21 @@ class Ordering:
             yield e
 
     def _count_clock(self, event: LogEvent, clock: dict[str, int], may_move: bool) -> None:
-        """A line of no node, such as a header, needs no clock unless it `may_move`."""
+        """Adds an event to the account of clocks.
+
+        A line of no node, such as a header, needs no clock unless it `may_move`.
+        """
         if clock:
             self.clock_account.add(event, clock)
         elif (may_move or event.node is not None) and not self.is_ignored(event):
             self.clock_account.add_without_clock(event)
 
     def _sort_by_clocks(self, events: Iterable[LogEvent]) -> Iterator[LogEvent]:
-        """Each node keeps its places, but fills them in the order of its own count.
+        """Sorts the events of each node of a shuffled log by the node's own entry in their clocks.
 
-        A line without a clock stays after the previous line of its node.
+        The interleaving of the nodes stays: `a2 b1 a1` becomes `a1 b1 a2`. `places` has the nodes
+        of the positions that are still to fill, and `held` a heap of the events of each node. A
+        line without a clock stays after the previous line of its node.
         """
         places = deque[Any]()
         held: dict[Any, list[tuple[int, int, LogEvent]]] = defaultdict(list)
@@ -131,7 +152,10 @@ class Ordering:
         done: dict[Any, int] = {}  # and in the one that was yielded last
 
         def is_next(node: Any) -> bool:
-            """A complete search reads all lines, as clocks may count from 0 or from 1."""
+            """Can the node's least event be yielded before more lines are read?
+
+            A complete search reads all lines first, as clocks may count from 0 or from 1.
+            """
             follows = held[node][0][0] <= done.get(node, 0) + 1
             return self.max_read_ahead != inf and (follows or len(places) > self.max_read_ahead)
 
@@ -154,9 +178,9 @@ class Ordering:
     def _events_of(
         self, log: Iterable[LogLine], source: int, timed: bool, merged: bool
     ) -> Iterator[LogEvent]:
-        """The events of one log, with their nodes, clocks and times.
+        """Yields the events of one log, with their nodes, clocks and times.
 
-        An ignored event needs neither.
+        An ignored event needs no clock or time.
         """
         last = -inf
         for e in self.grouping.events(log):
@@ -175,7 +199,10 @@ class Ordering:
             yield e
 
     def list_uses(self, event: LogEvent) -> Iterator[Getter]:
-        """What the order takes from the fields of an event."""
+        """Yields a getter for each value that the order takes from the fields of an event.
+
+        The report of unread fields counts these as read.
+        """
         yield self.grouping.read_keys
         yield lambda data: [x for x in self.agreement.content(data) if MISSING not in x]
         is_checked = self.binding.order.checks_clocks and self._read_own_clock(
@@ -206,6 +233,7 @@ class Ordering:
             clock = self._read_own_clock(e.lines[-1].data, e.node)
             self._count_clock(e, clock, may_move=False)
             if clock:
+                # The node has a new count, and yet an earlier line already knew of that count.
                 is_early = own.get(e.node) != clock[e.node] <= known.get(e.node, -inf)
                 # The field may also be a variable of the spec, with rules of its own.
                 if is_early and not any(name in log.checked_fields for log in self.reader.logs):
@@ -255,8 +283,8 @@ class Ordering:
     def _with_deadlines(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
         """Sets how late each event may have happened.
 
-        One that is not `loose` may only be as late as the last loose event of its node, which it
-        has to follow.
+        An event is *loose* if the binding allows it to take effect later than it is logged. One
+        that is not may only be as late as the last loose event of its node, which it has to follow.
         """
         sent_ids: set[Any] = set()
         deadlines: dict[Any, float] = {}
@@ -330,9 +358,10 @@ class Ordering:
         return t
 
     def _seconds(self, t: Any, keeps_unit: bool) -> float | None:
-        """A time: a number as it is, a text in seconds. None for anything else.
+        """Converts a logged time: a number stays as it is, and a text becomes seconds.
 
-        `keeps_unit`: a number in a text stands beside plain ones, as `1.50` and `1.5` in a table.
+        Returns None for anything else. `keeps_unit`: a number in a text stands beside plain ones,
+        as `1.50` and `1.5` in a table, so it is not scaled.
         """
         if isinstance(t, str):
             is_number = keeps_unit and DECIMAL.fullmatch(t)
@@ -348,6 +377,7 @@ class Ordering:
         live = list(enumerate(streams))
         by_node = self.kind == "pairs" or self.binding.order.shuffled
         while True:
+            # A single stream bypasses the queues for as long as it is in causal order.
             if len(live) == 1 and not causal.waiting and not self.by_time:
                 n, stream = live[0]
                 for first in stream:
@@ -360,6 +390,7 @@ class Ordering:
                     if not causal.waits(n) and (head := next(s, None)) is not None:
                         causal.add(head, n)
             event = causal.first()
+            # Read ahead until an event is ready. Failing that, one is taken without its cause.
             while event is None and live and causal.waiting < self.max_read_ahead:
                 for n, s in list(live):
                     head = next(s, None)
@@ -392,7 +423,10 @@ class Ordering:
 
 
 def _add_uncertainty(time: float, uncertainty: float) -> float:
-    """The sum, rounded up, so that 1.002 is within 0.002 of 1.0.  Whole numbers stay exact."""
+    """Adds an uncertainty to a time, rounding up, so that 1.002 is within 0.002 of 1.0.
+
+    Whole numbers stay exact.
+    """
     if type(time) is int and float(uncertainty).is_integer():
         return time + int(uncertainty)
     if not uncertainty:
@@ -419,7 +453,7 @@ class Agreement:
         return [(key_of(of(data)), field_(data)) for _, of, field_ in self.rules]
 
     def conflict(self, event: LogEvent, statements: Statements) -> str:
-        """How an event contradicts an earlier one, "" if it does not.
+        """Describes how an event contradicts an earlier one; returns "" if it does not.
 
         Adds what the event says to `statements`.
         """

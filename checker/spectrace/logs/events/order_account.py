@@ -5,6 +5,8 @@ makes a pass easier: the lines of `b` may move anywhere if they have no clock, a
 the two events of `b` that `{"a": 2, "b": 2}` names if the file of `b` was not given.
 
 Both classes see the events in the order of the search, and keep a few facts for each node.
+
+Their findings are `NotChecked` entries, which the report of `validate` lists beside a pass.
 """
 
 from __future__ import annotations
@@ -58,7 +60,7 @@ class ClockAccount:
                 self._named[node] = count, event
 
     def list_omissions(self, name: str, is_only_order: bool) -> Iterator[NotChecked]:
-        """What the clocks in the field `name` show to be missing, or leave unordered.
+        """Yields what the clocks in the field `name` show to be missing, or leave unordered.
 
         `is_only_order`: neither the order of the lines nor their times count beside the clocks.
         """
@@ -83,7 +85,10 @@ class ClockAccount:
 
 
 class TimeAccount:
-    """Looks for two events of different nodes that their times put in order."""
+    """Looks for two events of different nodes that their times put in order.
+
+    That is the case if one is later than the other's *deadline*, its time plus the uncertainty.
+    """
 
     def __init__(self) -> None:
         self._deadlines: dict[Any, float] = {}  # node → the earliest of its events
@@ -101,7 +106,7 @@ class TimeAccount:
             del deadlines[max(deadlines, key=deadlines.__getitem__)]
 
     def list_omissions(self, name: str) -> Iterator[NotChecked]:
-        """An entry if the times in the field `name` order no events of different nodes."""
+        """Yields an entry if the times in the field `name` order no events of different nodes."""
         if len(self._deadlines) > 1 and not self.has_order:
             reason = "by their times, the events of different nodes may be in any order"
             remedy = f"give `uncertainty` in the unit of `{name}`, log finer times, {DECLARE}"

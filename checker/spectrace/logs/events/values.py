@@ -1,4 +1,9 @@
-"""Reads the JSON values of a log as values of the spec."""
+"""Reads the JSON values of a log as values of the spec.
+
+This is the base class for both languages, and decides whom to blame for a value of the wrong type.
+If the field was readable on an earlier line, the log is rejected. If it never was, the binding (the
+user's map from fields to the spec) is more likely wrong, which is a usage error.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +34,7 @@ class FieldDecoder(ABC):
 
     @abstractmethod
     def find_repeated_set(self) -> Any:
-        """A list with an element twice that was taken for a set, or None."""
+        """Returns a logged list that was read as a set but has an element twice, or None."""
 
     @abstractmethod
     def read(self, t: Any, given: Any) -> Value:
@@ -54,5 +59,6 @@ class FieldDecoder(ABC):
         return value
 
     def field_reader(self, t: Any, text: str) -> FieldReader:
-        """`field` for one field, as a function of the event and the JSON value."""
+        """Returns the method `field` for one field, as a function of the event and the JSON
+        value."""
         return lambda event, encoded: self.field(event, t, encoded, text)
