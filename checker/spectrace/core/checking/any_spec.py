@@ -1,4 +1,7 @@
-"""What a user may pass as a spec. A check of TLA+ imports neither class."""
+"""The type of a spec as an argument: a name or path, a loaded model, or an instance of one.
+
+It has a module of its own, since a check of TLA+ must not have to import these two classes.
+"""
 
 from pathlib import Path
 

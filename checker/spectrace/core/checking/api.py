@@ -1,6 +1,7 @@
 """The library functions `check` and `explore`, which the command line calls too.
 
-Engines and reports are imported on demand, to keep start-up fast.
+They validate their arguments, collect them in a `SearchOptions`, load the model in its language,
+and pass it to search.py. Engines and reports are imported on demand, to keep start-up fast.
 """
 
 from __future__ import annotations

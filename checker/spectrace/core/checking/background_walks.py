@@ -1,7 +1,21 @@
-"""Gives swarm walks a share of the time of a long search.
+"""Runs random walks beside a long search of `check`, to find bugs that lie too deep for it.
 
-The walks run in a process of their own (walk_process.py). They reach larger values than the
-search, so they need their own capacities and code; and there they cannot disturb its results.
+A breadth-first search may never reach a failure that takes a hundred steps, while a *swarm* (random
+walks that vary the weights of the actions) may find it in seconds. The walks run in a process of
+their own (walk_process.py). They reach larger values than the search, so they need their own state
+layout and machine code; and there they cannot disturb its results.
+
+The search drives everything through its progress callback, `BackgroundWalks.watch`:
+
+1. Once the search has proved to be long, the process is started.
+2. Its *allowance*, the CPU time that it may have used in all, grows with the time of the search.
+   The process pauses whenever it has used that up.
+3. It reports a failure at once ("found"), and again when it has shortened the trace
+   ("minimised"). A failure that the reference interpreter confirms is a `Discovery`.
+4. The search goes on, since it would find a shortest counterexample. It is abandoned only if the
+   growth of its levels predicts that it cannot reach that depth (reach.py).
+
+If the search ends without a failure of its own, `conclude` returns the discovery.
 """
 
 from __future__ import annotations
@@ -50,6 +64,7 @@ HOPELESS_SECONDS = 300.0  # a depth that takes longer is out of reach
 LEAST_SECONDS = 4.0
 WAIT_SECONDS = 20.0  # for that, at most
 PROCESS_BYTES = 192 << 20  # that the walks need to start
+# The limits other than time.
 LIMITS = (StopCause.STATES, StopCause.DEPTH, StopCause.MEMORY, StopCause.DISK, StopCause.SIZE)
 
 ALLOWANCE = struct.Struct("d")  # the message to the process: the CPU time that it may have used
@@ -85,10 +100,10 @@ class BackgroundWalks:
         self._summary: SwarmSummary | None = None
         self._process: ProcessTree | None = None
         self._messages: SimpleQueue[Message] = SimpleQueue()
-        self._has_job = threading.Event()
-        self._has_ended = False
+        self._has_job = threading.Event()  # set once the model has been sent to the process
+        self._has_ended = False  # will the walks report nothing more?
         self.is_abandoned = False
-        self._announcement = ""
+        self._announcement = ""  # of the first discovery, for the progress line
         self._allowance = 0.0
         self._used_up = -1.0  # the last allowance for which the process has waited
         self._started = perf_counter()
@@ -136,12 +151,17 @@ class BackgroundWalks:
             raise SearchAbandoned
 
     def _wait_for_minimisation(self) -> None:
-        """Leaves the cores to it. The search only notes a Ctrl-C, which would not end the wait."""
+        """Pauses the search until the walks have minimised their counterexample, to free the cores.
+
+        The search's handler only notes a Ctrl-C, which would not end the wait, so it is replaced.
+        """
         with handle_signal(SIGINT, default_int_handler), suppress(Empty):
             while not self._has_ended:
                 self._receive(wait_for_item(self._messages, self.end))
 
     def _grant_share(self, progress: Progress) -> None:
+        """Raises the allowance to the walks' share of the time so far, if the search needs
+        walks."""
         seconds = perf_counter() - self._started
         # Compiling does not count, or a first run would start walks that later ones do not need.
         if min(progress.seconds, time.process_time() - self._cpu_started) < START_SECONDS:
@@ -162,6 +182,7 @@ class BackgroundWalks:
         self._allow(max(self._allowance, SETUP_SECONDS + share))
 
     def _is_hopeless(self, progress: Progress) -> bool:
+        """Would the search take too long to reach the depth of the discovery?"""
         if self.discovery is None:
             return False
         steps = self.discovery.steps
@@ -225,6 +246,7 @@ class BackgroundWalks:
         self._listener = start_thread(self._listen, job)
 
     def _listen(self, job: bytes) -> None:
+        """Sends the job to the process, and then queues its messages. It runs in a thread."""
         import pickle
 
         process = self._process
@@ -242,7 +264,10 @@ class BackgroundWalks:
     # after the search
 
     def conclude(self, result: Result) -> Discovery | None:
-        """The failure that replaces the search's result, whose other fields are then adapted."""
+        """Returns the failure of the walks that replaces the search's result, or None.
+
+        If there is one, the other fields of `result` are adapted to it.
+        """
         if self._process is None:
             return None
         if result.stopped_by in LIMITS:
@@ -268,7 +293,7 @@ class BackgroundWalks:
         return self.discovery
 
     def _wait(self) -> None:
-        """Lets the walks use their least time, and minimise what they have found."""
+        """Waits until the walks have had LEAST_SECONDS, or have minimised what they have found."""
         end = perf_counter() + WAIT_SECONDS
         end = min(end, self.end or end)
         with suppress(KeyboardInterrupt, Empty):
@@ -279,7 +304,10 @@ class BackgroundWalks:
 
 
 def _measure_spare_memory(progress: Progress) -> int:
-    """The free bytes that the search will not need soon. Its limit leaves none for the walks."""
+    """Returns the free bytes that the search will not need soon.
+
+    They are measured on the machine, since the search's own limit leaves none for the walks.
+    """
     from spectrace.core.engines.native.searching.memory import UNCOUNTED_BYTES
     from spectrace.core.system.memory import available_memory
 

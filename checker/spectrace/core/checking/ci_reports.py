@@ -1,7 +1,11 @@
-"""Reports of tested specs for other programs: JUnit XML, SARIF and GitHub annotations.
+r"""Writes the results of `spectrace test` for CI: JUnit XML, SARIF and GitHub annotations.
+
+The input is a `Case` for each tested instance of a spec (testing.py). Besides failures, the
+reports list what a passing result has not checked, unless the user has declared that as
+*intended*. With `strict`, these entries are errors.
 
 Texts and names come from specs and from the file system, so they are escaped for each format, and
-characters that no format allows are written as escapes (`\\x1b`). Paths are relative to the
+characters that no format allows are written as escapes (`\x1b`). Paths are relative to the
 checkout of a CI job, or else to the current folder.
 """
 
@@ -139,7 +143,8 @@ def junit(cases: Sequence[Case], strict: bool = False) -> str:
 
 
 def _apply_strictness(case: Case) -> Case:
-    """A pass with an entry that is not intended counts as an error."""
+    """Turns a passing case into an error if it has left something unchecked that is not
+    intended."""
     if case.status in OUTCOMES or not case.unintended:
         return case
     return replace(case, status="unknown", problems=format_groups(case.unintended))

@@ -1,8 +1,16 @@
-"""Looks for lassos during a long search, and after one that was stopped.
+"""Looks for violations of liveness during a long search, and after one that was stopped.
 
-Each check searches the first states again, with one thread, and looks for a fair cycle among them.
-So it cannot disturb the search, and it does not matter how that stores or merges its states. The
-clock decides when a check runs, but not which states it has.
+Liveness is normally checked on the complete state graph, so a search that never ends would say
+nothing about it. But a *lasso* (a path into a fair cycle that violates a property) often lies among
+the first states, and is then a counterexample for the whole model too.
+
+So from the progress callback of the search, a *check* runs now and then on the first 2,000 states,
+then on 10,000, and so on, as long as that takes only SHARE of the time. Each check searches these
+states again, with one thread, and looks for a fair cycle among them. So it cannot disturb the
+search, and it does not matter how that stores or merges its states. The clock decides when a check
+runs, but not which states it has.
+
+A lasso ends the search and becomes its result. Finding none proves nothing.
 """
 
 from __future__ import annotations
@@ -43,7 +51,10 @@ class TimeShare:
 
     @property
     def elapsed(self) -> float:
-        """On a busy machine the clock would overrate it, and with threads the CPU time."""
+        """The seconds since the start: the lesser of real time and CPU time.
+
+        On a busy machine the clock would overrate the work, and with threads the CPU time would.
+        """
         return min(perf_counter() - self._started, time.process_time() - self._cpu_started)
 
     @property
@@ -66,7 +77,7 @@ def shorten_end(end: float | None, seconds: float) -> float:
 
 
 class EarlyLiveness(Generic[C]):
-    """Belongs to one search, which must use `search_options`."""
+    """The early checks for one search, which must run with `search_options`."""
 
     def __init__(self, model: CheckedModel[C], options: SearchOptions, end: float | None) -> None:
         self.model = model
@@ -116,6 +127,7 @@ class EarlyLiveness(Generic[C]):
         return is_long and self._share.available > self._expected
 
     def _check(self, states: int, memory: int | None, is_python: bool, end: float) -> None:
+        """Looks for a lasso among the first `states` states, and predicts the next check's cost."""
         limits = Limits(states, self.options.limits.max_depth, memory)
         options = SearchOptions(
             limits, self.options.symmetry, engine="python" if is_python else "native"
@@ -134,7 +146,7 @@ class EarlyLiveness(Generic[C]):
         self._checked = states
 
     def conclude(self, conclusion: C) -> C:
-        """The conclusion of the search, with a lasso if it has no verdict and there is one."""
+        """Returns the search's conclusion; with a lasso, if it was stopped and one can be found."""
         result = conclusion.result
         cause = result.stopped_by
         if not self._is_wanted or cause not in (
@@ -158,6 +170,7 @@ class EarlyLiveness(Generic[C]):
         return self.model.adopt_lasso(conclusion, self.found)
 
     def _check_rest(self, distinct: int, is_python: bool, has_time: bool) -> None:
+        """Checks ever more of the `distinct` states of a stopped search, for a limited time."""
         end = shorten_end(None, GRACE_SECONDS)
         if has_time:
             end = shorten_end(self.end, max(LAST_SECONDS, self._share.elapsed))

@@ -1,8 +1,18 @@
-"""What `check`, `simulate`, `test` and `scenario` need of a language.
+"""The interface by which `check`, `simulate`, `test` and `scenario` use either spec language.
 
 loading.py turns the arguments of a library function into a `ModelLoader`, which loads a
 `CheckedModel`. Everything after that calls only these two classes. loader.py and model.py implement
-them, in spec/ and in tla/.
+them, in spec/ for `.spec` files and in tla/ for TLA+.
+
+A check calls `search`, `complete` and `report`, in this order (search.py). They pass on a
+`Conclusion`, which is the `Result` together with whatever the language needs to explain it. Two
+helpers run beside a long search, and the model *adopts* a failure of theirs into its conclusion:
+
+- `find_lasso` looks for a counterexample to liveness among the first states (early_liveness.py).
+- `run_swarm` takes random walks in another process (background_walks.py).
+
+The *reference interpreter* is the slow Python code that defines a language. It confirms every
+failure that machine code finds, and *audits* a `holds` by trying to refute it.
 """
 
 from __future__ import annotations
@@ -63,7 +73,7 @@ class SwarmFailure(NamedTuple):
 
 
 class Discovery(NamedTuple):
-    """A failure from these walks that the reference interpreter has confirmed."""
+    """A failure from the walks beside a search, which the reference interpreter has confirmed."""
 
     failure: Any
     claim: str
@@ -77,16 +87,18 @@ class CheckedModel(ABC, Generic[C]):
     name: str
     actions: Collection[str]
     faults: Sequence[str] = ()
-    """Those that the checker adds to the actions, as text."""
+    """The faults, such as crashes, that the checker adds to the actions, as text."""
     is_reducible = False
-    """Does `reduce` keep its verdict? It can hide the overflow of a declared capacity."""
+    """Does `--reduce` keep the verdict? It can hide the overflow of a declared capacity."""
     has_view = False
+    """Are states told apart only by some expressions, as with VIEW in TLC?"""
     has_liveness = False
     """Has it a property whose counterexamples are lassos?"""
 
     @abstractmethod
     def flags(self) -> list[str]:
-        """The words of a command line that select it for a search by machine code."""
+        """Returns the command-line arguments that select this model for a search by machine
+        code."""
 
     # ── search ──
 
@@ -117,7 +129,7 @@ class CheckedModel(ABC, Generic[C]):
 
     @abstractmethod
     def adopt_lasso(self, conclusion: C, found: C) -> C:
-        """The conclusion of a search, with that lasso."""
+        """Returns the conclusion of a search, with the lasso that `find_lasso` has found."""
 
     # ── random walks ──
 
@@ -125,7 +137,10 @@ class CheckedModel(ABC, Generic[C]):
     def walk_natively(
         self, options: WalkOptions, end: float | None
     ) -> tuple[C, Sequence[Trace]] | None:
-        """What walks by machine code have found, and the walks; None if it cannot be compiled."""
+        """Takes random walks in machine code, and returns what they have found and the walks.
+
+        Returns None if the model cannot be compiled.
+        """
 
     @abstractmethod
     def walk_with_reference(
@@ -146,7 +161,10 @@ class CheckedModel(ABC, Generic[C]):
     def run_swarm(
         self, options: WalkOptions, pace: Pace, on_draft: Callable[[SwarmFailure], None]
     ) -> SwarmFailure | None:
-        """Walks in that process. on_draft: gets the failure before it is fully minimised."""
+        """Takes the walks, in their own process, and returns their failure if they find one.
+
+        on_draft: gets the failure before it is fully minimised.
+        """
 
     @abstractmethod
     def confirm_walk(self, content: Any) -> Discovery | None:

@@ -1,4 +1,4 @@
-"""Chooses the language of a model. Nothing else in this package does."""
+"""Chooses between the `.spec` language and TLA+ for a model. Nothing else in this package does."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The options of a search, and its time limit."""
+"""The options of a search, which `check` and `test` pass on to the engines of either language.
+
+The time limit is passed around as `end`, a time of `perf_counter`, so that loading, the search and
+the checks after it all share one limit.
+"""
 
 from __future__ import annotations
 
@@ -45,6 +49,7 @@ class SearchOptions:
     """Continue after the first violation."""
 
     crosscheck: bool = False
+    """Compare the machine code with the solver's encoding of the spec, on reachable states."""
 
     deepest: bool = False
     """Without a counterexample, return a trace to one of the farthest states."""
@@ -56,7 +61,7 @@ class SearchOptions:
     """Where the search continues when memory is full: a folder, or True for the cache."""
 
     disk_parent: Path | None = None
-    """The folder that takes the place of the cache for that."""
+    """The folder that takes the place of the cache if `disk` is True."""
 
     ray: str | None = None
     """The address of a Ray cluster."""
@@ -71,12 +76,12 @@ class SearchOptions:
     """Give random walks a share of the time, if the search is long."""
 
     seed: int = 0
-    """Of these walks."""
+    """The seed of these walks."""
 
     progress: Callable[[Progress], None] | None = None
 
     depth_first: bool = False
-    """Only for TLA+."""
+    """Expand the newest state first. Only TLA+ has this."""
 
     early_liveness: bool = False
     """Look for lassos during a long search, and after one that was stopped."""
@@ -129,7 +134,7 @@ def shorten_limits(limits: Limits, end: float | None) -> Limits:
 
 @contextmanager
 def loading_within(limits: Limits, end: float | None) -> Iterator[None]:
-    """Raises the error of a limit that is hit in a block, or if no time is left after it."""
+    """Enforces the limits on a block that loads a model, and raises if no time is left after it."""
     with enforce_limits(end, memory_limit(limits.setup_memory)):
         yield
     seconds_left(end)

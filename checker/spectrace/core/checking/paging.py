@@ -1,4 +1,11 @@
-"""Repeats a check with its memory in files, if it needs more states at once than memory holds."""
+"""Repeats a check with its memory in files, if it needs more states at once than memory holds.
+
+A breadth-first search that fills the memory normally continues with the engine's own search on
+disk. But some work, such as the search for fair cycles, needs all states at once. For that, the
+ordinary search in memory runs a second time, with its large arrays mapped to files, which Linux
+pages in and out (`Pager` in engines/native/searching/paging.py). It resumes from the last
+checkpoint, if there is one.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +42,11 @@ def may_page(options: SearchOptions) -> bool:
 def repeat_with_paging(
     first: C, search: Callable[[SearchOptions], C], options: SearchOptions, needs_all_states: bool
 ) -> C:
-    """The conclusion of a second search, if memory has ended the first and files can help."""
+    """Returns the conclusion of a second search with paging, or `first` if that cannot help.
+
+    It is tried only if memory has ended the first search. `needs_all_states` says that the engine's
+    own search on disk is not enough for this check.
+    """
     result = first.result
     if result.stopped_by != StopCause.MEMORY or not may_page(options):
         return first

@@ -1,6 +1,15 @@
 """Estimates how long a breadth-first search needs to reach a depth, or to end.
 
-Levels grow at a falling rate. The logarithm of that rate is extrapolated from the last levels.
+`check` uses this to decide whether random walks and early checks of liveness are worth their time
+beside a search, and whether the search can still reach a counterexample that a walk has found.
+
+A *level* is the set of states at one depth, and its *growth* is the logarithm of its size divided
+by that of the level before. In most searches the growth falls from level to level, so it is
+extrapolated from the last levels, and the states are converted to time at the speed so far.
+
+The two estimates differ in how it falls. Towards a depth, a positive growth decays by a factor and
+so stays positive. Towards the end, it falls by a constant amount, so that the levels shrink to
+nothing.
 """
 
 from __future__ import annotations

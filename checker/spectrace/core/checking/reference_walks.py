@@ -1,7 +1,16 @@
-"""Random walks through a `StateMachine`.
+"""Random walks in plain Python, for `simulate` where machine code is not wanted or not possible.
+
+They work for both languages, through a `StateMachine` (models/machine.py). A `Path` is a state with
+the steps that led to it. Properties are checked along each walk, and the first failure raises
+`WalkFailure`. No walk leaves the *bound*, the model's constraint on states.
 
 Each step first chooses an action, by weight, among those that change the state, and then one of its
-steps. As a swarm, the walks vary their weights and lengths, but never restart.
+steps. So an action with many possible arguments does not crowd out the others. As a *swarm*, the
+walks each draw their own weights and length, but unlike those of machine code they never restart
+from an earlier state.
+
+By default all steps from a state are evaluated. For TLA+, a `Sampler` can evaluate only as many as
+are needed to find one, as TLC's simulation does (tla/sampling.py).
 """
 
 from __future__ import annotations
@@ -40,7 +49,10 @@ class WalkFailure(Exception):
 
 
 class RandomWalks:
-    """Call `run` once. `result` has the statistics; it and `walks` are valid after an interrupt."""
+    """Takes the walks of one simulation. Call `run` once.
+
+    `result` has the statistics. It and `walks` are valid even after an interrupt.
+    """
 
     def __init__(self, machine: StateMachine, options: WalkOptions) -> None:
         self.machine = machine
@@ -102,6 +114,8 @@ class RandomWalks:
                 self.check_state(path)
 
     def _choose_step(self, path: Path) -> Step | None:
+        """Returns a random step from the last state, or None if the walk ends. Checks for
+        deadlock."""
         machine = self.machine
         weights = self._weights
         if self.sampler:
@@ -127,7 +141,7 @@ class RandomWalks:
         self._check(path, self._on_states)
 
     def check_step(self, source: Path, step: Step) -> bool:
-        """Returns whether a walk may take it."""
+        """Checks the properties of a step, and returns whether a walk may take it."""
         machine = self.machine
         try:
             path = source.then(step)
@@ -140,6 +154,7 @@ class RandomWalks:
         if machine.checks_beyond_bound and not is_within:
             self.check_state(path)
         self._check(path, self._on_steps)
+        # A stuttering step is not taken, but its action must not be reported as never enabled.
         if is_within and not machine.reads_level and path.state == source.state:
             fired = self.result.fired
             fired[step.action.name] = fired[step.action.name] or 1

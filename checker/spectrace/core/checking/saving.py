@@ -1,6 +1,11 @@
 """Prepares the folders in which a search saves checkpoints or spills to disk.
 
-Each records the spec and the settings, so that a different search cannot resume from it.
+`--save` and `--resume` name a folder for checkpoints. A search that fills the memory *spills*: it
+continues on disk, in that same folder if there is one, else in that of `--disk`, else in a
+temporary one.
+
+Each folder records the hash of the spec and the settings, so that a different search cannot resume
+from it.
 """
 
 from __future__ import annotations
@@ -29,11 +34,15 @@ def hash_text(text: str) -> str:
 def open_folders(
     name: str, text: str, describe: Callable[[], dict[str, Any]], options: SearchOptions
 ) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
-    """The checkpoint folder, and a function that returns the folder for spilling to disk.
+    """Returns the checkpoint folder, and a function that returns the folder for spilling to disk.
 
-    name, text: of the spec. describe: returns the settings that must be the same to resume.
+    Each is None if it is not wanted. The second is a function since most searches never spill.
 
-    Each is None if it is not wanted. Raises UsageError, CheckpointError.
+    name, text: those of the spec.
+
+    describe: returns the settings that must be the same to resume.
+
+    Raises UsageError, CheckpointError.
     """
     from spectrace.core.engines.native.searching.checkpoint import SearchFolder
 
@@ -102,9 +111,11 @@ def open_folders(
 def join_settings(
     names: dict[str, str], sizes: Mapping[str, Any], options: SearchOptions, **more: str
 ) -> dict[str, Any]:
-    """The settings that must be the same to resume. They are stored: keep their text.
+    """Merges the settings that must be the same to resume into one dict.
 
-    An entry that another of its name replaces is also stored as a flag.
+    The keys are stored on disk, so their text must not change. A size may have the name of another
+    setting, such as `symmetry`. The entry that would be overwritten is then also stored under its
+    flag, as `-D symmetry`.
     """
     flags = {**more, "symmetry": options.symmetry, "deadlocks": options.deadlock}
     lost = {f"--{name}": value for name, value in names.items() if name in sizes}

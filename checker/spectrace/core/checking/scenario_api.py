@@ -1,4 +1,13 @@
-"""`spectrace scenario`: are these steps possible, in this order?"""
+"""`spectrace scenario`: are these steps possible, in this order?
+
+A *scenario* is a list of steps as traces print them, such as `RM1: Prepare`, with `...` for any
+steps in between. The user passes one, perhaps by pasting a printed trace, or the spec declares some
+as possible or impossible.
+
+The search for a matching behaviour is done by the model's `Presenter`, which reads and prints the
+steps of its language, and returns a `ScenarioOutcome`. This module has the library function and the
+text, JSON and diagram of its result.
+"""
 
 from __future__ import annotations
 
@@ -245,7 +254,8 @@ def scenario(
 
 
 def _list_dropped(steps: str | Sequence[str], kept: str) -> list[str]:
-    """The lines beside numbered steps that are neither steps nor a part of a printed trace."""
+    """Returns the lines of a pasted trace that `join_steps` has dropped, but may be meant as
+    steps."""
     paragraphs = re.split(r"\n\s*\n", steps if isinstance(steps, str) else "\n".join(steps))
     blocks = [paragraph.split("\n") for paragraph in paragraphs]
     lines = [line for block in blocks if any(map(NUMBERED.fullmatch, block)) for line in block]

@@ -1,4 +1,12 @@
-"""Searches a model of any language, with random walks and early liveness checks beside it."""
+"""Runs the search of `check` for a model of either language, with two helpers beside it.
+
+The search itself is `CheckedModel.search` (interface.py). While it runs, its progress callback
+gives a share of the time to random walks, which find deep violations of safety
+(background_walks.py), and to checks of liveness on the first states (early_liveness.py). Either can
+end the search early, and its counterexample then becomes the result.
+
+With `--all`, the search is repeated without each property that has failed.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +22,10 @@ from spectrace.core.engines.results import Result, Verdict
 
 
 def check_model(model: CheckedModel[C], options: SearchOptions, end: float | None) -> Result:
-    """The result with its report. `end` is the time limit. Raises UsageError, AuditError."""
+    """Checks a model, and returns the result with its report.
+
+    `end` is the time limit, as a time of `perf_counter`. Raises UsageError, AuditError.
+    """
     conclusion, was_interrupted = _search(model, options, end)
     result = model.report(conclusion, options)
     result.resumed = options.resume is not None
@@ -24,7 +35,10 @@ def check_model(model: CheckedModel[C], options: SearchOptions, end: float | Non
 
 
 def _search(model: CheckedModel[C], options: SearchOptions, end: float | None) -> tuple[C, bool]:
-    """The conclusion, and whether Ctrl-C has ended the search. There may still be a failure."""
+    """Returns the conclusion of one search, and whether Ctrl-C has ended it.
+
+    Even after Ctrl-C, the conclusion may have a failure from one of the helpers.
+    """
     liveness = EarlyLiveness(model, options, end)
     with BackgroundWalks(model, liveness.search_options, end) as walks:
         conclusion = model.search(walks.search_options, end)

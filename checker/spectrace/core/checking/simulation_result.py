@@ -1,4 +1,8 @@
-"""The result of `spectrace simulate`."""
+"""The result of `spectrace simulate`: its text, its JSON, and its walks as traces or ITF files.
+
+It reuses the report of `check` to show a counterexample. But walks prove nothing, so without a
+failure the verdict is "nothing_found" and never "holds".
+"""
 
 from __future__ import annotations
 

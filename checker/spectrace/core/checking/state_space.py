@@ -1,4 +1,12 @@
-"""`spectrace.state_space` and `spectrace.graph`: the states of an instance, and their steps."""
+"""`spectrace.state_space` and `spectrace.graph`: the states of an instance, and their steps.
+
+They let a Python program explore a spec by itself: `StateSpace` computes successors on demand, and
+`Graph` has all states and edges.
+
+Internally a state is a compact *key* and a step is a number, both from a step table
+(models/step_table.py). The `Presenter` of the spec's language converts them to the dicts and labels
+that users see, and back.
+"""
 
 from __future__ import annotations
 
@@ -112,6 +120,8 @@ class StateSpace:
         ]
 
     def _describe(self, source: Key, number: int, target: Key) -> LabelledStep:
+        """Builds the step with this number for the user, and caches it if its text is always the
+        same."""
         table = self._table
         before = table.state(source)
         step = table.make_step(number, table.state(target))
@@ -128,6 +138,7 @@ class StateSpace:
         return self._presenter.name_state(self._table.state(key))
 
     def _find_key(self, state: Mapping[str, Any]) -> Key:
+        """Converts a state from the user back to its key. Raises UsageError if it does not fit."""
         variables = self._table.readers
         hint = "take a state from `initial`, `successors`, `graph` or a trace of this instance"
         if not isinstance(state, Mapping):

@@ -1,5 +1,14 @@
 """Checks every instance of specs against what it expects, for `spectrace test` and for pytest.
 
+An instance gives a spec its sizes, and may state the verdict and the counts of its search:
+
+    instance three: RM = 3
+        expect holds
+        states 288 by "TLC on TwoPhase.tla"
+        orbits 80 by "TLC with SYMMETRY"
+
+For TLA+, each configuration is an instance. The outcome of each is a `Case`.
+
 An instance without `expect` should hold. `states` and `transitions` are counted without symmetry,
 `orbits` with it, so an instance may be explored twice. An instance that reaches the time or memory
 limit neither passes nor fails: it is unknown.
@@ -209,9 +218,10 @@ def _describe_count(name: str, case: Case) -> NotChecked:
 def _search_for_test(
     model: CheckedModel[Any], expect: Expect, options: SearchOptions, end: float | None
 ) -> Result:
-    """A large search for an expected counterexample restarts with `reduce`, unless counts matter.
+    """Searches a model in the way that suits the expected result.
 
-    An expected `holds` gets the search of `check`, whose walks may find what a view hides.
+    An expected `holds` gets the search of `check`, whose walks may find what a view hides. A large
+    search for an expected counterexample restarts with `reduce`, unless counts matter.
     """
     if expect.verdict == "holds":
         return check_model(model, replace(options, swarm=True, early_liveness=True), end)
@@ -226,9 +236,10 @@ def _search_for_test(
 
 
 def symmetry_settings(expect: Expect, has_view: bool = False) -> list[bool]:
-    """One item for each exploration that the expected counts need: whether it uses symmetry.
+    """Returns, for each exploration that the expected counts need, whether it uses symmetry.
 
-    What a view hides depends on the symmetry, which `check` uses.
+    A model with a view is always explored with symmetry too, as `check` does, because the states
+    that a view hides depend on that.
     """
     needs_plain_counts = bool(expect.counts.keys() & {"states", "transitions"})
     if not needs_plain_counts:
@@ -244,7 +255,7 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     case.bound = checked.bound
     case.view = checked.view
     case.caveat = checked.caveat
-    # The other instances are tested too.
+    # A property that only other instances ask for is not missed, since those are tested too.
     case.not_checked = [entry for entry in checked.not_checked if entry.reason != ASKED_ELSEWHERE]
     if checked.has_failed:  # a counterexample needs no further actions or properties
         needless = (Unchecked.ACTION, Unchecked.PROPERTY)

@@ -1,4 +1,8 @@
-"""The options of random walks."""
+"""The options of random walks, for `simulate` and for the walks that `check` runs beside a search.
+
+*Plain* walks each begin in an initial state, and use the same weights for the actions. Those of a
+*swarm* vary the weights, and restart from states with new coverage (engines/native/swarm/).
+"""
 
 from __future__ import annotations
 
@@ -75,7 +79,7 @@ def validate_weights(spec: str, actions: Collection[str], weights: Mapping[str, 
 
 
 def parse_weights(items: Iterable[str]) -> dict[str, float]:
-    """The values of --weight. Raises UsageError."""
+    """Parses the values of `--weight`, such as `Timeout=0.1`. Raises UsageError."""
     weights = {}
     for item in items:
         name, _, text = item.rpartition("=")

@@ -1,7 +1,11 @@
-"""The process in which swarm walks accompany a search (background_walks.py).
+"""The child process in which random walks look for deep bugs beside a search of `check`.
 
-It reads a job and then allowances from stdin, and writes messages to stdout. It ends when stdin is
-closed, so it never outlives the search.
+background_walks.py starts it. It reads from stdin a pickled job, which is a function that loads the
+model and the options of the walks. Then it reads *allowances*: the CPU seconds that it may have
+used in all. Whenever it has used them up, it pauses until a larger one comes.
+
+It writes pickled messages to stdout: "waiting", "found" for a counterexample, "minimised" for its
+shortened form, and "ended". It ends when stdin is closed, so it never outlives the search.
 """
 
 from __future__ import annotations

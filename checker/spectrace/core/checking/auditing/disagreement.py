@@ -1,4 +1,8 @@
-"""The error that ends a command when an audit refutes a verdict."""
+"""Builds the error that ends a command when an audit refutes a verdict.
+
+In the audit, the reference interpreter looks for a failure that a `holds` has missed. If it finds
+one, spectrace has a bug. So instead of a verdict, the user gets the trace and a command to report.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,16 @@
 """Divides a long audit into parts that run on several cores.
 
-The parts and their budgets do not depend on the number of cores. Together they have the checks and
-the budget of an undivided audit.
+The *audit* is a second check of a `holds`, in which the reference interpreter compares itself with
+the machine code (search.py). It is a list of checks that share a budget of work units. Each part is
+an `AuditPart` with some of these checks, and runs in a forked process where that is possible:
+
+    0 to 3          the checks on a sample of the stored states, each with a quarter of the sample
+    BREADTH_FIRST   the search from the initial states, and the witnesses of `reachable` properties
+    FLAGS           the evaluation of the properties in the stored states, again by machine code
+    HIDDEN          the search for violations that a view or a TLA+ SYMMETRY hides
+
+The parts and their budgets do not depend on the number of cores, so every machine audits the same
+states. Together they have the checks and the budget of an undivided audit.
 """
 
 from __future__ import annotations
@@ -38,6 +47,7 @@ BREADTH_FIRST, FLAGS, HIDDEN = range(SAMPLE_PARTS, SAMPLE_PARTS + 3)
 
 
 def make_audit(model: AuditedModel, engine: Engine, result: Result, meter: Meter) -> SearchAudit:
+    """Returns a divided audit, unless it is short, may cover all states, or has states on disk."""
     may_complete = result.distinct_states * UNITS_PER_STATE <= FINISHING_FACTOR * meter.limit
     # On disk, each part would read all states to look its own up.
     if may_complete or meter.limit < MIN_UNITS or not isinstance(engine.search, MemorySearch):
@@ -46,12 +56,16 @@ def make_audit(model: AuditedModel, engine: Engine, result: Result, meter: Meter
 
 
 class Coverage(NamedTuple):
+    """What one part has covered, as it is sent back from its process."""
+
     summary: AuditSummary
     states: set[int]  # their hashes
     warnings: list[str]
 
 
 class DividedAudit(SearchAudit):
+    """An audit that runs its parts, and adds up what they have covered."""
+
     def _check_within(self, end: float | None, max_memory: int | None) -> None:
         from spectrace.core.base.workers import can_fork, run_forked
 
@@ -85,7 +99,11 @@ class DividedAudit(SearchAudit):
     def _run_part(
         self, number: int, end: float | None, max_memory: int | None
     ) -> Coverage | AuditError | None:
-        """The error is returned, so that it counts even if it would not occur a second time."""
+        """Runs one part, and returns its coverage or its refutation; None after a limit.
+
+        The refutation is returned and not raised, because `run_forked` would repeat a task that
+        raises, and the error might not occur a second time.
+        """
         if self._stopped_by:
             return None
         self.meter.spent = 0
@@ -113,7 +131,10 @@ class DividedAudit(SearchAudit):
 
 
 class AuditPart(SearchAudit):
-    """Its meter has the whole budget as its limit, so that it can finish a costly state."""
+    """An audit with only the checks of one part, and with their share of the budget.
+
+    The limit of its meter is the whole budget, so that it can finish a costly state.
+    """
 
     def __init__(self, whole: DividedAudit, number: int) -> None:
         super().__init__(whole.model, whole.engine, whole.result, whole.meter)

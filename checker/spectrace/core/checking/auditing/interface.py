@@ -1,4 +1,14 @@
-"""What an audit needs of a language: a state machine, and a finished native search."""
+"""What the audit needs of a spec language: a state machine, and a finished native search.
+
+The *audit* (search.py) tries to refute a `holds` of the machine code with the *reference*
+interpreter, the slow Python code that defines the language. `AuditedModel` is the side of the
+reference, and `Engine` that of the machine code. audit.py implements them, in ../spec/ and ../tla/.
+
+The reference works on a `Path`: a state, with the steps that led to it if these are known. The
+machine code works on *rows*: states that are packed into words, in a NumPy array. One stored row
+may stand for several states, because of symmetry, `--reduce`, or a *view* (expressions by which
+alone states are told apart). The *bound* is the model's constraint on states.
+"""
 
 from __future__ import annotations
 
@@ -42,8 +52,10 @@ class AuditedModel(NamedTuple):
 
 
 class Engine(Protocol):
-    """The stored states and the compiled functions of a search, which run without their memos.
+    """The stored states and the compiled functions of a search.
 
+    The functions run without their memos (cached values), so that a wrong entry cannot confirm
+    itself.
     A *flag* is a bit that the machine code sets in a state that it has to report: a property is
     violated there, has an evaluation error, or is reached.
     """
@@ -52,6 +64,7 @@ class Engine(Protocol):
     flag_names: list[str]
     """The property of each flag."""
     error_flags: int
+    """The mask of the flags that stand for evaluation errors."""
     goals: list[str]
     """The names of the `reachable` properties."""
     witnesses: list[Rows]
@@ -61,7 +74,7 @@ class Engine(Protocol):
     keeps_first: bool
     """Is only the first of several states explored, although their futures may differ?"""
     hider: str | None
-    """What causes that, such as "the view", if a violation in one of the others is a real one."""
+    """What merges these states, such as "the view", if a violation in a lost one is real."""
 
     def encode(self, path: Path) -> Rows:
         """The row under which the search would store the last state."""
@@ -78,7 +91,8 @@ class Engine(Protocol):
         """The flags among `wanted` that are set in at least one of the rows."""
 
     def predict(self, path: Path) -> int | None:
-        """The flags of the last state by the reference; None if they need not agree."""
+        """Returns the flags that the reference gives the last state; None if they need not
+        agree."""
 
     def is_equivalent(self, path: Path, stored: Path) -> bool:
         """By the reference, may the search store the second state in place of the first?"""

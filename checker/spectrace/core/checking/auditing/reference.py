@@ -1,7 +1,15 @@
 """A search by the reference interpreter that tries to refute a `holds` for safety properties.
 
-It has no limit of its own: run it under a `Meter`. After `WorkLimitExceeded` its counts are valid,
-but the breadth-first search cannot continue.
+The reference interpreter is the slow Python code that defines what a spec means. The audits of
+`check` and `prove` use this search to look for a failure that their verdict has missed: a false
+invariant or step property, a step that a refinement forbids, an evaluation error or a deadlock. Any
+of these raises `Refuted`. search.py extends it with comparisons against the machine code.
+
+It works on `Path` objects, which are states with the steps that led to them, and stays within the
+*bound*, the model's constraint on states.
+
+It has no limit of its own: run it under a `Meter`, which counts work (base/meter.py). After
+`WorkLimitExceeded` its counts are valid, but the breadth-first search cannot continue.
 """
 
 from __future__ import annotations
@@ -24,7 +32,8 @@ class ReferenceSearch:
     """Reaches states breadth first and along random walks. Its methods raise `Refuted`."""
 
     def __init__(self, model: AuditedModel, meter: Meter, max_depth: int | None = None) -> None:
-        """`max_depth`: the claim is only about traces of at most this many steps."""
+        """Prepares a search. With `max_depth`, the verdict is only about traces up to that
+        length."""
         self.model = model
         self.machine = model.machine
         self.meter = meter
@@ -135,13 +144,20 @@ class ReferenceSearch:
             raise self._blame(prop.name, error, path) from None
 
     def _blame(self, name: str, error: ModelError, path: Path | None) -> BaseException:
+        """Returns the exception for an evaluation error, which usually refutes the verdict.
+
+        A value that is too large only for the interpreter just ends the audit.
+        """
         if error.is_limit and self.model.has_lower_limits:
             return WorkLimitExceeded()
         where = f" ({error.where})" if error.where else ""
         return Refuted(f"{name} has a spec fault: {error.message}{where}", path)
 
     def _list_steps(self, path: Path, actions: Sequence[Action | None]) -> Iterator[list[Path]]:
-        """The steps of each action in turn. None stands for all actions at once."""
+        """Yields the steps of each action in turn, and then checks for a deadlock.
+
+        None stands for all actions at once.
+        """
         is_stuck = True
         for action in actions:
             paths = []

@@ -1,15 +1,31 @@
-"""Audits a native search that has found nothing, in any language.
+"""Audits a `holds` of the native search, in any language: looks for signs of a bug in that search.
 
-The reference interpreter is a thousand times slower than the machine code, so it can look at only
-a few states of a large search. The audit therefore has two halves:
+The native search runs generated machine code. The *reference* interpreter is the Python code that
+defines what a spec means. If the two disagree, the command ends with an AuditError and no verdict.
+
+The reference is a thousand times slower than the machine code, so it can look at only a few states
+of a large search. The audit therefore has two halves:
 
 - On few states, the machine code is compared with the reference: its successors, its flags, and
   the states that it merges. That finds code which is wrong in most places.
-- On many states, the search is compared with that machine code, now without memos or any other
-  history. That finds what has gone wrong in only some places.
+- On many states, the search is compared with that machine code, now without memos (cached values)
+  or any other history. That finds what has gone wrong in only some places.
 
-If the reference can explore the whole model within the budget, it does that instead, and also
-compares the counts and the temporal properties.
+It begins with a breadth-first search by the reference (reference.py), and the checks of
+`_list_checks` share the rest of the budget. If the reference can explore the whole model within the
+budget, it does that instead, and also compares the counts and the temporal properties.
+
+The terms, most of which come from interface.py:
+
+    path        a state of the reference, with the steps that led to it
+    row         a state as the search stores it: packed into words, and the same for all states
+                that symmetry or `--reduce` merges
+    flag        a bit by which the machine code says that, in a state, an invariant is false, a
+                property has an evaluation error, or a `reachable` property is true
+    witness     a state in which a `reachable` property is true
+    spliced     said of a made-up state that has its parts from two stored ones
+    hider       a view or a TLA+ SYMMETRY, which may lose states without that being a bug
+    unit        the measure of work (base/meter.py), so that each run audits the same states
 """
 
 from __future__ import annotations
@@ -61,11 +77,12 @@ MIN_WALK_STEPS = 20
 SEED = 0
 
 T = TypeVar("T")
+# A check runs until the meter has reached its argument.
 Check = Callable[[float], None]
 
 
 class SearchAudit(ReferenceSearch):
-    """Call `run` once. The limit of `meter` is the budget."""
+    """The audit of one search. Call `run` once. The limit of `meter` is the budget."""
 
     def __init__(self, model: AuditedModel, engine: Engine, result: Result, meter: Meter) -> None:
         super().__init__(model, meter)
@@ -84,7 +101,10 @@ class SearchAudit(ReferenceSearch):
         self._stopped_by: StopCause | None = None
 
     def run(self, end: float | None, max_memory: int | None) -> Result:
-        """The result with a summary of its audit. `end` is the time limit. Raises AuditError."""
+        """Audits the result, and returns it with a summary of what was covered.
+
+        `end` is the time limit. Raises AuditError.
+        """
         result = self.result
         try:
             self._check_within(deadline(self.units, end), max_memory)
@@ -127,6 +147,7 @@ class SearchAudit(ReferenceSearch):
             self._stopped_by = limit.kind
 
     def _search_breadth_first(self) -> None:
+        """Searches with a share of the budget, and goes on if it is then likely to finish."""
         with suppress(WorkLimitExceeded):
             self.search(pause_at=BREADTH_FIRST_SHARE * self.units)
             met = max(1, len(self._reached))
@@ -135,7 +156,7 @@ class SearchAudit(ReferenceSearch):
                 self.search()
 
     def _check_parts(self) -> None:
-        """Runs the other checks."""
+        """Runs the checks that follow the breadth-first search, with the rest of the budget."""
         meter = self.meter
         units = self.units
         if units == math.inf:  # what has no end of its own takes as long as the search did
@@ -168,7 +189,7 @@ class SearchAudit(ReferenceSearch):
         return checks
 
     def _run_checks(self, checks: list[tuple[Check, int]], until: float) -> None:
-        """Each gets its share of the work that remains when it begins."""
+        """Runs the checks in turn, each with its weight's share of the work that then remains."""
         with suppress(WorkLimitExceeded):
             for i, (check, weight) in enumerate(checks):
                 share = weight / max(1, sum(weight for _, weight in checks[i:]))
@@ -202,7 +223,12 @@ class SearchAudit(ReferenceSearch):
     def _compare_successors(
         self, path: Path, row: Rows, expected: dict[bytes, Path]
     ) -> Refuted | None:
-        """`row` stands for the last state, so it must have the same successors up to merging."""
+        """Compares the machine code's successors of `row` with the reference's, and returns any
+        error.
+
+        `row` stands for the last state of `path`, so they must be the same up to merging.
+        `expected` has the reference's successors by their rows.
+        """
         rows = self._expand_natively(row)
         if rows is None:
             return Refuted("there is no failure where the machine code now reports one", path)
@@ -216,7 +242,8 @@ class SearchAudit(ReferenceSearch):
         return None
 
     def _record(self, path: Path) -> Rows:
-        """The row of the last state, which must turn out to be stored."""
+        """Returns the row of the last state, and notes it, so that `_require_stored` looks it
+        up."""
         key = self.key(path)
         if key not in self._recorded:
             row = self._encode(path)
@@ -232,7 +259,8 @@ class SearchAudit(ReferenceSearch):
         self._require_witnesses("in the state that the search gives as its witness")
 
     def _check_canonical(self, _until: float) -> None:
-        """A stored state must be its own representative."""
+        """Checks that each sampled state is the canonical representative of those merged with
+        it."""
         if not self.store.kernel.merges:
             return
         self.meter.spend(UNITS_PER_ROW * len(self._sample) // 2)
@@ -242,7 +270,7 @@ class SearchAudit(ReferenceSearch):
             self._refute_stored(row, "this stored state is not in its canonical form")
 
     def _check_closure(self, until: float) -> None:
-        """The successors of stored states, by the machine code, must be stored too."""
+        """Checks that the successors of sampled states, by the machine code, are stored too."""
         edges = {}
         count = 1 + self.result.distinct_states // STATES_PER_EXPANSION
         for row in islice(self._iterate_sample(until), count):
@@ -254,7 +282,10 @@ class SearchAudit(ReferenceSearch):
             self._refute_stored(source, "this state has a successor that is not stored")
 
     def _recheck_flags(self, until: float) -> None:
-        """No stored state may have a flag that would have changed the verdict."""
+        """Checks that no stored state has a flag that would have changed the verdict.
+
+        It takes every n-th state, with n chosen so that the estimated work fits into its share.
+        """
         wanted = self.store.kernel.stop
         for bit, name in enumerate(self.engine.flag_names):
             wanted |= (name in self._unreached) << bit
@@ -318,7 +349,7 @@ class SearchAudit(ReferenceSearch):
             self._sampled += 1
 
     def _check_representatives(self, until: float) -> None:
-        """The search must merge the states that are equivalent, and no others."""
+        """Checks that the search has merged the states that are equivalent, and no others."""
         for row, path in reversed(self._recorded.values()):  # the latest are the richest
             stored = self._find_stored(row)
             if stored is None:  # `_compare_totals` reports it
@@ -339,7 +370,10 @@ class SearchAudit(ReferenceSearch):
             (search or self).walk(self._random, max_steps)
 
     def _look_for_hidden(self, until: float) -> None:
-        """A view may lose states by design, so a violation among those is only a warning."""
+        """Searches without the view or SYMMETRY, for a violation in the states that it has lost.
+
+        Those may be lost by design, so such a violation is only a warning.
+        """
         plain = ReferenceSearch(self.model, self.meter)
         try:
             plain.search(pause_at=(self.meter.spent + until) / 2)
@@ -393,7 +427,7 @@ class SearchAudit(ReferenceSearch):
 
     @cached_property
     def _sample(self) -> Rows:
-        """More stored states than any check can use."""
+        """A sample of the stored states, which is larger than any check can use."""
         count = (self.meter.limit - self.meter.spent) / (5 * UNITS_PER_STATE)
         return self.store.sample(int(min(MAX_SAMPLE, 2 + count)))
 
@@ -411,7 +445,10 @@ class SearchAudit(ReferenceSearch):
         self.list_successors(path)
 
     def _refute_stored(self, row: Rows, finding: str) -> NoReturn:
-        """Raises what the reference finds in a state in which the search was wrong."""
+        """Raises Refuted for a stored state in which the search was wrong.
+
+        The reference first examines the state, since its finding says more than `finding` does.
+        """
         self.meter.limit = self.meter.spent + FINISHING_FACTOR * self.units
         path = self.engine.decode(row)
         with suppress(TimeLimitExceeded, MemoryLimitExceeded):  # the finding stands without details
@@ -421,9 +458,10 @@ class SearchAudit(ReferenceSearch):
         raise Refuted(finding, path)
 
     def _find_missing(self, wanted: dict[bytes, tuple[Rows, T]]) -> T | None:
-        """What goes with the first of these different rows that is not stored.
+        """Returns the label of the first of these (row, label) pairs whose row is not stored.
 
-        They are looked up together, as the stored ones may be on disk or elsewhere.
+        The rows, which must differ, are looked up together, as the stored ones may be on disk or on
+        other machines.
         """
         if not wanted:
             return None
@@ -432,11 +470,12 @@ class SearchAudit(ReferenceSearch):
         return next(compress(labels, ~is_stored), None)
 
     def _is_stored_itself(self, row: Rows) -> bool:
+        """Is exactly this row stored, and not just another one with the same view?"""
         stored = self._find_stored(row)
         return stored is not None and np.array_equal(row, stored)
 
     def _identify(self, row: Rows) -> bytes:
-        """The part of a row that tells it from others."""
+        """Returns the leading words of a row by which the search tells it from others."""
         return row[: self.store.kernel.compared or None].tobytes()
 
     def _find_stored(self, row: Rows) -> Rows | None:
@@ -456,7 +495,8 @@ class SearchAudit(ReferenceSearch):
         return row
 
     def _try_encode(self, path: Path) -> Rows | None:
-        """For a state that the search need not have met, and that may not fit into a row."""
+        """Returns the row of a state that the search need not have met, or None if it fits no
+        row."""
         with suppress(Refuted):
             return self._encode(path)
         return None

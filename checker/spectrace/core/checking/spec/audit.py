@@ -75,7 +75,7 @@ def audit_instance(
 
 
 class SpecEngine:
-    """An `Engine` of the audit. plain: the instance that the interpreter runs."""
+    """The audit's access to a native search. `plain` is the instance that the interpreter runs."""
 
     def __init__(self, exploration: Exploration, plain: Instance, meter: Meter) -> None:
         assert exploration.search and exploration.outcome
@@ -206,6 +206,7 @@ class SpecEngine:
         return Counter(self._blur(values, me) for sort in self._identities for me in sort)
 
     def _blur(self, value: Value, me: Id) -> Hashable:
+        """Returns a value in which each identity is replaced by its sort and whether it is `me`."""
         self._meter.spend(1)
         match value:
             case Id():

@@ -1,4 +1,10 @@
-"""What the audits of searches and of proofs check in a `.spec` instance."""
+"""Prepares a `.spec` instance for the audit of a search or a proof.
+
+In the *audit*, the slow reference interpreter tries to refute a `holds` of `check` or `prove`
+(../auditing/). This module gives it the interpreter's side: the state machine, and the check of the
+temporal properties. audit.py has the side of the machine code. `instance_flags` helps to build the
+command by which a user can reproduce a refutation.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +20,10 @@ from spectrace.core.spec.typed.ir import ErrorKind
 
 
 def make_audited(instance: Instance, deadlock: bool, ignores_full_network: bool) -> AuditedModel:
-    """ignores_full_network: a message may exceed the declared capacity of the network."""
+    """Returns the instance as the audit's reference interpreter runs it.
+
+    ignores_full_network: a message may exceed the declared capacity of the network.
+    """
     return AuditedModel(
         SpecMachine(instance),
         deadlock,
@@ -24,6 +33,10 @@ def make_audited(instance: Instance, deadlock: bool, ignores_full_network: bool)
 
 
 def _check_temporal(instance: Instance) -> bool:
+    """Checks the temporal properties in Python, and returns whether they were shown to hold.
+
+    Raises Refuted if one is violated.
+    """
     if not (instance.temporal or instance.refines_fairly):
         return False
     from spectrace.core.engines.python.graph_checks import check_graph

@@ -1,4 +1,8 @@
-"""What a search or random walks have found in an instance, and its report."""
+"""The outcome of a search or of random walks in an instance of a `.spec` file, and its report.
+
+Machine code needs a *capacity* for each number and collection, which is enlarged when a value
+overflows it. So the outcome keeps the instance as it ended up, for decoding and explaining traces.
+"""
 
 from __future__ import annotations
 
@@ -19,9 +23,9 @@ if TYPE_CHECKING:
 @dataclass
 class SpecConclusion(Conclusion):
     instance: Instance
-    """With the capacities that were needed."""
+    """The instance, with the capacities that were needed."""
     shown: Instance | None = None
-    """That of the counterexample, if it needs other capacities or hidden ghosts."""
+    """The instance of the counterexample, if that needs other capacities or hidden variables."""
     end: float | None = None
     """The time limit, which also applies to the explanation."""
 

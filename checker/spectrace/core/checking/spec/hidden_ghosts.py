@@ -1,8 +1,17 @@
 """Confirms that liveness holds although an instance hides ghosts that fair actions write.
 
-A step that changes only such a ghost satisfies the fairness of its action, so the full protocol may
-have fair behaviours that the instance lacks. First every step of these actions is counted as taken,
-which at most doubles the states. Only if that gives a counterexample are the ghosts explored.
+A *ghost* is a variable that only properties can read, such as a history. An instance may leave one
+out of the state (`hide g`), to have fewer states. That loses no behaviour, but it affects fairness.
+Suppose that a step of a fair action only increments the ghost. In the full protocol it changes the
+state, and so satisfies the fairness of its action. Without the ghost it stutters, and does not. So
+the full protocol may have fair behaviours that the instance lacks, and a `holds` could be wrong.
+
+Up to two further searches settle that:
+
+1. Each of these actions also flips a Boolean, so that all its steps count as taken. That at most
+   doubles the states. If the properties hold even so, the verdict stands.
+2. Only if that gives a counterexample are the ghosts themselves explored. The result of this
+   search decides; if it hits a limit, the verdict is unknown.
 """
 
 from __future__ import annotations
@@ -27,7 +36,7 @@ STATE_LIMIT_FACTOR = 100  # times the states without the ghost
 def confirm_with_ghosts(
     instance: Instance, conclusion: SpecConclusion, options: SearchOptions
 ) -> SpecConclusion:
-    """The conclusion of a search of the instance, unless its hidden ghosts contradict it."""
+    """Returns the conclusion of a search unchanged, unless the hidden ghosts put it in doubt."""
     result = conclusion.result
     end = conclusion.end
     whole = instance.unhidden

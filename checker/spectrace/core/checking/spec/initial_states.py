@@ -1,4 +1,8 @@
-"""Random initial states of an instance, within its bound."""
+"""Draws random initial states of a `.spec` instance, as the starts of random walks.
+
+Only states within the instance's *bound*, its constraint on states, are drawn. A few initial states
+are listed and chosen from. If there are too many, each is built from random choices.
+"""
 
 from __future__ import annotations
 
@@ -16,12 +20,12 @@ SAMPLE_SIZE = 1_000
 
 
 def sample_initial(instance: Instance, seed: int) -> list[State]:
-    """The initial states for machine code, where it cannot list them."""
+    """Returns a sample of the initial states, for machine code that cannot list them all."""
     return list(islice(draw_initial(SpecMachine(instance), Random(seed)), SAMPLE_SIZE))
 
 
 def draw_initial(machine: SpecMachine, random: Random) -> Iterator[State]:
-    """There is no end of them, unless there is none."""
+    """Yields random initial states within the bound forever, or nothing if there is none."""
     is_within = partial(machine.is_within_bound, None)
     states = list(islice(machine.initial_states(), MAX_LISTED + 1))
     if len(states) > MAX_LISTED and any(map(is_within, machine.initial_states())):

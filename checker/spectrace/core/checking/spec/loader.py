@@ -1,4 +1,8 @@
-"""The `ModelLoader` of `.spec` files.
+"""Loads a `.spec` file for `check`, `simulate`, `test` and `scenario` (see ../interface.py).
+
+The parsed spec is a `Model`. To *bind* it is to make it a finite `Instance`, with the sizes and
+faults of one of its `instance` declarations and those that the user has given. Flags that then have
+no effect are noted as *omissions*, which the result lists as not checked.
 
 What a plain check does not need is imported on demand, to keep start-up fast.
 """
@@ -42,7 +46,7 @@ class SpecLoader(ModelLoader):
         self.faults = faults
 
     def __reduce__(self) -> tuple[Any, ...]:
-        """Leaves out the cached attributes of a model."""
+        """Pickles the loader with its loaded model, but without that model's cached attributes."""
         return SpecLoader, (replace(self._load()), self.instance, self.sizes, self.faults)
 
     def _load(self) -> Model:
@@ -56,6 +60,8 @@ class SpecLoader(ModelLoader):
         return bind_within(spec, self.instance, self.sizes, Limits(), self.faults)[0]
 
     def load_for_search(self, options: SearchOptions) -> SpecModel:
+        # A search that was saved with an earlier release's text of a shipped spec must go on with
+        # that text.
         released = None
         if options.resume is not None and not isinstance(self.spec, Instance):
             from spectrace.core.checking.spec.search import find_saved_model
@@ -127,7 +133,7 @@ class SpecLoader(ModelLoader):
 
 
 def make_test(model: Model, declaration: InstanceDecl) -> ModelTest:
-    """An instance without `expect` should hold."""
+    """Returns the test of an instance. One without `expect` should hold."""
     return ModelTest(
         SpecLoader(model, declaration.name),
         model.name,
@@ -148,6 +154,7 @@ def _check_witness(instance: Instance, name: str) -> None:
 
 
 def _list_removed_sizes(model: Model, sizes: Mapping[str, object] | None) -> Iterator[NotChecked]:
+    """Yields an entry for each given size that only earlier releases of a shipped spec had."""
     for name in sizes or ():
         from spectrace.core.spec.typed.removed_params import removed_sizes
 
@@ -157,7 +164,7 @@ def _list_removed_sizes(model: Model, sizes: Mapping[str, object] | None) -> Ite
 
 
 def _with_ghosts_of(scenario: Scenario, model: Model, instance: str | None) -> Model:
-    """The model, in which the instance hides nothing if the scenario reads what it hides."""
+    """Returns the model with the instance's `hide` undone, if the scenario reads a hidden ghost."""
     from spectrace.core.spec.instantiate.hiding import hide_ghosts
 
     decl = model.instances.get(instance or next(iter(model.instances), ""))

@@ -1,6 +1,11 @@
-"""An instance of a `.spec` file as a `CheckedModel`.
+"""An instance of a `.spec` file as a `CheckedModel`, through which `check` and `simulate` use it.
 
-The search and the walks are imported on demand, to keep start-up fast.
+../interface.py says what each method is for. They pass the work on to search.py (small.py for a
+small instance), walks.py and swarm.py. These are imported on demand, to keep start-up fast.
+
+Machine code needs a *capacity* for each number and collection, which is enlarged when a value
+overflows it. So a counterexample from walks or from an early check of liveness comes with an
+instance of its own, which the conclusion keeps as `shown`.
 """
 
 from __future__ import annotations
@@ -37,7 +42,7 @@ if TYPE_CHECKING:
 
 
 class SpecModel(CheckedModel[SpecConclusion]):
-    """sizes, faults: those that the user has given beside the instance's own."""
+    """One instance. `sizes` and `faults` are the user's additions, which `flags` repeats."""
 
     def __init__(
         self,
@@ -57,7 +62,7 @@ class SpecModel(CheckedModel[SpecConclusion]):
         self.watched: WatchedExpressions | None = None
         self.omissions: list[NotChecked] = []
         """The flags that have no effect."""
-        self._removes_messages = False
+        self._removes_messages = False  # does `--reduce` drop useless messages from the network?
 
     def flags(self) -> list[str]:
         from spectrace.core.checking.spec.audit_reference import instance_flags
@@ -135,7 +140,10 @@ class SpecModel(CheckedModel[SpecConclusion]):
     # ── lassos before a search is complete ──
 
     def find_lasso(self, options: SearchOptions, end: float) -> SpecConclusion | None:
-        """The reference interpreter has no check for a part of the graph."""
+        """Looks for a lasso among the first states, with machine code only.
+
+        The reference interpreter has no check for a part of the graph.
+        """
         if options.engine == "python":
             return None
         from spectrace.core.checking.spec.search import search_for_lasso
@@ -185,7 +193,7 @@ class SpecModel(CheckedModel[SpecConclusion]):
         return None if result.trace is None else pack_failure(result)
 
     def confirm_walk(self, content: bytes) -> Discovery | None:
-        """The process of the walks has replayed it in the reference interpreter."""
+        """Unpacks a failure of the walks, whose process has replayed it in the interpreter."""
         instance, result = unpickle_spec(content)
         # The walks keep the messages that a reduction removes, so their network is fuller.
         if self._removes_messages and result.error_kind is ErrorKind.NETWORK_FULL:

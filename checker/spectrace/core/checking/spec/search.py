@@ -1,7 +1,18 @@
-"""Searches one instance: chooses the engine, widens capacities as needed, and audits `holds`.
+"""Searches one instance of a `.spec` file: chooses the engine, widens capacities, audits `holds`.
 
-Each run of an engine with fixed capacities is an *attempt*. A check that needs the stored states of
-the native engine belongs in `NativeSearch._conclude`, after which they are freed.
+Machine code packs a state into a fixed number of bits, so it needs a *capacity* for each number and
+collection. Where the spec gives none, it is guessed. Each run of an engine with fixed capacities is
+an *attempt*. If a value overflows, sizing/widening.py enlarges the capacities and makes another
+attempt, which takes over the finished levels where it can. The layers are:
+
+    run_search               repeats the search with paging if memory is full (../paging.py)
+    _search_once             opens the folders for checkpoints, and makes the attempts
+    NativeSearch.attempt     one search by machine code; or `PythonSearch`, by the interpreter
+    NativeSearch._conclude   liveness and refinement, the audit, hints and the profile
+
+A check that needs the stored states of the native engine belongs in `_conclude`, after which they
+are freed. In the *audit*, the reference interpreter tries to refute a `holds`. A *view* makes the
+search tell states apart only by some expressions.
 """
 
 from __future__ import annotations
@@ -103,7 +114,7 @@ def run_search(instance: Instance, options: SearchOptions, end: float | None) ->
 def _search_once(
     instance: Instance, options: SearchOptions, end: float | None
 ) -> tuple[SpecConclusion, SearchFolder | None]:
-    """Also returns the folder of the search, if it has one."""
+    """Searches with widening. Returns the conclusion, and the search's folder if it has one."""
     _reject_conflicts(instance, options)
     doubts = []
     if instance.view:
@@ -142,7 +153,10 @@ def _search_once(
 def search_for_lasso(
     instance: Instance, options: SearchOptions, end: float
 ) -> tuple[Instance, Result]:
-    """As `run_search`, but it checks liveness on the states that it expands within the limits."""
+    """Searches the first states within the limits, and checks liveness on those it has expanded.
+
+    It serves ../early_liveness.py. Returns the widened instance and the result.
+    """
     from spectrace.core.engines.native.liveness.properties import check_liveness
     from spectrace.core.engines.native.run import Exploration
 
@@ -158,7 +172,7 @@ def search_for_lasso(
             has_expanded = exploration.search.partition.source > 0
             return check_liveness(exploration, result) if has_expanded else result
 
-    # A way back may lie beyond the limits.
+    # A part of the graph cannot refute `recoverable`: the way back may lie beyond the limits.
     temporal = tuple(prop for prop in instance.temporal if prop.kind != "recoverable")
     limits = shorten_limits(options.limits, end)
     return widening.explore_with_widening(replace(instance, temporal=temporal), limits, attempt)
@@ -209,7 +223,10 @@ def _connect(options: SearchOptions) -> AbstractContextManager[Any]:
 
 
 def _interrupt(result: Result) -> Result:
-    """The result of a search after which Ctrl-C has ended the remaining checks."""
+    """Returns the result of a search after which Ctrl-C has ended the remaining checks.
+
+    A counterexample stays, and anything else becomes unknown.
+    """
     if result.trace is not None and not widening.has_overflowed(result):
         return result
     message = "" if result.verdict is not Verdict.UNKNOWN else result.message

@@ -1,8 +1,15 @@
 """Searches a small instance with the reference interpreter, before machine code is loaded.
 
-Importing NumPy and LLVM takes longer than that, and the audit would explore such an instance too.
+This is a short cut for `check`. Importing NumPy and LLVM takes longer than such a search, and the
+audit of a `holds` would have the interpreter explore these states anyway.
+
 The result is used only if the native search would give the same verdict, counts and counterexample.
-Otherwise the cache notes that the instance needs the native search.
+That search stores one state of each *orbit* (the states that differ by a renaming of processes or
+other identities), while the interpreter knows no symmetry. So the states are grouped into orbits
+afterwards, and the counts are taken from one state of each.
+
+The short cut gives up if there is too much work, if there are several shortest counterexamples, or
+if the report would need a warning. The cache then notes that the instance needs the native search.
 """
 
 from __future__ import annotations
@@ -43,7 +50,7 @@ LIMITS = Limits(time_limit=MAX_SECONDS, max_memory=1 << 27)
 def search_small(
     instance: Instance, options: SearchOptions, end: float | None
 ) -> SpecConclusion | None:
-    """None if the native search is needed."""
+    """Returns the conclusion for a small instance, or None if the native search is needed."""
     if instance.view or instance.unhidden or instance.refinements or not _is_plain(options):
         return None
     note = f"not small {get_cache_key(instance)} {options.symmetry} {options.deadlock}"
@@ -83,7 +90,10 @@ class _SmallSearch(ReferenceSearch):
         self._edges: list[tuple[Key, Key]] = []  # those on shortest paths
 
     def decide(self) -> Result | None:
-        """The result, if it is that of the native search. Raises WorkLimitExceeded."""
+        """Searches, and returns the result if it is that of the native search, else None.
+
+        Raises WorkLimitExceeded.
+        """
         with self._meter.running():
             result = self.run()
             if result.stopped_by == StopCause.INTERRUPT:
@@ -155,7 +165,10 @@ class _SmallSearch(ReferenceSearch):
         )
 
     def _is_only_counterexample(self) -> bool:
-        """Is there a single shortest one, up to symmetry? The engines may choose different ones."""
+        """Is there a single shortest counterexample, up to symmetry?
+
+        Otherwise the engines may choose different ones.
+        """
         first = min(finding.key for finding in self.findings)
         findings = [finding for finding in self.findings if finding.key == first]
         if findings[0].rank not in (findings[0].RANKS[x] for x in ("invariant", "deadlock")):
@@ -163,6 +176,8 @@ class _SmallSearch(ReferenceSearch):
         if not can_list_initial_values(self.instance):
             return False
         orbit_of = self._representatives
+        # Go back along the shortest paths. Each level must have just one orbit, until the initial
+        # state has been passed.
         level = {orbit_of[self.key(finding.state)] for finding in findings}
         while len(level) == 1:
             level = {orbit_of[parent] for parent, key in self._edges if key in level}

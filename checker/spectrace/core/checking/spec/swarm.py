@@ -1,9 +1,13 @@
 """Swarm walks through an instance: compiles it, widens capacities, and replays what they find.
 
+A *swarm* is a set of random walks that vary their weights and restart from states with new
+coverage. `simulate --swarm` uses it, and so does `check` beside a long search.
 engines/native/swarm/ has the method. A `Hunt` takes the walks, and a *space* is the compiled
-instance. Where a spec leaves a size open, machine code needs a guess, the *capacity*
-(sizing/__init__.py). A walk that overflows one has found no bug: the capacity is enlarged, the
-instance is compiled again, and the hunt continues.
+instance.
+
+Where a spec leaves a size open, machine code needs a guess, the *capacity* (sizing/__init__.py). A
+walk that overflows one has found no bug: the capacity is enlarged, the instance is compiled again,
+and the hunt continues.
 
 But a walk may append to a log forever. So capacities grow only up to the limits below. After that,
 an overflow only ends its walk, and the result says so.
@@ -113,7 +117,7 @@ class InstanceSwarm:
                     self._enlarge(overflow.needs)
 
     def _widen(self, needed: dict[str, int]) -> bool:
-        """Enlarges the capacities, unless they have grown enough."""
+        """Enlarges the capacities and returns True, or returns False if they have grown enough."""
         for name, size in needed.items():
             is_number = name.startswith((LOWER_PREFIX, UPPER_PREFIX))
             if abs(size) > (widening.MAX_MAGNITUDE >> 2 if is_number else MAX_ELEMENTS):
@@ -130,6 +134,7 @@ class InstanceSwarm:
         capacities = {**instance.model.capacities, **widening.capacities_of(instance)}
         for name, size in needed.items():
             is_number = name.startswith((LOWER_PREFIX, UPPER_PREFIX))
+            # A collection gets twice the need, and a number about its square, up to a limit.
             times = max(2, min(abs(size), (widening.MAX_MAGNITUDE >> 1) // abs(size or 1)))
             capacities = enlarge_capacities(capacities, {name: size}, times if is_number else 2)
         self.instance = widening.rebind(instance, capacities)

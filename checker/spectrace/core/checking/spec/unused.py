@@ -1,8 +1,12 @@
-"""`spectrace unused`: finds the declarations that no instance of a spec needs.
+"""`spectrace show --unused`: finds the declarations that no instance of a spec needs.
 
-Variables and fields are judged statically: they are needed if a guard or property depends on them,
-so a counter that only feeds itself is unused. Actions and enum members are judged by exploring the
-instances, so the report names those that were explored only in part.
+Variables and message fields are judged statically: they are needed if a guard or property depends
+on them, so a counter that only feeds itself is unused. Actions and enum members are judged by
+exploring the instances, so the report names the instances that were explored only in part.
+
+A line `discard EXPR` in a message handler says that the message can never be of use again, so that
+it can leave the network. It is reported if it discards nothing, or if the analysis behind
+`--reduce` finds these messages by itself.
 """
 
 from __future__ import annotations
@@ -236,7 +240,11 @@ def _line(x: ir.Node) -> int | None:
 
 
 def _find_needed(instance: Instance) -> set[Node]:
-    """The variables and message fields that the properties and guards depend on."""
+    """Returns the variables and message fields that the properties and guards depend on.
+
+    `needs` leads from each to those from which it is assigned or sent, and the result is what can
+    be reached from the roots.
+    """
     needs: dict[Node, set[Node]] = {}
     roots = set[Node]()
     steps = [p.expr for p in instance.properties if p.kind == "step"]
