@@ -31,6 +31,7 @@ from pysyncobj.transport import Transport
 
 from spectrace import EventLog
 
+# The private attributes of a node whose changes are logged, and their names in the log.
 WATCHED = {
     "_SyncObj__raftState": "role",
     "_SyncObj__raftCurrentTerm": "term",
@@ -64,7 +65,7 @@ def crc(command: bytes) -> str:
 
 
 def entry(e: Any) -> list[Any]:
-    """(command, index, term) as [index, term, checksum]."""
+    """Converts a journal entry (command, index, term) to [index, term, checksum of the command]."""
     return [e[1], e[2], crc(e[0])]
 
 
@@ -199,9 +200,9 @@ class Member:
         }
 
     def crash(self) -> None:
-        """Nothing is saved: what was not on disk is gone."""
+        """Drops the replica without closing it, so that what was not on disk is gone."""
         self.log.event("crash")
-        # never closed
+        # It stays referenced, and is never closed.
         self.cluster.crashed_replicas = [self.replica, *self.cluster.crashed_replicas]
         self.replica = None
         for other in self.cluster.members.values():
@@ -212,6 +213,7 @@ class Member:
         return self.get("transport")
 
     def get(self, name: str) -> Any:
+        """Returns a private attribute of the replica."""
         return self.replica.__dict__[f"_SyncObj__{name}"]
 
     def journal(self) -> list[Any]:
@@ -227,6 +229,7 @@ class Member:
         )
 
     def post(self) -> dict[str, Any]:
+        """Returns the state after a step, with the first index and last entry of the journal."""
         found = {
             w: plain(w, self.replica.__dict__[n])
             for n, w in WATCHED.items()
@@ -261,6 +264,8 @@ class Member:
         )
 
     def work(self, ev: str, run: Any, header: Any = None, **fields: Any) -> None:
+        """Calls `run` as one logged step of the kind `ev`, with what it did and the state
+        after it."""
         with self.log.step(ev, header, ts=round(CLOCK.now, 3), **fields) as self.step:
             try:
                 run()

@@ -89,6 +89,8 @@ class Client:
     def __init__(self, port: int, timeout: float = 4.0) -> None:
         self.sock = socket.create_connection(("127.0.0.1", port), timeout)
         self.xid = 0
+        # The connect request: protocol version, last zxid, timeout in ms, session id, then the
+        # password and the read-only flag.
         self._send(struct.pack(">iqiq", 0, 0, 10_000, 0) + struct.pack(">i16s?", 16, b"", False))
         self._receive()
 
@@ -120,6 +122,8 @@ class Client:
     def write(self, path: str, data: bytes) -> None:
         """Sets a node, or creates it."""
         name = struct.pack(">i", len(path)) + path.encode() + struct.pack(">i", len(data)) + data
+        # Operation 5 is setData, here for any version (-1). If it fails, operation 1 creates the
+        # node, with all permissions (31) for anyone.
         if self.call(5, name + struct.pack(">i", -1)):
             acl = struct.pack(">ii", 1, 31) + b"".join(
                 struct.pack(">i", len(x)) + x for x in (b"world", b"anyone")
@@ -128,7 +132,7 @@ class Client:
 
     def close(self) -> None:
         with suppress(OSError):
-            self.call(-11, b"")
+            self.call(-11, b"")  # closeSession
         self.sock.close()
 
 

@@ -1,4 +1,10 @@
-"""The properties of a spec, minus those that were checked along a run or its record."""
+"""Lists the properties that a cluster run, or the validation of its record, did not check.
+
+`spectrace run` and `validate` print this list, so that their verdict does not seem to cover more
+than it does. Every property is entered in an `Account` with the reason why it may have been left
+out, and those that were evaluated in every state are subtracted. The first reason that is entered
+for a property counts, so the specific ones come first.
+"""
 
 from __future__ import annotations
 
@@ -16,9 +22,14 @@ USE_CHECK = "leave it to `spectrace check`, and declare it as `not_checked` in t
 def list_unchecked_properties(
     instance: Instance, follower: Follower | None, reason: str, remedy: str = USE_CHECK
 ) -> list[NotChecked]:
-    """`reason` and `remedy` are for the safety properties that the follower, if any, lacks."""
+    """Returns an entry for each property that was not checked in every state of a run.
+
+    follower: what has evaluated the properties along the run; None if nothing has.
+    reason, remedy: the texts for a safety property that is left out for no more specific reason.
+    """
     model = instance.unhidden or instance.model
     safety = {x.name: model.place(x) for x in model.properties if x.kind != "reachable"}
+    # These are about whole behaviours, such as liveness, and are left to `spectrace check`.
     others = model.locate_behavioural()
     places = safety | others
     account = Account()

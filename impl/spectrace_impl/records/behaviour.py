@@ -1,4 +1,9 @@
-"""The states and steps of a recorded run, for its ITF trace and for `drive --replay`."""
+"""Turns a record of `spectrace run` into a behaviour of the spec: its global states and steps.
+
+A line of a record has only the changes of one node. The export as an ITF trace (itf.py) and
+`drive --replay` (machine.py) need whole states, so the record is validated, and the state of the
+spec is collected after each step. Step i leads from `states[i]` to `states[i + 1]`.
+"""
 
 from __future__ import annotations
 
@@ -11,9 +16,10 @@ from spectrace_impl.records.replay import Replay
 
 
 class RecordedBehaviour:
-    """Validates a record, and keeps what the spec has explained. Raises UsageError, BindError.
+    """Validates a record, and keeps its states and steps up to any rejection.
 
-    The starts of all nodes together make the initial state, even if one starts late.
+    The starts of all nodes together make the initial state, even if one starts late. Raises
+    UsageError, BindError.
     """
 
     def __init__(self, model: Model, log: Log) -> None:
@@ -28,9 +34,13 @@ class RecordedBehaviour:
         self.result = validate_record(model, [log], observe=self._observe)
 
     def _observe(self, replay: Replay, line: LogLine) -> None:
+        """Collects what a valid line adds: a node's initial values, a step, or a client's
+        request."""
         follower = replay.follower
         self.states = self.states or [follower.state]
         if line.data.get("event") in ("start", "resume"):
+            # A start is no step of the behaviour. The node's initial values are written into all
+            # earlier states instead.
             node = replay.nodes[line.data["node"]]
             for var in replay.instance.vars.values():
                 if var.process != node.process:

@@ -1,7 +1,25 @@
-"""Checks the messages, variables and clocks in the lines of a record.
+"""Compares the messages, variables and vector clock in a line of a record with those of the spec.
+
+A *record* is the NDJSON log of `spectrace run`, with one line for each step of a node. For
+`spectrace validate`, the subclass `Replay` (replay.py) takes that step in the spec, and calls the
+checks in this file, which raise `LineRejected`. These are the fields that they read:
+
+    "received": {"id": "Server2.1.1", "from": "Server2", "message": "RequestVote", "term": 1, ...}
+    "sent": [{"id": "Server1.1.1", "to": "Server2", "message": "RequestVoteReply", ...}]
+    "state": {"currentTerm": 1, "votedFor": "Server2"}    the variables that have changed
+    "persisted": ["currentTerm", "votedFor"]              the durable ones among them
+    "clock": {"Server1": 2, "Server2": 2}
+
+The id NODE.START.NUMBER counts the starts of the sender, and its messages since the last start. In
+`state`, a sequence may be given as {"keep": n, "add": [...]}, which means its first n items and
+then new ones, and a map as a list of its changed [key, value] pairs.
+
+The spec's network is a set, where a message can be received any number of times, or a bag or fifo
+channels, where receiving removes it.
 
 Invariant: values are computed by the spec, and the line must give equal ones. Only what the spec
-cannot know is taken from the line (`partial`).
+cannot know is taken from the line, which is a message that was sent before its sender's record
+begins (partial.py).
 """
 
 from __future__ import annotations
@@ -51,7 +69,7 @@ def same(a: Value, b: Value) -> bool:
 
 @dataclass
 class RecordedNode:
-    """A process of the run and its state."""
+    """A node of the recorded run. `identity` is its `self`, or None if its process has one node."""
 
     name: str
     process: str
@@ -61,6 +79,7 @@ class RecordedNode:
 
     @property
     def party(self) -> Value:
+        """The value that stands for this node as the sender or receiver of a message."""
         return self.process if self.identity is None else self.identity
 
 
@@ -87,6 +106,7 @@ class LineChecks:
     # ── messages ──
 
     def _message(self, message_id: Any) -> SentMessage:
+        """Returns the message with this id, if it can still be received. Raises LineRejected."""
         message = self.sent.get(message_id) if isinstance(message_id, str) else None
         if message is None:
             alternative = "" if self.redelivers else ", or it was received before"
@@ -99,7 +119,10 @@ class LineChecks:
     def _earlier_message(
         self, line: dict[str, Any], node: RecordedNode, clock: Any
     ) -> SentMessage | None:
-        """A received message that no line sends, as the record of its sender begins later."""
+        """Returns a received message as the line gives it, if it predates its sender's record.
+
+        Returns None for any other message.
+        """
         message_id = str(line.get("id"))
         source = str(line.get("from"))
         if source not in self.nodes or self.sent.knows(message_id) or not self.earlier:
@@ -111,7 +134,10 @@ class LineChecks:
         return SentMessage(source, node.name, *self._content(line), sender_clock)
 
     def _check_received(self, line: Any, node: RecordedNode, clock: Any) -> SentMessage | None:
-        """The message that a line says was received. Raises LineRejected if that is wrong."""
+        """Checks the field `received` against what was sent, and returns that message, if any.
+
+        In a bag or fifo network, the message is consumed. Raises LineRejected.
+        """
         if line is None:
             return None
         if type(line) is not dict:
@@ -139,6 +165,7 @@ class LineChecks:
 
     def _dequeue(self, channel: list[str], message_id: str, source: str) -> None:
         """Removes a message from the head of a FIFO channel. Raises LineRejected."""
+        # Skip messages that the receiver may have handled before its record begins.
         while self.earlier and channel[0] != message_id and channel[0] in self.earlier.handled:
             self.sent.remove(channel.pop(0))
         if channel[0] != message_id:
@@ -156,6 +183,7 @@ class LineChecks:
         return Rec(message.message, values)
 
     def _content(self, line: dict[str, Any]) -> tuple[str, tuple[Value, ...]]:
+        """Returns the name and the field values of a message in a line. Raises LineRejected."""
         declared = self.instance.messages.get(str(line.get("message")))
         if declared is None:
             raise LineRejected(
@@ -296,9 +324,10 @@ class LineChecks:
     def _agrees_with_new_items(
         self, name: str, encoded: Any, before: dict[str, Value], now: Value
     ) -> bool:
-        """Does the line give a sequence by its new items, and do these agree with `now`?
+        """Is `encoded` a {"keep", "add"} change that turns the old sequence into `now`?
 
-        Then it need not be built in full.
+        This is a shortcut that avoids building a long sequence. If it says no, the caller compares
+        the whole value.
         """
         match encoded:
             case {"keep": int(keep), "add": list(add)} if (
@@ -338,7 +367,7 @@ class LineChecks:
     def _changed_map(
         self, t: types.MapOf, pairs: list[Any], name: str, before: dict[str, Value]
     ) -> Value:
-        """A map with some keys changed."""
+        """Returns the map `name` of `before`, with the [key, value] pairs of a line applied."""
         old = before.get(name)
         if (
             not isinstance(old, Map)
@@ -390,6 +419,7 @@ class LineChecks:
         node.clock = clock
 
     def value(self, t: Any, encoded: Any, what: str) -> Value:
+        """Decodes JSON as a value of type t. Raises LineRejected, whose text names `what`."""
         try:
             return self.plain_reader.read(t, encoded)
         except NotAValue as why:

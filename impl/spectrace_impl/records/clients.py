@@ -1,16 +1,26 @@
-"""Checks the responses that clients got in a recorded run against the executed commands.
+"""Checks that the clients of the replicated key-value store got linearizable answers in a run.
 
-The first line of a record says how the spec serves clients (`service`): the action and parameter
-that take a command, and where a node keeps the executed commands (`Entries`). A command is a
-number; its bytes are 1, then [client, number, operation, …arguments] in msgpack. Those of a batch
-are 2, then a list of commands. The commands that any node executed are replayed here, in the same
-order, on a single store. Each must have been requested before, and each response must match this
-store's. So the order of execution is a linearization of the clients' history.
+`spectrace run` can serve a store on top of a consensus spec such as Raft. Both the validation of a
+run's record (its NDJSON log) and the simulator use this check. It needs no search, because the
+replicated log proposes the order: the commands that any node has executed are replayed here on a
+single store. Each must have been requested before, and each response must match this store's. So
+the order of execution is a linearization of the clients' history.
 
-A store may remember only a limited number of `sessions` (given in the first line), and must not
-execute a command of a session that it may have evicted. The session NAME@N began when N commands
-had been executed; an unknown session counts as evicted if N is less than `floor`, the position of
-the last command of the most recently evicted session.
+The first line of a record says where to find the commands. For Raft, its `service` is
+
+    {"process": "Server", "param": "v", "log": "log", "until": "commitIndex", "part": 1, ...}
+
+So a command enters as the parameter `v` of an action, and the executed ones are field 1 of the
+entries in `log[:commitIndex]`. A spec can instead define `decided()`, the executed entries.
+
+To the spec, a command is an opaque value (an `Id`). The bytes of its index are 1, then
+[client, number, operation, …arguments] in msgpack. Those of a batch are 2, then a list of commands.
+
+A *session* is the name under which a client numbers its commands, so that a repeated one is
+executed once. A store may remember only a limited number of `sessions` (given in the first line),
+and must not execute a command of a session that it may have evicted. The session NAME@N began when
+N commands had been executed; an unknown session counts as evicted if N is less than `floor`, the
+position of the last command of the most recently evicted session.
 """
 
 from __future__ import annotations
@@ -80,7 +90,11 @@ def find_definition(model: Model, name: str) -> Def | None:
 
 
 def find_command(action: Action, entries: types.Type) -> tuple[str, str, int | None] | None:
-    """If an action takes a command of such entries: its parameter, its sort, and `part`."""
+    """Finds the parameter of an action whose values can be stored in a log of type `entries`.
+
+    Returns its name, the name of its sort, and the index of that field in an entry (None if the
+    entries are the commands themselves). Returns None if there is no such parameter.
+    """
     if not isinstance(entries, types.Seq):
         return None
     parts: Iterable[tuple[int | None, types.Type]] = [(None, entries.elem)]
@@ -94,14 +108,17 @@ def find_command(action: Action, entries: types.Type) -> tuple[str, str, int | N
 
 
 def read_decided(instance: Instance, decided: Def, action: Action) -> DecidedEntries:
-    """The commands that `action` takes and `decided` has. Raises NotLocal."""
+    """Returns a reader for the commands of `action` in the spec's `decided()`. Raises NotLocal."""
     command = find_command(action, decided.body.type)
     assert command
     return DecidedEntries(compile_definition(instance, decided, anybody=True), command[2])
 
 
 def commands_in(v: Value) -> list[list[Any]]:
-    """[client, number, operation, arguments] of each command that a value stands for."""
+    """Decodes a value of the log into its commands, each [client, number, operation, arguments].
+
+    A value that encodes no valid command gives an empty list.
+    """
     if not isinstance(v, Id):
         return []
     data = v.to_bytes()
@@ -173,7 +190,11 @@ class Clients:
         self.answers: dict[Any, dict[int, Any]] = {}  # client → number → answer
 
     def use_decided(self, instance: Instance, accepts: Any) -> None:
-        """Takes the executed commands from the spec's `decided()`, if it has those of `accepts`."""
+        """Reads the executed commands from the spec's `decided()` instead of a variable.
+
+        accepts: the name of the action that takes commands. Nothing changes unless `decided()`
+        holds them.
+        """
         decided = find_definition(instance.model, DECIDED)
         for action in instance.model.actions:
             command = decided and action.name == accepts and find_command(action, decided.body.type)
@@ -184,7 +205,6 @@ class Clients:
                 self.max_sessions = SESSIONS
 
     def copy(self) -> Clients:
-        """An independent copy."""
         other = copy(self)
         other.asked = {k: Requests(dict(a.requests), a.last, a.open) for k, a in self.asked.items()}
         other.pairs = dict(self.pairs)
@@ -199,7 +219,7 @@ class Clients:
     # ── clients ──
 
     def request(self, line: dict[str, Any]) -> None:
-        """A client sends a request. Raises ClientMismatch."""
+        """Notes an `invoke` line, in which a client sends a request. Raises ClientMismatch."""
         node, client = self._sender(line)
         number = line["number"]
         requests = self.asked.setdefault((node, client), Requests())
@@ -217,7 +237,7 @@ class Clients:
         requests.add(number, (line["op"], line["args"]))
 
     def answer(self, line: dict[str, Any]) -> None:
-        """A client gets a response. Raises ClientMismatch."""
+        """Checks a `return` line against the answer of the single store. Raises ClientMismatch."""
         node, client = self._sender(line)
         number = line["number"]
         name = str(client or node)
@@ -245,9 +265,10 @@ class Clients:
             )
 
     def _sender(self, line: dict[str, Any]) -> tuple[Any, Any]:
-        """(node, client) of a line, or (client, None) if its field `node` names the client.
+        """Returns the key in `asked` for the client of a line. Raises ClientMismatch.
 
-        Raises ClientMismatch.
+        A real node writes its own name and the client's, which gives (node, client). A simulation
+        names the client in the field `node`, which gives (client, None).
         """
         if (
             type(line["number"]) is not int
@@ -306,6 +327,8 @@ class Clients:
                 self._execute(*decoded)
 
     def _execute(self, client: Any, number: int, op: Any, args: list[Any]) -> None:
+        """Executes a command on the single store, unless it is a repeat or its session is
+        evicted."""
         self.commands += 1
         last = self.sessions.get(client)
         if last:

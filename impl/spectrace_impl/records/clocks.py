@@ -1,8 +1,12 @@
-"""Makes the times of nodes on different machines comparable, for the history of their requests.
+"""Corrects the timestamps in the record of a real cluster, whose machines have different clocks.
 
-A node's clock is put forward whenever a message would otherwise arrive before it was sent, or the
-node would restart before its previous line. The run could have happened at the corrected times, so
-a correct protocol is never rejected for the clocks.
+The check that clients' requests are linearizable depends on which request ended before another
+began. With skewed clocks, a read could seem to end before the write that it has seen began.
+
+So a node's clock is put forward whenever a message would otherwise arrive before it was sent, or
+the node would restart before its previous line. If A sends at 10.0 and B receives at 9.5, this and
+all later times of B get just over 0.5 s added. The run could have happened at the corrected times,
+so a correct protocol is never rejected for the clocks.
 """
 
 from __future__ import annotations
@@ -15,7 +19,11 @@ MIN_DELAY = 1e-5  # seconds that a message takes after a correction
 
 @dataclass
 class Clocks:
-    """`offsets`: seconds to add, by node. `sent`: when each message left that has not arrived."""
+    """The corrections so far.
+
+    offsets: the seconds to add to the times of each node.
+    sent: the corrected time at which each message in flight was sent, by id.
+    """
 
     offsets: dict[str, float] = field(default_factory=dict)
     sent: dict[str, float] = field(default_factory=dict)
@@ -35,7 +43,7 @@ class Clocks:
         return at
 
     def follow(self, step: dict[str, Any]) -> None:
-        """Notes the messages of a valid line."""
+        """Corrects a node's clock by the message that a step receives, and notes those it sends."""
         if received := step.get("received"):
             sent = self.sent.pop(received["id"], None)
             if sent is not None and sent > self.read(step):

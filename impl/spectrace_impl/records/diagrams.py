@@ -1,6 +1,10 @@
-"""Diagrams of the records of `spectrace run`, which can be drawn without their spec.
+"""Builds a sequence diagram from a record, the NDJSON log that `spectrace run` writes.
 
-Records come from files, so any field may have any JSON type.
+`validate` uses it to picture a run up to a rejected line. Each line becomes one drawn step, and the
+ids of messages connect a receipt to the step that sent it. The spec is not needed, as the lines
+name their actions, messages and changed variables.
+
+Records come from files and may be invalid, so any field may have any JSON type.
 """
 
 from __future__ import annotations

@@ -1,7 +1,12 @@
-"""Tracks which messages have left a set network because their receivers discard them.
+"""Tracks which messages of a cluster run are obsolete, so that properties no longer see them.
 
-Properties see only the other messages. Exploration removes a message in the step that makes it
-useless (`spec/instantiate/discard.py`), and it stays useless.
+In a spec with `network set`, a message stays in the network after it is received. But a handler
+may begin with a condition such as `discard term < currentTerm`, which declares a message useless
+for good. The model checker removes it in the step that makes the condition true
+(`spec/instantiate/discard.py`). follower.py evaluates the same properties along one run, and uses
+this module to remove the same messages from its log.
+
+A message is tested when it is sent, and again when a step writes a variable that its test reads.
 
 Invariant: `alive` holds the messages that a receiver may still use, of the kinds that properties
 read and receivers can discard.
@@ -30,6 +35,7 @@ class DiscardedMessages:
             if a.receive and a.receive.discard is not None
         }
         discards = find_discards(instance) if discarded & asked else []
+        # By the name of a message: an expression that is true if the message `m` is useless.
         self.tests = {
             d.message: d.of(ir.Local(d.record, "m")) for d in discards if d.message in asked
         }
@@ -40,13 +46,15 @@ class DiscardedMessages:
         return bool(self.tests)
 
     def copy(self) -> DiscardedMessages:
-        """An independent copy."""
         other = copy(self)
         other.alive = dict(self.alive)
         return other
 
     def after(self, state: State, written: Iterable[str], sent: Iterable[Rec]) -> list[Rec]:
-        """The messages that a step made useless, given what it wrote and sent."""
+        """Returns and forgets the messages that a step has made useless.
+
+        state: the state after the step. written: the variables that it may have changed.
+        """
         written = set(written)
         new = dict.fromkeys(m for m in sent if m.name in self.tests)
         old = [m for m in self.alive if not written.isdisjoint(self.reads[m.name])]

@@ -1,7 +1,9 @@
-"""The faults that an instance declares, such as `fault loss <= 1`, in a run and in its record.
+"""Keeps count of the message faults that an instance of a spec allows, such as `fault loss <= 1`.
 
-A bag or fifo network delivers every message once, except as these declarations allow. Their budgets
-hold for a whole run, as a protocol that tolerates one loss need not tolerate two.
+A spec's bag or fifo network delivers every message once, except as these declarations allow. The
+simulator of `spectrace run` injects such faults, and `validate` checks the "lost" and "duplicated"
+lines of a run's record. Both use this module. A budget holds for a whole run, as a protocol that
+tolerates one loss need not tolerate two.
 """
 
 from __future__ import annotations
@@ -15,7 +17,7 @@ Budgets = dict[FaultDecl, int]  # how often each fault may still happen
 
 
 def read_budgets(instance: Instance) -> Budgets:
-    """The faults that the declaration of a local instance allows at least once."""
+    """Returns how often the instance allows each fault, without those that it never allows."""
     declared = instance.model.instances.get(instance.name)
     binder = Binder(instance.model, instance.sizes)
     faults = declared.faults if declared else ()
@@ -23,13 +25,19 @@ def read_budgets(instance: Instance) -> Budgets:
 
 
 def find_fault(budgets: Budgets, event: str, message: str) -> FaultDecl | None:
-    """A fault that still allows an event for a kind of message; if possible, one for just that."""
+    """Returns a fault with budget left that lets a kind of message be "lost" or "duplicated".
+
+    A fault that is declared for just this kind is preferred to one for all messages.
+    """
     left = {f.target: f for f, n in budgets.items() if n and f.kind == FAULT_OF_EVENT[event]}
     return left.get(message) or left.get(None)
 
 
 def change_channel(channel: MutableSequence[str], event: str, message_id: str) -> int:
-    """Removes or repeats an id in a fifo channel, and returns its position. A bag's is empty."""
+    """Removes or repeats a message id in a fifo channel, and returns its position.
+
+    A bag network has no order, so its callers pass an empty channel, and get 0.
+    """
     if message_id not in channel:
         return 0
     position = channel.index(message_id)

@@ -1,12 +1,21 @@
-"""Follows one run of an unbounded spec step by step, and checks its properties.
+"""Keeps the global state of a spec in step with one cluster run, and checks its properties on it.
 
-The caller (a simulation or a recorded run) provides the steps and compares the results.
+A node of `spectrace run` has only its own variables, so it cannot evaluate a property. The
+`Follower` has those of all nodes, and the ghost variables. Its caller is the simulator or the
+validation of a recorded run. For each step of a node, it calls `take`, compares the results with
+the node's, and calls `check`.
 
-The network is not part of the state. A separate log keeps the kinds of messages that properties
-read: with a set network all that were sent and can still be used, otherwise those in flight.
+A run is long, and has practically unbounded sizes. So three things differ from model checking:
 
-An invariant is checked after each step that can affect it. If it cannot be split into cheap
-clauses, it is checked less and less often as the run grows, and once more at the end.
+- The network is not part of the state. A `MessageLog` keeps the kinds of messages that properties
+  ask about, as in `sent Accept(b, v)`. With a set network it has all that were sent and can still
+  be used, otherwise those in flight.
+- Sequences share their common prefixes (`SharedSequence`), so that long logs are cheap to extend
+  and to compare.
+- Not every property can be evaluated after every step. One that splits into cheap clauses is, by
+  `PropertyChecker`. Any other invariant is *sampled*: of the steps that can affect it, it is
+  checked after fewer and fewer as the run grows, and once more at the end. A property whose
+  quantifiers range over too many values is skipped. The result of the run lists both kinds.
 """
 
 from __future__ import annotations
@@ -48,7 +57,8 @@ from spectrace_impl.records.faults import make_fault_action
 
 # the first 200 relevant steps are all checked, then every 2nd of the next 200, then every 3rd, …
 STEPS_PER_RATE = 200
-# Rounds of a property's loops over whole types: from where its rate falls faster, and the most.
+# A property's `rounds` estimate the iterations of its quantifiers over whole types. Above
+# COSTLY_ROUNDS, its sampling thins out faster, in proportion. Above MAX_ROUNDS, it is skipped.
 COSTLY_ROUNDS = 10_000
 MAX_ROUNDS = 4_000_000
 REPORTED_STEPS = 12  # last steps that are kept for the report of a violation
@@ -57,7 +67,11 @@ Groups = dict[Any, Counter[Value]]
 
 
 class MessageLog:
-    """The messages that were sent, with indexes that are built on first use."""
+    """A multiset of messages, which compiled properties query through `seen` and `having`.
+
+    Each form of query has an index. It is built at the first such query, and then kept up to date
+    by `add`. In both, `name` is a kind of message, and `positions` are indexes of its fields.
+    """
 
     def __init__(self) -> None:
         self.after: MessageLog | None = None  # for step properties: the log after the step
@@ -76,7 +90,10 @@ class MessageLog:
         return self.counts[name, positions]
 
     def having(self, name: str, i: int, positions: tuple[int, ...]) -> Groups:
-        """The values of field `i`, for each combination of values at other positions."""
+        """Returns the values of field `i`, grouped by the messages' values at `positions`.
+
+        A quantifier over a large type can then try only the values that occur in messages.
+        """
         if (name, i, positions) not in self.values:
             index = self.values[name, i, positions] = {}
             for message, n in self.all.items():
@@ -95,7 +112,6 @@ class MessageLog:
                 self._group(groups, i, positions, message, n)
 
     def copy(self) -> MessageLog:
-        """A copy with the same messages."""
         other = MessageLog()
         other.all = self.all.copy()
         other.total = self.total
@@ -149,15 +165,16 @@ class NotEnabled(Exception):
 
 
 class Follower:
-    """The global state, with its properties checked.
+    """The global state of a spec during a run, and the checks of its properties.
 
-    `processes`: checks begin once this many processes have started.
+    `processes`: the number of nodes. Checks begin once all have started.
     """
 
     def __init__(self, instance: Instance, processes: int) -> None:
         self.instance = instance
         self.processes = processes
         self.compiled, values, costly = _compile(Same(instance))
+        # All sequences of the state grow from this one, and so share their prefixes.
         self.empty = new_root()
         cells = {
             n: v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type
@@ -173,7 +190,8 @@ class Follower:
             for message in instance.messages.values()
             if any(prop.depends({message.var}) for prop in self.compiled.predicates)
         ]
-        # kept in the state, as `enabled` of a handler reads them there
+        # Message → its network variable. These kinds are kept in the state too, since a property
+        # that asks whether a handler is `enabled` reads them there.
         self.networks = {message.name: message.var for message in read}
         self.logged |= self.networks.keys()
         # the log before the last step, of the messages that step properties ask about
@@ -181,6 +199,8 @@ class Follower:
         of_steps = [prop for prop in self.compiled.predicates if prop.property.kind == "step"]
         self.read_by_step_properties = {name for prop in of_steps for name in prop.asks}
         self.changes: tuple[tuple[Rec, int], ...] = ()  # from `previous_log` to `log`
+        # A property reads `in_flight`, the number of messages in the network, so all kinds are
+        # logged.
         self.counts_in_flight = IN_FLIGHT in instance.vars
         if self.counts_in_flight:
             self.logged = set(instance.messages)
@@ -188,6 +208,7 @@ class Follower:
         self.unreached = [
             prop for prop in self.compiled.predicates if prop.property.kind == "reachable"
         ]
+        # This checks its properties after every step. Only the rest may be sampled.
         self.cheap_properties = PropertyChecker(values, costly)
         names = {c.property.name for c in self.cheap_properties.clauses}
         rest = [prop for prop in self.compiled.predicates if prop.property.name not in names]
@@ -201,7 +222,7 @@ class Follower:
         self.owned: dict[str, list[tuple[str, bool]]] = {}
         # `reachable` property → the step at which it was found true
         self.witnesses: dict[str, int] = {}
-        self.branches = 0  # that were taken, as in engines/python/branches.py
+        self.branches = 0  # a bit for each branch taken, as in engines/python/branches.py
         self.step_counts: Counter[int] = Counter()  # by the id of the action
         self.taken = 0  # steps so far, including starts of processes
         self.recent: deque[TakenStep] = deque(maxlen=REPORTED_STEPS)
@@ -215,7 +236,6 @@ class Follower:
         self.discarded = DiscardedMessages(self.instance, self.logged)
 
     def copy(self) -> Follower:
-        """An independent copy."""
         other = copy(self)
         other.log = self.log.copy()
         other.relevant_steps = self.relevant_steps.copy()
@@ -248,9 +268,10 @@ class Follower:
         received: Rec | None,
         choose: Callable[[int], Value],
     ) -> list[Rec]:
-        """Takes a step and returns the messages it sends.
+        """Takes a step in the spec, and returns the messages that it sends.
 
-        `choose(site)`: the choice made there. Raises NotEnabled, EvaluationError.
+        choose: returns the value that the node picked at a `choose` statement, given its number
+        (`site`). Raises NotEnabled, EvaluationError.
         """
         action = step.action
         given = (identity, *params) if action.params and action.params[0][0] == "self" else params
@@ -278,6 +299,7 @@ class Follower:
             result = step.run(self.state, given, fields, sender, pick)
         except Disabled as stop:
             result = stop.site
+        # A compiled action that is not enabled returns the number of the statement that stops it.
         if isinstance(result, int):
             raise NotEnabled(self.compiled.place(result))
         state, sent, branches = result
@@ -307,7 +329,7 @@ class Follower:
         return list(sent)
 
     def take_fault(self, event: str, message: Rec, position: int) -> PropertyFinding | None:
-        """A message of a bag or fifo network is "lost" or "duplicated". Checks the properties.
+        """Applies a "lost" or "duplicated" message of a bag or fifo network, and checks properties.
 
         position: that of the message in its fifo channel.
         """
@@ -328,7 +350,7 @@ class Follower:
         self.changes = ()
 
     def make_trace(self) -> Trace | None:
-        """The last steps, without the network; None if there was none."""
+        """Returns the last steps as a trace, without the network; None if there was no step."""
         visible = [name for name, var in self.instance.vars.items() if not var.hidden]
         steps = []
         for _, action, arguments, received, sent, after in self.recent:
@@ -338,7 +360,7 @@ class Follower:
         return Trace({n: self.recent[0][0][n] for n in visible}, tuple(steps)) if steps else None
 
     def _count(self, message: Rec, n: int, position: int | None = None) -> None:
-        """A message enters the network (1), or leaves it (-1)."""
+        """Adds a message to the network (n = 1), or removes it (n = -1)."""
         self.log.add(message, n)
         if message.name in self.read_by_step_properties:
             self.changes += ((message, n),)
@@ -346,7 +368,8 @@ class Follower:
             self.state = {**self.state, var: _change_count(self.state[var], message, n, position)}
 
     def start(self, node: Value, identity: Value, own: State) -> PropertyFinding | None:
-        """A process has started with the initial values `own`."""
+        """Sets the variables of a starting node to `own`, and checks the properties once all
+        run."""
         before = self.state
         self.recent.clear()
         for name, value in own.items():
@@ -390,6 +413,11 @@ class Follower:
         return self._check(before, messages.union(step.writes if step else ()))
 
     def _check(self, before: State, written: set[str] | None) -> PropertyFinding | None:
+        """Evaluates the properties that are due, and returns the first violation.
+
+        written: the variables and kinds of messages that the step may have changed. It is None at
+        the start and the end of a run, where there is no step, and any invariant may be due.
+        """
         for prop in self.invariants:
             if self._is_due(prop, written) and (
                 finding := self._evaluate(prop, self.state, self.log)
@@ -435,7 +463,7 @@ class Follower:
         ]
 
     def _is_due(self, prop: CompiledProperty, written: set[str] | None) -> bool:
-        """Is a state property to be checked after a step that wrote these variables?"""
+        """Is a property to be checked after a step that wrote these variables? Counts the step."""
         if written is not None and not prop.depends(written) and prop.asks.isdisjoint(written):
             return False
         self.relevant_steps[prop.property.name] += 1

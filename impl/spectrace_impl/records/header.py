@@ -1,6 +1,18 @@
-"""The first line of a record, which describes the run.
+"""Reads the first line of a record, the NDJSON log of `spectrace run`, to set up its validation.
 
-An error in it is a UsageError, not a rejection, as no line can be checked.
+That line describes the run:
+
+    spec, text, instance, sizes   what was run
+    nodes                         name → [process, identity]
+    clients, service              for the key-value store: the action that takes commands, and the
+                                  variables that hold them (clients.py)
+    settings                      the requests that NAME.run.toml declares instead (requests.py)
+    part                          true if the record begins in the middle of the run
+
+If the settings file NAME.run.toml lies beside the spec, it takes precedence over what the line says
+about the store and the requests.
+
+An error in this line is a UsageError, not a rejection, as no line can be checked.
 """
 
 from __future__ import annotations
@@ -43,9 +55,10 @@ class HeaderFields(msgspec.Struct):
 
 
 def instance_of(model: Model, header: LogLine) -> Instance:
-    """The instance that was run.
+    """Returns the instance that was run.
 
-    Call this first: it checks the types of the fields. Raises UsageError, BindError.
+    Call this before the other functions, as it checks the types of the fields. Raises UsageError,
+    BindError.
     """
     check_format(header.data, header.place)
     try:
@@ -87,7 +100,7 @@ def nodes_of(header: LogLine, reader: JsonDecoder) -> dict[str, RecordedNode]:
 
 
 def clients_of(header: LogLine, reader: JsonDecoder) -> Clients:
-    """The clients of the run.
+    """Returns the checker for the clients of the key-value store.
 
     Raises UsageError if `service` does not name a sequence of commands.
     """
@@ -131,7 +144,7 @@ def clients_of(header: LogLine, reader: JsonDecoder) -> Clients:
 def requests_of(
     header: LogLine, instance: Instance, nodes: dict[str, RecordedNode]
 ) -> RecordedRequests | None:
-    """The spec's own requests in the run, if it has any. Raises UsageError."""
+    """Returns the checker for the requests that the settings declare, if any. Raises UsageError."""
     settings = header.data.get("settings", {})
     if not isinstance(settings, dict):
         raise _damage_error(header, "`settings` should be an object")
@@ -153,7 +166,7 @@ def has_other_requests(header: LogLine, model: Model) -> bool:
 
 
 def _read_settings(model: Model) -> Table:
-    """Those beside the spec, which count before what a record says about itself."""
+    """Reads the file NAME.run.toml beside the spec."""
     return parse_run_file(model, read_run_file(model))
 
 

@@ -1,9 +1,12 @@
-"""A run as an ITF trace: the states of the whole spec, without the network.
+"""Encodes and validates a cluster run as an ITF trace, the JSON format of Apalache and Quint.
+
+`spectrace run --record` can write such a file instead of its usual record, which has one JSON line
+for each step of a node. The trace has the states of the whole spec, without the network.
 
 States alone do not tell the sizes of the run, its crashes, or the arguments of its steps, and no
-search can guess a value of `data`. So the `#meta` of each state has the lines of the record from
-its step up to the next one. Other tools ignore these. spectrace checks them as it does any record,
-and compares the states that they lead to with those in the file.
+search can guess the data that clients have sent. So the `#meta` of each state has the lines of the
+record from its step up to the next one. Other tools ignore these. spectrace checks them as it does
+any record, and compares the states that they lead to with those in the file.
 """
 
 from __future__ import annotations
@@ -57,7 +60,7 @@ def read_itf_of_run(model: Model, log: Log) -> RecordedBehaviour | None:
 
 
 def list_types(instance: Instance) -> dict[str, types.Type]:
-    """The variables that a trace has."""
+    """Returns the types of the variables that a trace shows, by name."""
     return {name: var.type for name, var in instance.vars.items() if not var.hidden}
 
 

@@ -1,4 +1,4 @@
-"""Reads the lines of a record, skipping truncated ones.
+"""Reads the lines of a record, the NDJSON log of `spectrace run`, and skips truncated ones.
 
 A node that is killed while writing leaves half a line, and after its restart it may continue on
 the same line. All other lines must be JSON objects.

@@ -1,13 +1,20 @@
-"""The spec of a recorded run as a `StateMachine` that offers the steps of that run, for drivers.
+"""Lets `spectrace drive --replay` test a user's code against a recorded run of `spectrace run`.
 
-A run has sizes at which nobody can list the steps from a state, so the machine offers only the next
-recorded one. But the code under test need not decide as the run did. So it also offers every other
-outcome of what the code decides, and the actions that the code takes by itself.
+`drive` asks a state machine for the steps that the spec allows, has a *driver* (the user's adapter)
+perform one on the code under test, and checks that the code has done one of them. A cluster runs at
+sizes where the steps from a state cannot be listed, so this machine offers only the next recorded
+one. But the code need not decide as the run did. So the machine also offers every other outcome of
+what the code decides, and the *outputs*, which are the actions that the code takes by itself.
 
 The hidden variable PROGRESS has the number of the next recorded step of each node, which lets one
-node get ahead by itself. Messages come from the record, not from the state, so the record can be
-followed only while each step sends what the recorded one did. After any other step PROGRESS is
-empty: no further input is offered, and the replay is inconclusive.
+node get ahead by itself. Suppose that the steps 0, 1, 2 belong to the nodes A, B, A:
+
+    PROGRESS = {0, 1}   step 0 is offered
+    PROGRESS = {2, 1}   step 1 is offered; if step 2 is an output, A may also take it first
+
+Messages come from the record, not from the state, so the record can be followed only while each
+step sends what the recorded one did. After any other step PROGRESS is empty: no further input is
+offered, and the replay is inconclusive.
 """
 
 from __future__ import annotations
@@ -69,10 +76,15 @@ def open_record(model: Model, file: str, has_own_sizes: bool) -> RecordedMachine
 
 
 class RecordedMachine(CompiledMachine):
-    """Before the first step, a driver sets `outputs` and `dictated`."""
+    """The spec, restricted to the steps of one recorded run and their alternatives.
+
+    The caller sets `outputs` and `dictated` before the first step.
+    """
 
     def __init__(self, behaviour: RecordedBehaviour) -> None:
         self.recorded = steps = behaviour.steps
+        # By the number of a step: the client's request that has caused it, and the read-only
+        # requests just before it.
         self.causes = behaviour.causes
         self.reads = behaviour.reads
         self._different_reads = list(dict.fromkeys(chain(*self.reads.values())))
@@ -96,12 +108,12 @@ class RecordedMachine(CompiledMachine):
         self.start = {**behaviour.states[0], PROGRESS: at_start}
 
     def initial_states(self, random: object = None) -> Iterator[State]:
-        """That of the run, and the others with which the code may start."""
+        """Yields the initial state of the run, then the others in which the code may start."""
         yield self.start
         yield from super().initial_states()
 
     def list_identities(self) -> Iterator[Id]:
-        """The identities that enter the run: in its initial state, or as arguments and choices."""
+        """Yields the values of sorts in the run's initial state, arguments and choices."""
         values: list[Value] = [*self.start.values(), *(step.arguments for step in self.recorded)]
         values += [call.arguments for call in self._different_reads]
         while values:
@@ -123,7 +135,10 @@ class RecordedMachine(CompiledMachine):
         return is_same_action and step.arguments == recorded.arguments
 
     def distinct_steps(self, state: State, level: int = 1) -> Iterator[Step]:
-        """The outcomes of the next recorded step, and the outputs. Raises UsageError."""
+        """Yields the outcomes of the next recorded step and of the outputs, with PROGRESS updated.
+
+        Raises UsageError.
+        """
         due = [n for n in state[PROGRESS] if n < len(self.recorded)]
         steps = self._list_recorded(state, self.recorded[min(due)]) if due else []
         for action in self.outputs:
@@ -141,7 +156,7 @@ class RecordedMachine(CompiledMachine):
             yield step
 
     def _list_recorded(self, state: State, recorded: TakenStep) -> list[Step]:
-        """The outcomes of a recorded step, as far as the code decides them."""
+        """Returns a recorded step in all variants that the code is free to choose."""
         action = self._action_of[recorded.action]
         if action in self.outputs:
             return []
@@ -181,7 +196,7 @@ class RecordedMachine(CompiledMachine):
 
 
 def _rename_restart(action: Transition) -> Transition:
-    """A restart of a node is what `check` and drivers know as a crash."""
+    """Renames the restart of a node to a crash, which is how `check` and drivers know it."""
     if action.kind != "restart":
         return action
     return replace(action, name=f"crash {action.process}", kind="crash")

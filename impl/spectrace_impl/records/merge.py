@@ -1,9 +1,12 @@
-"""Merges the records of several nodes by time, with each message sent before it is received.
+"""Merges the records (NDJSON logs) of the nodes of a real cluster into one order for validation.
 
-Times decide only where messages do not, as the clocks of machines differ. Unlike vector clocks,
-this also works for records that begin in the middle of a run. A node numbers its messages
-consecutively after each start, so the number of its last message tells whether a given message has
-been sent yet. Files are streamed.
+Each node writes its own file. The next line is the earliest one whose received message, if any, has
+been sent already. So times decide only where messages do not, as the clocks of machines differ.
+Unlike vector clocks, this also works for records that begin in the middle of a run.
+
+A message has the id NODE.START.NUMBER, as a node numbers its messages consecutively after each
+start. So the pair (START, NUMBER) of its last message tells whether a given one has been sent yet,
+and files can be streamed.
 """
 
 from __future__ import annotations
@@ -47,7 +50,7 @@ class Stream:
 
 
 def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
-    """All lines in one order."""
+    """Yields the lines of all logs, each receipt after its send, and otherwise by time."""
     streams = [Stream(log) for log in logs]
 
     def is_ready(stream: Stream) -> bool:

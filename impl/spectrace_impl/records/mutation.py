@@ -1,4 +1,10 @@
-"""A replay of a record as a `Validator`, for `mutate`."""
+"""Lets `spectrace mutate` work on records, the NDJSON logs that `spectrace run` writes.
+
+`mutate` changes a valid log in small ways, and reports which changes validation does not notice. It
+needs a `Validator` that takes events one by one, and that can be copied and compared. This module
+wraps `Replay`, the line-by-line check of a record, as one. The methods are documented in
+spectrace/logs/mutation/validators.py.
+"""
 
 from __future__ import annotations
 
@@ -17,8 +23,6 @@ from spectrace_impl.records.replay import Replay
 
 
 class RecordValidator:
-    """Validates a record."""
-
     cheap_copies = False
 
     def __init__(self, replay: Replay, order: Ordering) -> None:
@@ -52,7 +56,11 @@ class RecordValidator:
         return bool(self.replay.position() == other.replay.position())
 
     def content(self, event: LogEvent) -> Any:
-        """The replay's state after the event, which determines everything else in the line."""
+        """Returns a value that is equal for two events that mean the same.
+
+        It is the replay's state after the event, which determines everything else in the line. A
+        rejected event gets a value that equals no other.
+        """
         after = self.copy()
         return (
             (after.replay.position(), after.title(event)) if after.take(event) else next(UNREADABLE)

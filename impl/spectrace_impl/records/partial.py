@@ -1,11 +1,12 @@
-"""Records that begin in the middle of a run.
+"""Supports the validation of a record (the log of `spectrace run`) that begins in mid-run.
 
 That happens if earlier files were rotated away, or recording began late. Each node then begins
 with a `resume` line with its state, and its later steps are checked as usual.
 
 What depends on the missing part is not checked: ghost variables, and the properties that use ghosts
 or ask which messages were sent. A message from the missing part is taken as its receiver reports
-it, and over a reliable network only once.
+it, and over a reliable network only once. Its id, NODE.START.NUMBER, shows that it belongs to that
+part: the `resume` line of its sender gives the (START, NUMBER) of the last such message.
 """
 
 from __future__ import annotations

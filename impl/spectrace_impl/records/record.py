@@ -1,4 +1,12 @@
-"""Validates records of `spectrace run` without a binding. `replay` checks the lines."""
+"""The entry point for validating a record, the NDJSON log of `spectrace run`, against its spec.
+
+`spectrace validate` comes here, and so does a real cluster when it checks itself after its run. The
+lines of all nodes are put into one order and given to `Replay` (replay.py), which takes each step
+in the spec and raises `LineRejected` at the first difference or violated property. The result has
+the verdict, the coverage of the spec, and a list of what an acceptance does not cover.
+
+A record uses the spec's own names, so it needs no binding (a file that maps log lines to steps).
+"""
 
 from __future__ import annotations
 
@@ -55,7 +63,7 @@ class RecordResult:
 
 
 def order_lines(logs: Sequence[Iterable[LogLine]]) -> Ordering:
-    """The order of the lines in a record, or in those of several nodes."""
+    """Returns the ordering of a record's lines: as in the file, or by vector clocks for several."""
     order = OrderSection("clock" if len(logs) > 1 else "file", clock="clock")
     ordering = Ordering(Binding("<record>", "", order=order), FieldCompiler())
     ordering.forgets = True  # `Replay` checks the clocks
@@ -139,6 +147,7 @@ def validate_record(
 
 
 def _list_omissions(model: Model, replay: Replay, result: RecordResult) -> Iterator[NotChecked]:
+    """Yields what an accepted record leaves unchecked, apart from the properties of the spec."""
     text = replay.instance.model.source.packed
     if text != model.source.packed and not is_released_text(model, text):
         reason = "the record has another text of this spec, and was checked against that"
@@ -161,7 +170,11 @@ def _list_omissions(model: Model, replay: Replay, result: RecordResult) -> Itera
 def _find_reply(
     model: Model, logs: list[Log], call: tuple[str, tuple[str, int]]
 ) -> tuple[LogLine, Follower]:
-    """Replays a record up to a node's reply to a request, which only the whole history refutes."""
+    """Replays a record up to a node's reply to a request, and returns that line and the spec there.
+
+    Linearizability is checked only after the last line. This finds the place to report for the
+    reply that it has refuted. `call` is (node, (client, number)).
+    """
     header, events = read_in_order(logs)
     replay = Replay(model, header)
     for event in events:

@@ -1,9 +1,11 @@
-"""Checks a record of `spectrace run` line by line against the spec.
+"""Checks a record of `spectrace run` line by line against the spec, for `spectrace validate`.
 
-Records are complete, so each line is one step to check.
+A *record* is the NDJSON log of a simulated or real cluster (../runtime/records/record.py shows its
+format). A line gives a step's action, parameters and choices, so no search is needed.
 
-The first line (`"event": "run"`) has the text of the spec and the sizes. For each other line, the
-spec takes the same step (see `Follower`), and everything in the line must agree:
+The first line (`"event": "run"`) has the text of the spec and the sizes. For each step, the
+`Follower`, which has the global state of the spec, takes the same step and checks the properties.
+Everything in the line must agree with it:
 
 - The step is enabled.
 - The received message was sent to this node with these fields. Over a reliable network, it was not
@@ -12,6 +14,13 @@ spec takes the same step (see `Follower`), and everything in the line must agree
   durable ones.
 - The vector clock advances by one.
 - A restarted node has its durable variables.
+
+The base class in checks.py makes these comparisons. The other lines are faults, and the requests
+and replies of clients. Clients use either the built-in key-value store (`Replay.clients`), or the
+spec's *own requests*, which its settings file declares (`Replay.own_requests`).
+
+A record may begin in the middle of a run. Each node then begins with a `resume` line that gives its
+state, and `Replay.earlier` tracks the messages from the missing part (partial.py).
 """
 
 from __future__ import annotations
@@ -91,6 +100,8 @@ class Replay(LineChecks):
         self.plain_reader = JsonDecoder(self.instance)
         self.display = Display(self.instance)
         self.nodes = nodes_of(header, self.plain_reader)
+        # (process, name of an action) → the actions of that name; a message can have several
+        # handlers.
         self.steps: dict[tuple[str | None, str], list[CompiledAction]] = {}
         self._index_steps()
         handlers: dict[str, set[str | None]] = {}
@@ -117,13 +128,15 @@ class Replay(LineChecks):
         self.chosen: list[tuple[str, Value]] = []  # in the last step
         # node → (start, number) of its last message
         self.last_sent: dict[str, tuple[int, int]] = {}
+        # A simulation begins at time 0, and a real node writes the time of day.
         self.simulated = data.get("at") == 0
+        # In format 0, a real node could persist a step and be killed before it recorded it.
         self.may_lack_steps = not self.simulated and not data.get("format")
+        # (file, node) → the time of its last line. In a simulation, the node is None.
         self.times: dict[tuple[str, Any], float] = {}
         self.counts: Counter[str] = Counter()
 
     def copy(self) -> Replay:
-        """An independent copy."""
         other = copy(self)
         other.follower = self.follower.copy()
         other.nodes = {n: replace(x) for n, x in self.nodes.items()}
@@ -217,7 +230,7 @@ class Replay(LineChecks):
         self.counts["no answer" if event == "return" and "status" in data else event] += 1
 
     def _take_fault(self, event: str, message_id: str, message: SentMessage) -> None:
-        """A bag or fifo network loses or duplicates a message, which the instance must allow."""
+        """Applies a loss or duplication in a bag or fifo network, which the instance must allow."""
         fault = find_fault(self.budgets, event, message.message)
         if fault is None:
             verb = "lose" if event == "lost" else "duplicate"
@@ -236,7 +249,7 @@ class Replay(LineChecks):
         self._check_finding(self.follower.take_fault(event, self._full_message(message), position))
 
     def _resume(self, data: dict[str, Any], node: RecordedNode) -> None:
-        """The record of a node begins: its variables are taken as the line gives them."""
+        """Handles a `resume` line, and takes the node's variables as it gives them."""
         follower = self.follower
         if self.earlier is None or node.name in follower.started:
             raise LineRejected(
@@ -296,7 +309,7 @@ class Replay(LineChecks):
             )
 
     def _client(self, data: dict[str, Any], event: str) -> None:
-        """A client sends a request or gets a response."""
+        """Checks a line in which a client sends a request or gets a response."""
         if str(data.get("client") or data.get("node")) in self.nodes:
             raise LineRejected(
                 "behaviour", f"{data.get('client') or data.get('node')} is a node, not a client"
@@ -320,7 +333,7 @@ class Replay(LineChecks):
             self.clients.answer(data)
 
     def _serve(self, requests: RecordedRequests, data: dict[str, Any], node: RecordedNode) -> None:
-        """A node takes one of the spec's own requests, or replies to it."""
+        """Checks a line in which a node takes one of the spec's own requests, or replies to it."""
         self._check_lifecycle(node, "request")
         at = data["n"] if self.simulated else self.clocks.read(data)
         if data["event"] == "invoke":
@@ -378,6 +391,7 @@ class Replay(LineChecks):
             raise LineRejected("behaviour", f"{node.name} restarts without having crashed")
 
     def _step(self, data: dict[str, Any], node: RecordedNode) -> None:
+        """Takes the step of a line in the spec, compares the two, and checks the properties."""
         follower = self.follower
         steps = self.steps.get((node.process, str(data.get("action"))), [])
         kind = steps[0].action.kind if steps else None
@@ -423,6 +437,7 @@ class Replay(LineChecks):
         received: SentMessage | None,
         before: State,
     ) -> None:
+        """Tells the checker of the spec's own requests about a step, which may end some of them."""
         message = (received.payload, self.nodes[received.source].party) if received else ((), None)
         bound = name_values(step.action, self._params(data["params"], step), message, self.chosen)
         after = self.follower.own(node.process, node.identity)
@@ -461,6 +476,7 @@ class Replay(LineChecks):
         self.follower.state = {v: old.state[v] for v in self.follower.state}
         for name, last in self.last_sent.items():
             self.earlier.begins.setdefault(name, last)
+        # The missing steps may have sent any number of messages before the restart.
         self.earlier.begins[node.name] = self.last_sent.get(node.name, (0, 0))[0], 1 << 62
         self.earlier.handled.update(self._in_flight_to(node))
         self.follower.start(node.name, node.identity, logged)
@@ -510,7 +526,7 @@ class Replay(LineChecks):
         raise LineRejected("property", reason, property=finding.name, is_fault=bool(finding.fault))
 
     def finish(self) -> None:
-        """Checks after the last line. Raises LineRejected."""
+        """Checks the invariants once more, and the history of requests. Raises LineRejected."""
         self._check_finding(self.follower.end())
         if violation := self.own_requests and self.own_requests.check_history():
             text = f"{LINEARIZABLE} is violated: {violation}"

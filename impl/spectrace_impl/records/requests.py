@@ -1,7 +1,16 @@
-"""Checks the lines about a spec's own requests in a record.
+"""Checks the requests of clients and their replies in a record, the log of `spectrace run`.
 
-The first line has the settings that declare them. Each request must be taken by a step of its
-action with its arguments, and each reply must be what these settings make of the node's steps.
+This is for a spec's *own requests*, which its settings file NAME.run.toml declares. Each names the
+action that a node takes for it, and the step that ends it with a reply. The first line of the
+record has these settings. A request then appears as:
+
+    an `invoke` line       a node takes it, and `begin` is called
+    lines of steps         one has it as its `cause`, and that or a later one ends it: `follow`
+    a `return` line        the node replies: `end`
+
+Each request must be taken by a step of its action with its arguments. Each reply must be the one
+that `PendingRequests`, which the nodes use too, computes from the node's steps. After the last
+line, `check_history` checks that the replies are linearizable.
 """
 
 from __future__ import annotations
@@ -20,6 +29,7 @@ from spectrace_impl.requests.interface import Interface, Status
 from spectrace_impl.requests.pending import Key, Outcome, PendingRequests
 from spectrace_impl.requests.values import to_text
 
+# The reason and the remedy that are reported for what such a record leaves unchecked.
 PARTIAL = (
     "the record does not begin with the run",
     "keep more of it with --record-size, unless a node was replaced",
@@ -27,7 +37,7 @@ PARTIAL = (
 
 
 class RecordedRequests:
-    """The methods raise ClientMismatch and EvaluationError.
+    """Tracks the requests at each node. The methods raise ClientMismatch and EvaluationError.
 
     `nodes`: name → process and identity. `partial`: the record begins in the middle of the run.
     """
@@ -51,7 +61,6 @@ class RecordedRequests:
         self.omissions: list[NotChecked] = []
 
     def copy(self) -> RecordedRequests:
-        """An independent copy."""
         other = copy(self)
         other.pending = {name: copy(pending) for name, pending in self.pending.items()}
         other.ended = {name: dict(ended) for name, ended in self.ended.items()}
@@ -67,7 +76,7 @@ class RecordedRequests:
         return self.pending, self.ended, self.begun, self.history.calls, self.history.ends
 
     def begin(self, node: str, line: dict[str, Any], state: State, at: float) -> None:
-        """A node with these variables takes a request."""
+        """Checks an `invoke` line. `state` has the variables of the node that takes the request."""
         key = _read_key(line.get("client"), line["number"])
         if not isinstance(line["args"], list):
             raise ClientMismatch("`args` should be a list")
@@ -85,7 +94,8 @@ class RecordedRequests:
             self.ended[node][key] = outcome
 
     def end(self, node: str, line: dict[str, Any], at: float) -> None:
-        """A node replies."""
+        """Checks a `return` line against the outcome that the node's steps have given the
+        request."""
         key = _read_key(line.get("client"), line["number"])
         if self.partial and (node, key) not in self.begun:
             self.has_early_replies = True
@@ -109,8 +119,14 @@ class RecordedRequests:
     def follow(
         self, node: str, line: dict[str, Any], bound: State, before: State, after: State
     ) -> None:
-        """A node has taken the step of this line. `bound`: from `name_values`."""
+        """Checks a step against the request that has caused it, and notes the requests that it
+        ends.
+
+        bound: the step's parameters, choices and message fields, by name.
+        before, after: the variables of the node.
+        """
         pending = self.pending[node]
+        # A node that starts or restarts has forgotten its requests.
         if line["event"] != "step":
             pending.clear()
             self.ended[node].clear()

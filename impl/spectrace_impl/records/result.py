@@ -1,4 +1,8 @@
-"""The result of `validate` for a record of `spectrace run`."""
+"""Presents the result of `spectrace validate` for a record, the log that `spectrace run` writes.
+
+record.py computes the result. The classes here turn it into text, JSON and a diagram, through the
+same interface (`Validated`) as the result for any other log.
+"""
 
 from __future__ import annotations
 

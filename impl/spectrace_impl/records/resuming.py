@@ -1,4 +1,4 @@
-"""Finds the state after a line of a record, from which `spectrace explore` resumes.
+"""Finds the state after a line of a record (the log of `spectrace run`), for `explore --from`.
 
 The record is replayed up to that line, which gives the variables of all nodes and the messages in
 transit. But a cluster runs with huge ranges, as for ballots, and `explore` must list all steps of a
@@ -39,7 +39,7 @@ MAX_PARAMETER = 64  # a larger parameter value is taken to mean "no limit"
 
 
 def resume_record(model: Model, log: Log, line: int | None) -> Resumption:
-    """`resume_log` for a record of `spectrace run`."""
+    """Returns the state after `line`, or by default after the last line that the spec accepts."""
     header, events = read_in_order([log])
     replay = Replay(model, header)
     replay.follower.keep_messages()

@@ -1,8 +1,12 @@
-"""The messages of a record that can still be received, by id. There may be millions.
+"""Stores the messages that were sent in a recorded cluster run, while that record is validated.
+
+A line that receives a message is compared with what was sent under its id. In a network that can
+deliver a message again, none can be forgotten, and there may be millions.
 
 An id is NODE.START.NUMBER: START identifies the node's incarnation, in which messages are numbered
 consecutively. So the messages of one start are stored in columnar arrays, without an object for
-each id or message, and equal payloads are shared.
+each id or message, and equal payloads are shared. "Server2.1.3" is at index 2 of the arrays in
+`by_start["Server2.1"]`.
 """
 
 from __future__ import annotations
@@ -67,7 +71,6 @@ class SentMessages:
         self.duplicates: Counter[str] = Counter()  # id → its further copies in flight
 
     def copy(self) -> SentMessages:
-        """A copy with the same messages."""
         other = SentMessages(self.nodes)
         other.by_start = {k: r.copy() for k, r in self.by_start.items()}
         other.duplicates = self.duplicates.copy()

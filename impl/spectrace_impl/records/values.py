@@ -1,6 +1,17 @@
-"""Reads the plain JSON that `report.trace.JsonEncoder` writes, as values of an instance.
+"""Decodes the JSON values in a record, the log of `spectrace run`, into values of the spec.
 
-Sorts may be of any size.
+It is the inverse of `report.trace.JsonEncoder`. The JSON has no type tags, so a reading function is
+built once for each type. It also checks that the value belongs to the type.
+
+    set, sequence, tuple   a list
+    record                 an object; in a union, its key "record" names the variant
+    bag                    [{"element": …, "count": n}, …]
+    map                    an object whose keys are the texts of the map's keys
+    sparse map             the same, with a default under "else" and only the keys that differ
+
+A *sort* is a type of opaque values, its *identities*, and may be of any size. An identity is
+written as a name such as "Server2", or as the client's data that it carries. A very long one has a
+short name such as "Value~3fa9…", which an earlier or the same line defines in its key `values`.
 """
 
 from __future__ import annotations

@@ -1,8 +1,9 @@
-"""Format versions of stored data (records and cluster folders), and the spec text it contains.
+"""Keeps the records (logs) and cluster folders of `spectrace run` readable by later releases.
 
-Stored data contains its `format`, `text` and `sizes`, so it keeps its meaning when a shipped spec
-changes. Data of format 0 only names its spec; `format0.tar.xz` has the specs of that time, and
-never changes.
+A release may change a *shipped* spec, one that comes with spectrace, such as `raft`. An old record
+could then be rejected, and an old cluster would continue with another protocol. So stored data
+contains its `format`, the `text` of its spec and its `sizes`, and is read with these. Data of
+format 0 only names its spec; `format0.tar.xz` has the specs of that time, and never changes.
 """
 
 from __future__ import annotations
@@ -94,7 +95,7 @@ def load_stored_model(name: str, text: str, of: str) -> Model:
 
 
 def sizes_to_json(instance: Instance) -> dict[str, Any]:
-    """The sizes of an instance as JSON; a number of more than 63 bits becomes a string."""
+    """Returns the sizes of an instance as JSON; a number of more than 63 bits becomes a string."""
     return {
         n: str(v) if isinstance(v, int) and v.bit_length() > 63 else v
         for n, v in instance.sizes.items()

@@ -1,4 +1,13 @@
-"""Checks the requests that nodes took, and their replies, against the spec of an object.
+"""Checks that the requests of clients in a cluster run, and their replies, are linearizable.
+
+The settings of a spec can name an *object*: a sequential spec, as in `object = "register"`, whose
+actions are named like the requests. The simulator and the validation of records collect the
+requests in a `History`. At the end, it is written to a temporary file for the checker behind
+`spectrace linearizable`. A refused request has had no effect, and is left out. One without a reply
+stays in the history as one that may have had an effect.
+
+Two names of arguments are special. Each value of `key` has an object of its own, unless the object
+takes a `key` itself. `process` names the caller, which is otherwise the node.
 
 A request counts from when a node takes it until that node replies. Its client waits longer, so
 every client sees a linearizable object if this history is linearizable.
@@ -28,7 +37,10 @@ KEY_HINT = "name an argument `key` if it selects the object, or `process` if it 
 
 
 def load_object(named: SequentialObject, model: Model) -> Model:
-    """The spec of the object of `model`, which is found like that of `refines`."""
+    """Loads the sequential spec that the settings of `model` name. Raises UsageError.
+
+    Its file is looked up in the same way as that of `refines`.
+    """
     path = spec_files.find_abstract_spec(model.source.name, named.spec)
     if path is None:
         hint = f"name a shipped object such as `register`, or a spec beside {model.source.name}"
@@ -56,7 +68,7 @@ def check_object(interface: Interface, model: Model) -> None:
 
 
 def _describe_surplus(request: Request, spec: Model) -> str:
-    """Says that a request has more arguments than its operation in `spec`, or else is empty."""
+    """Returns a complaint if a request has more arguments than its action in `spec`, or else ""."""
     from spectrace.histories.objects.fields import action_key, possible_actions
 
     operations = [a for a in spec.actions if action_key(a.name) in possible_actions(request.name)]
@@ -107,7 +119,11 @@ class History:
             self.ends[node, key] = outcome, at
 
     def check(self) -> tuple[str | None, list[NotChecked]]:
-        """Why the history is not linearizable, or else what was left out. Raises UsageError."""
+        """Returns why the history is not linearizable (None if not refuted), and what was not
+        checked.
+
+        Raises UsageError.
+        """
         from spectrace.histories.api import linearizable
         from spectrace.histories.result import HistoryResult
 
@@ -154,7 +170,7 @@ class History:
         return None, [replace(entry, place=None) for entry in dropped]
 
     def _describe(self, call: tuple[str, Key], splits_keys: bool) -> dict[str, Any]:
-        """A line for `linearizable`. An argument `key` or `process` has its meaning there."""
+        """Returns a request and its reply as a line of input for `linearizable`."""
         request, values, start = self.calls[call]
         plain = self.interface.write_arguments(request, values, quotes=True)
         arguments = dict(zip(request.arguments, plain))
@@ -182,5 +198,5 @@ class History:
 
 
 def omit(reason: str, remedy: str) -> NotChecked:
-    """The entry for a history that was not checked."""
+    """Returns the `NotChecked` entry which reports that linearizability was not checked."""
     return NotChecked(Unchecked.PROPERTY, LINEARIZABLE, reason, remedy)

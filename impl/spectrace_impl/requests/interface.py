@@ -1,4 +1,16 @@
-"""What clients may ask of the nodes of a spec."""
+"""The data classes that describe what clients may ask of the nodes of a running spec.
+
+reading.py builds them from the settings file NAME.run.toml, where a request looks like this:
+
+    [requests.read]
+    action = "Begin"                                      # the node takes this action,
+    given = { k = "read", old = "none", new = "none" }    # with these parameters
+    reply = { step = "Finish", value = "found" }          # an `Ending` with the status OK
+    refused = { step = "GiveUp" }                         # an `Ending` with the status REFUSED
+
+An `Expression` is compiled from such a string, and evaluated on the variables of one node. *Plain*
+values are the JSON values that clients send and get.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +59,7 @@ class Request:
     concurrent: bool
     # Whether a client may send it again if its outcome is unknown.
     idempotent: bool
-    # Whether it is an operation of the object.
+    # Whether it is part of the history that is checked for linearizability.
     in_history: bool
 
     @property
@@ -64,7 +76,7 @@ class Request:
 
 @dataclass(frozen=True)
 class SequentialObject:
-    """What the requests should look like to clients: arguments for `linearizable`."""
+    """The sequential spec, such as "register", for which the requests must be linearizable."""
 
     spec: str
     instance: str | None

@@ -1,4 +1,16 @@
-"""Finds the step that ends each request that a node has taken."""
+"""Decides which step of a node ends each request of a client, and with what reply.
+
+A spec knows nothing of requests, so its settings file gives each an action and some *endings*. With
+`action = "Begin"` and `reply = { step = "Finish", value = "found" }`, a request goes like this:
+
+    `begin`              the node accepts it, and it is pending
+    `follow("Begin")`    its action is taken; from here on, its endings are tried after each step
+    `follow("Finish")`   an ending applies, and the reply is the value of `found`
+
+The expressions of an ending can read the node's variables, the names that the step binds,
+`request.NAME` (an argument), `called.NAME` (a variable just after the action) and `before.NAME` (a
+variable before the step). Real nodes, the simulator and the validation of records share this code.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +25,8 @@ Key = tuple[str, int]  # a client, and the number of its request
 
 
 class Outcome(NamedTuple):
-    """How a request has ended. `result` is plain; `typed` has its type and value, if any."""
+    """How a request has ended. `result` is the reply as JSON; `typed` is its type and spec
+    value."""
 
     status: Status
     result: Any = None
@@ -34,7 +47,7 @@ def name_values(
     message: tuple[Sequence[Value], Value],
     choices: Iterable[tuple[str, Value]],
 ) -> State:
-    """The values that a step binds, by their names in the spec.
+    """Returns the parameters, choices, message fields and sender of a step, by their spec names.
 
     `params`: without `self`. `message`: the fields of the received one, and its sender.
     """
@@ -46,14 +59,15 @@ def name_values(
 
 
 class PendingRequests(dict[Key, Pending]):
-    """Those of the node with the identity `me`. The methods raise EvaluationError."""
+    """The pending requests of the node with the identity `me`. The methods raise
+    EvaluationError."""
 
     def __init__(self, interface: Interface, me: Value) -> None:
         self.interface = interface
         self.me = me
 
     def admits(self, request: Request) -> bool:
-        """May this request begin now?"""
+        """May this request begin now? A node has at most one pending that is not `concurrent`."""
         return request.concurrent or all(other.request.concurrent for other in self.values())
 
     def begin(self, key: Key, request: Request, arguments: State, state: State) -> Outcome | None:
@@ -64,7 +78,10 @@ class PendingRequests(dict[Key, Pending]):
     def follow(
         self, step: str, cause: Key | None, bound: State, before: State, after: State
     ) -> Iterator[tuple[Key, Outcome]]:
-        """Yields and forgets the requests that a step ends. `bound`: from `name_values`."""
+        """Yields and forgets the requests that a step ends.
+
+        cause: the request for which the step was taken, if any. bound: from `name_values`.
+        """
         if cause is not None and cause in self:
             request, arguments, _ = self[cause]
             self[cause] = Pending(request, {**bound, **arguments}, after)
@@ -75,6 +92,7 @@ class PendingRequests(dict[Key, Pending]):
     def _try_to_end(
         self, key: Key, step: str, bound: State, state: State, before: State | None = None
     ) -> Outcome | None:
+        """Ends a request by the first of its endings that applies. Returns None if none does."""
         request, values, called = self[key]
         given = {"request": values, "called": called, "before": before, **bound}
         for ending in request.endings:

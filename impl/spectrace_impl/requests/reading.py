@@ -1,4 +1,11 @@
-"""Reads the requests of a settings file: docs/reference/run-settings.md.
+"""Parses and type-checks the tables [requests.NAME] in a spec's settings file, NAME.run.toml.
+
+They say what clients may ask of the nodes of `spectrace run` (docs/reference/run-settings.md):
+
+    [requests.cas]
+    action = "Begin"
+    given = { k = "cas" }
+    reply = { step = "Finish", value = "found == request.old" }
 
 A request usually takes an action at one node. Its *arguments* come from the client, and the *given*
 parameters are expressions that the node evaluates. An *ending* says at which step or under which
@@ -147,7 +154,11 @@ class RequestReader:
         return arguments
 
     def _read_given(self) -> dict[str, Expression]:
-        """The parameters in `given`, and those that the action begins by equating with a value."""
+        """Returns an expression for each parameter that the node computes.
+
+        These are the parameters in `given`, and `result` if the action begins with
+        `require result == e` and `e` needs nothing that is still unknown.
+        """
         given = {
             name: self.given.expression(name, self.instance, self.process, request=self.arguments)
             for name in self.given.data
@@ -164,18 +175,23 @@ class RequestReader:
         if (value := _find_required_value(self.action, local_names[RESULT])) is not None:
             renamed = {local_names[n]: n for n in self.known if n in local_names}
             if free_names(value) <= {"", "self", *renamed}:  # "" stands for the variables
+                # The action knows its parameters by unique internal names. Bind those to the names
+                # in the settings.
                 for local, name in renamed.items():
                     value = ir.Let(value.type, local, ir.Local(self.known[name], name), value)
                 given[RESULT] = Expression(self.instance, self.process, value, RESULT, self.known)
         return given
 
     def _read_endings(self, key: str) -> Iterator[Ending]:
+        """Yields the endings under "reply", "refused" or "unknown", one for each step that they
+        name."""
         written: Any = self.table.data.get(key, {} if key == "reply" else [])
         keys = ("step", "when", "value") if key == "reply" else ("step", "when")
         if key == "reply" and written == []:
             raise self.table.error(key, "the list is empty")
         for data in written if isinstance(written, list) else [written]:
             if isinstance(data, str):
+                # A string is short for the `value` of a reply, or the `when` of another ending.
                 data = {keys[-1]: data}
             if not isinstance(data, dict) or (key != "reply" and not data):
                 raise self.table.error(key, "this is neither an expression nor a table with keys")
@@ -220,7 +236,7 @@ def _list_parameters(action: Action) -> dict[str, types.Type]:
 
 
 def _find_required_value(action: Action, parameter: str) -> ir.Expr | None:
-    """`e`, if the action begins with `require parameter == e`, perhaps among other conditions."""
+    """Returns `e` if the action begins with `require parameter == e`, perhaps among conjuncts."""
     for statement in action.body:
         if not isinstance(statement, ir.Require):
             break

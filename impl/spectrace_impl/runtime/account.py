@@ -1,4 +1,12 @@
-"""The actions, requests, faults and settings of a spec, minus those that a run has used."""
+"""Lists the actions, requests, faults and settings that a run of `spectrace run` has not exercised.
+
+A run that finds nothing says little if an action was never taken, or no message was ever lost. So
+its result has a `NotChecked` entry for each such item, with a reason and a remedy. An entry is
+*intended* if the omission follows from the user's own choice, such as a run without clients.
+
+A node tries each action that receives no message (a *spontaneous* one) on a timer, or when a client
+requests it. The timers come from the spec's settings file, NAME.run.toml.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +28,13 @@ def list_untried_actions(
     seconds: float,
     others: Sequence[NotChecked],
 ) -> list[NotChecked]:
-    """answered: whether each request that was made has had a reply. others: the entries so far."""
+    """Returns entries for untried actions, unanswered requests, and settings without effect.
+
+    taken: the names of the actions that have happened.
+    answered: whether each kind of request that was made has had a reply.
+    seconds: the length of the run.
+    others: the entries that the result has already.
+    """
     entries = list(_list_untried(plan, taken, seconds))
     if answered or any(x.subject == LINEARIZABLE for x in others):
         entries = [x for x in entries if not plan.protocol.needs_client(x.subject)]
@@ -64,7 +78,10 @@ def list_missing_faults(
 
 
 def list_idle(conditions: Iterable[tuple[str, object, str]]) -> list[NotChecked]:
-    """From flags or keys, each with whether it has had no effect, and with what it needs."""
+    """Returns an entry for each flag or setting that has had no effect.
+
+    Each condition is (its name, whether it had no effect, what it needs to have one).
+    """
     return [
         NotChecked(
             Unchecked.CONFIGURATION, name, f"it has no effect without {need}", "leave it out"
@@ -92,6 +109,11 @@ def _list_idle_settings(plan: ClusterPlan) -> list[NotChecked]:
 
 
 def _list_untried(plan: ClusterPlan, taken: Container[str], seconds: float) -> Iterator[NotChecked]:
+    """Yields the spontaneous actions that were never taken, where the run may be to blame.
+
+    An action that was tried on its timer with all its arguments, and was never enabled, is not
+    listed.
+    """
     protocol = plan.protocol
     for process in plan.nodes.processes.values():
         for name, action in process.spontaneous.items():

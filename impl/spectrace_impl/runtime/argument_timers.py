@@ -1,4 +1,8 @@
-"""Timers that belong to an argument of an action, as in `Evict = { after = "1s", per = "m" }`.
+"""Gives an action of a cluster node a separate timer for each value of a parameter.
+
+A node of `spectrace run` tries an action when its timer expires, and normally an action has one.
+That cannot express a time-out for each member of a group, so the settings can say
+`Evict = { after = "1s", per = "m" }`.
 
 The timer of a value runs while the action is enabled for that value. So `Evict(m)` is taken one
 second after the step that has made `m` a suspect, whatever happens to other members meanwhile.

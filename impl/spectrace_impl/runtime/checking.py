@@ -1,4 +1,10 @@
-"""Checks a real run after its end, with the code by which `validate` checks its merged record."""
+"""Checks the run of a real cluster against its spec, after the nodes have stopped.
+
+A real node sees only its own variables, so no property is evaluated while it runs. But it writes a
+*record*, a log of its steps. At the end of `spectrace run`, the records are merged and checked by
+the code of `spectrace validate`. If that is not possible or is interrupted, the result lists the
+properties as not checked.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +50,7 @@ class RunCheck:
 
 
 def skip_check(plan: ClusterPlan, reason: str, remedy: str) -> RunCheck:
-    """The result if the records are not read to their end."""
+    """Returns the result for records that are not read to their end: nothing is checked."""
     instance = plan.nodes.instance
     entries = list_unchecked_properties(instance, None, reason, remedy)
     interface = plan.protocol.interface
@@ -57,7 +63,10 @@ def skip_check(plan: ClusterPlan, reason: str, remedy: str) -> RunCheck:
 def check_records(
     plan: ClusterPlan, files: Sequence[Path], seconds: float | None, tell: Callable[[str], None]
 ) -> RunCheck:
-    """files: those of all nodes. seconds: how long that may take. A signal ends it, too."""
+    """Merges and validates the records of all nodes. A signal ends the check early.
+
+    seconds: a time limit for it. tell: called with lines for the user.
+    """
     instance = plan.nodes.instance
     end = None if seconds is None else time.monotonic() + seconds
     reason = "the check of the records was interrupted"
@@ -85,6 +94,11 @@ def _until(end: float | None, items: Iterable[T]) -> Iterator[T]:
 
 
 def _judge(result: RecordResult, plan: ClusterPlan) -> RunCheck:
+    """Turns the result of the validation into a verdict of `run`.
+
+    A line that the spec does not allow is "diverged", and a false property or a wrong answer to a
+    client is "violated".
+    """
     rejected = result.rejected
     steps = result.steps - len(plan.addresses)
     if rejected is None:

@@ -1,6 +1,20 @@
-"""The nodes of a real cluster on this machine: starts their processes, watches and stops them.
+"""Runs a spec as a real cluster on this machine, for `spectrace run` without `--simulate`.
 
-A node that was killed is started again. A node with a disk error stays down; the others continue.
+`run_cluster` prepares the cluster's folder (folder.py), starts an operating system process for each
+node, and waits until the time is up. It then stops them, and checks the logs of their steps, the
+*records*, against the spec (checking.py).
+
+A node that was killed is started again. A node with a disk error stays down; the others continue. A
+*spec fault*, which is an evaluation error in the spec, ends the run.
+
+Each node prints *reports* for the `Supervisor`, one JSON object a line. A key tells their kind:
+
+    listening   it is up, and `started` counts its starts
+    leads       whether it is the leader, after that has changed
+    full        why it takes no more requests
+    odd         a warning for the user
+    failed      why it cannot continue; with `alone`, the others can
+    steps       its summary when it stops, which has any spec `fault`
 """
 
 from __future__ import annotations
@@ -381,6 +395,7 @@ def run_cluster(
             request_replacement(folder, name, options.force)
         cluster = Supervisor(folder, plan, report, options.only)
         started = time.monotonic()
+        # The time limit for checking the records. It is lifted below, unless a signal ends the run.
         patience: float | None = CHECK_AFTER_SIGNAL
         with end_on_signal():
             cluster.start()
@@ -500,7 +515,7 @@ def _summarize(
 
 
 def check_writable(path: Path) -> None:
-    """Finds out before a long run whether a file can be written. Raises UsageError."""
+    """Raises UsageError if a file cannot be written, so that a long run does not end with that."""
     if str(path) == "-" or (path.exists() and not path.is_file()):
         return
     try:

@@ -7,6 +7,11 @@
 
 A step takes the node's own variables, and returns the new ones and the messages sent. There is no
 network, no ghost and no other process. The values are those of the reference interpreter.
+
+The generated function of an action is called as `run(state, params, fields, sender, pick)`, where
+`pick` decides each `choose`. If the action is enabled, it returns a tuple that begins with the new
+state and the messages. Otherwise it returns an int, the index in `sites` of the `require` or
+`choose` that has stopped it. `LocalAction` wraps these as `LocalStep` and `BlockedStep`.
 """
 
 from __future__ import annotations
@@ -166,7 +171,7 @@ class LocalAction:
     def first(
         self, state: State | None, me: Value, *args: Any, **kwargs: Any
     ) -> LocalStep | BlockedStep:
-        """The first of `outcomes` that is a step; if there is none, the first of all."""
+        """Returns the first enabled outcome, or the first blocked one if none is enabled."""
         blocked = None
         for outcome in self.outcomes(state, me, *args, **kwargs):
             if isinstance(outcome, LocalStep):
@@ -189,7 +194,7 @@ class LocalAction:
 
     @cached_property
     def sampled(self) -> list[str]:
-        """The parameters of which an attempt does not try every value, or every combination."""
+        """The parameters that have too many values or combinations for an attempt to try all."""
         sizes = {name: types.card(t) for name, t in self.params}
         large = [name for name, size in sizes.items() if size > MAX_TRIED]
         return large or (list(sizes) if prod(sizes.values()) > MAX_COMBINATIONS else [])
@@ -216,6 +221,8 @@ class LocalAction:
                 rng.shuffle(columns[-1])
         if prod(map(len, columns)) <= MAX_COMBINATIONS:
             return product(*columns)
+        # There are too many to try all. Take the first value of each column, then the second, and
+        # so on, and then random combinations.
         drawn = (tuple(map(rng.choice, columns)) for _ in range(MAX_COMBINATIONS))
         return chain(zip(*columns, strict=False), drawn)
 
@@ -262,7 +269,10 @@ class CompiledProcesses:
         self._drawers: dict[int, Drawer] = {}
 
     def get_drawer(self, action: Transition) -> Drawer:
-        """It is compiled at its first use, since few actions need one."""
+        """Returns what proposes values for an action's parameters of large types (drawing.py).
+
+        It is compiled at its first use, since few actions need one.
+        """
         if id(action) not in self._drawers:
             guards = list_guard_expressions(action.body)
             own = self.processes[str(action.process)].vars.keys()

@@ -1,14 +1,22 @@
-"""One node without I/O.
+"""The logic of one cluster node, without I/O: it decides which step of the spec comes next.
 
-A driver delivers messages, tries actions, and gets back what to persist and to send.
+The simulator (simulation/simulator.py) and a real node (node/host.py) both drive a `Core`, and
+supply its network, disk and clock. A step comes about in one of three ways:
 
-Drivers (simulation/simulator.py, node/host.py) follow the rule of etcd/raft's `Ready`: persist and
-sync `persist`, then send `send`, then ask for the next step. A crash in between loses the whole
-step, or only its messages.
+    `deliver`, then `poll`            a handler accepts a message from the inbox
+    `list_attempts`, then `attempt`   the timer of an action without a message has expired
+    `attempt_eager`                   such an action is *eager*: it is tried after every step
 
-A message that its handler discards is dropped. A message that no handler accepts now stays in the
-inbox. In a fifo network it blocks later messages of the same sender; in a bag network it does not;
-a set network may lose messages, so old ones are dropped.
+Each returns a `Ready`, which says what to persist and to send. Drivers follow the rule of
+etcd/raft's `Ready`: persist and sync `persist`, then send `send`, then ask for the next step. A
+crash in between loses the whole step, or only its messages. Where the spec leaves parameters or a
+`choose` open, the node picks an enabled outcome at random.
+
+A message for which its handler's `discard` condition holds is dropped. A message that no handler
+accepts now stays in the inbox, and is tried again when a variable changes that a handler's guard
+reads. What else happens to it depends on the spec's network. In a fifo network it blocks later
+messages of the same sender; in a bag network it does not; a set network may lose messages, so old
+ones are dropped.
 """
 
 from __future__ import annotations
@@ -46,7 +54,9 @@ ALWAYS_KEPT = 16  # this many of the newest unhandled messages are never dropped
 KEPT_CHANGES = 12  # older ones are dropped after this many changes of the node's state
 MAX_KEPT = 4096  # at most this many older ones are kept
 
-# Outcomes of `choose` that are computed before one is drawn: mostly few, as each is a step.
+# A `choose` is decided by computing outcomes and drawing one. Each costs a run of the action, so
+# usually only the first FIRST_CHOICES are computed, and with the probability FURTHER_CHANCE up to
+# MAX_CHOICES.
 FIRST_CHOICES = 8
 MAX_CHOICES = 1024
 FURTHER_CHANCE = 0.25
@@ -97,7 +107,7 @@ class Ready:
 
 
 class Core:
-    """The node at an address. Call `boot` first."""
+    """The variables, inbox and vector clock of one node. Call `boot` first."""
 
     def __init__(self, plan: ClusterPlan, address: Address, rng: random.Random) -> None:
         self.plan = plan
@@ -109,8 +119,8 @@ class Core:
         self.inbox: list[Envelope] = []
         # messages that will never be handled; set by a driver that has them on disk
         self.dropped: list[Envelope] | None = None
-        self.boots = 0
-        self.sent = 0
+        self.boots = 0  # starts of this node; a message has the id NODE.BOOTS.SENT
+        self.sent = 0  # messages since the last start
         # messages at the start of the inbox that no handler accepts in the current state
         self.refused_count = 0
         # the variables on which it depends whether a handler accepts a message
@@ -281,7 +291,13 @@ class Core:
     def list_attempts(
         self, name: str, pulses: Callable[[], dict[Any, Any]], arguments: Arguments = ()
     ) -> list[dict[str, Value]]:
-        """The parameters to pass to `attempt`, one dict for each call, when a timer expires."""
+        """Returns the parameters for each call of `attempt` that is due when a timer expires.
+
+        The list is empty if the timer's failure detector (`unless`) or its backoff skips this turn.
+
+        pulses: returns the latest heartbeats of the peers, for the detector.
+        arguments: those of the timer, if the action has one for each value of some parameters.
+        """
         timer = self.plan.protocol.timer(name)
         known = dict(zip(timer.per, arguments))
         if timer.unless or timer.choose:
@@ -297,6 +313,8 @@ class Core:
             self.retries[key] = attempts + 1, 0
             if timer.choose:
                 chosen = timer.choose(now, self.address.identity, self.process.identities)
+                # The two unions are equal if the detector's choice agrees with the timer's
+                # arguments.
                 return [known | params for params in chosen if known | params == params | known]
         if timer.given:
             params = timer.given(self.state, self.process.identities, self.rng)
@@ -402,9 +420,9 @@ class Core:
                 )
 
     def _candidates(self, action: LocalAction, t: types.Type) -> list[Value]:
-        """Parameter values to try for a large type.
+        """Returns the values to try for a parameter whose type is too large to try them all.
 
-        Of a sort, they are the identities in the node's state, and a random one.
+        For a sort, they are the identities in the node's state, and a random one.
         """
         if not isinstance(t, types.Sort):
             drawer = self.plan.nodes.get_drawer(action.action)

@@ -1,8 +1,13 @@
-"""Failure detectors: the part of a protocol's settings that needs Python.
+"""Loads failure detectors, which tell the nodes of `spectrace run` when to try a timed action.
+
+A detector can, for example, keep a node from starting an election while it hears a leader. That
+depends on other nodes, which an expression in the settings file NAME.run.toml cannot read, so it is
+written in Python. Nodes send each other *pulses*, which are heartbeats with a summary of their
+variables. The detector gets a *snapshot* with the node's variables and its peers' latest pulses.
 
 A settings file names one of spectrace_impl/detectors/, or a file of the user's. As settings are
-data, that file runs only if the user has also named it, in the variable that `permitting` sets.
-The processes of nodes and of sweeps inherit it.
+data, that file runs only if the user has also named it, in the environment variable that
+`permitting` sets. The processes of nodes and of sweeps inherit it.
 """
 
 from __future__ import annotations
@@ -131,11 +136,12 @@ def add_detector(protocol: Protocol, settings: Table, nodes: CompiledProcesses) 
 
 
 def _compute_pulse(pulse: Callable[[dict[str, Any]], Any], state: dict[str, Any]) -> Any:
-    """The pulse as it arrives, so that simulated and real nodes see the same."""
+    """Computes a pulse and passes it through msgpack, so that simulated and real nodes agree."""
     return DECODER.decode(ENCODER.encode(pulse(state)))
 
 
 def _list_choices(choose: Callable[..., Any], known: Fields, *args: Any) -> list[dict[str, Any]]:
+    """Calls a detector's `choose`, and raises ValueError unless its parameters fit the action."""
     choices = [dict(parameters) for parameters in choose(*args)]
     for name, value in (item for choice in choices for item in choice.items()):
         if name not in known or not _has_type(value, known[name]):
@@ -144,7 +150,7 @@ def _list_choices(choose: Callable[..., Any], known: Fields, *args: Any) -> list
 
 
 def _has_type(value: Any, t: types.Type) -> bool:
-    """A number out of range only disables the action."""
+    """Does a value fit a parameter? A number out of range does, as it only disables the action."""
     if isinstance(t, types.Int):
         return type(value) is int
     return value in types.values(t) if types.card(t) <= MAX_TRIED else types.is_member(value, t)

@@ -1,8 +1,19 @@
-"""Draws the values with which a node tries a parameter whose type is too large to try them all.
+"""Proposes values for a parameter of an action when its type is too large to try them all.
 
-A guard such as `b > ballot` or `n == len(log)` is true near a value that it mentions, so these
-*anchors* and their neighbours are tried. They come first if a guard compares the parameter with
-variables, since a ballot that is drawn from the whole range would soon use that range up.
+A node of `spectrace run` has to find arguments that enable an action. Its ranges are practically
+unbounded, so a uniformly random number would hardly ever satisfy `require n == len(log)`.
+
+A guard such as that, or `b > ballot`, is true near a value that it mentions. The parts of guards
+that can be evaluated without the parameters, here `len(log)` and `ballot`, are called *anchors*.
+There are three groups of candidates:
+
+    near      the numbers in the anchors' values, and their neighbours
+    derived   their sums and differences, and random numbers a little above or anywhere below them
+    far       random values of the whole type
+
+They are tried in this order if a guard compares the parameter with variables, since a ballot that
+is drawn from the whole range would soon use that range up. Otherwise the far ones come first. The
+node runs the action to test each candidate, so a poor guess can only miss a step.
 """
 
 from __future__ import annotations
@@ -34,7 +45,7 @@ MAX_ANCHORS = 8
 MAX_SCANNED = 1_000  # parts of the values that are searched for anchors
 NEIGHBOURS = range(-2, 9)
 RANDOM_DRAWS = 16
-MAX_ITEMS = 3  # of half of the drawn collections
+MAX_ITEMS = 3  # half of the drawn collections have at most this many items
 CLASSES = {
     types.Bool: bool,
     types.Int: int,
@@ -42,7 +53,7 @@ CLASSES = {
     types.Set: frozenset,
     types.BagOf: Bag,
 }
-READS_STATE = ""  # among the free names
+READS_STATE = ""  # `free_names` includes this if an expression reads variables
 
 
 def list_guard_expressions(body: tuple[ir.Stmt, ...]) -> list[ir.Expr]:
@@ -53,7 +64,7 @@ def list_guard_expressions(body: tuple[ir.Stmt, ...]) -> list[ir.Expr]:
 
 
 def list_anchors(body: tuple[ir.Stmt, ...]) -> list[ir.Expr]:
-    """Those of a block's guards and branches."""
+    """Returns the anchors in the guards and `if` conditions of a block."""
     conditions = [s.cond for s in statements(body) if isinstance(s, ir.IfStmt)]
     expressions = [*list_guard_expressions(body), *conditions]
     return list(dict.fromkeys(chain.from_iterable(map(_list_known_parts, expressions))))
@@ -69,11 +80,15 @@ def _list_known_parts(e: ir.Expr) -> Iterator[ir.Expr]:
 
 
 class Drawer:
-    """Draws for one action. `anchors`: functions of the node's variables and identity."""
+    """Proposes parameter values for one action.
+
+    anchors: compiled as functions of the node's variables and identity.
+    """
 
     def __init__(self, guards: Sequence[ir.Expr], anchors: Sequence[Callable[..., Value]]) -> None:
         self.anchors = anchors
-        # A local name may stand for variables, too.
+        # Whether a guard relates two things, such as a parameter and the variables. Any second name
+        # counts, as a local name may stand for variables, too.
         self.is_relative = any(len(free_names(e) - {"self"}) > 1 for e in guards)
 
     def list_candidates(

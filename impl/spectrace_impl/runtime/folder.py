@@ -1,8 +1,12 @@
-"""The folder of a real cluster.
+"""Creates and reads the folder of a real cluster, as in `spectrace run SPEC --data DIR`.
 
-`cluster.json` holds the spec, its text and sizes, and the endpoint of each node. A folder keeps the
-text of a shipped spec, even if a later version of spectrace ships another one. A user's own spec
-file is read again at each start. membership.py describes the files that admit nodes and clients.
+Nodes and clients learn all about their cluster from `cluster.json` in it: the spec, its text and
+sizes, and the endpoint (host and port) of each node. For several machines, the folder is written
+once and copied to each. membership.py describes the files that admit nodes and clients.
+
+The nodes keep their databases there too, so a later start must be of the same cluster (`IDENTITY`).
+A folder keeps the text of a *shipped* spec, one that comes with spectrace, even if a later version
+ships another text. A user's own spec file is read again at each start.
 
 Invariant: a start that fails leaves the folder as it was.
 """
@@ -58,7 +62,7 @@ HINT = "give an empty folder with --data"
 # The keys of a folder that cannot change, and how the user gives them.
 IDENTITY = {"spec": "the spec", "instance": "--instance", "define": "-D", "nodes": "--nodes"}
 HOST_LABEL = re.compile(r"[\w:%-]{1,63}", re.ASCII)
-WITH_SECRET = 3  # the first format in which a folder has one
+WITH_SECRET = 3  # the first format in which a folder has a secret
 
 
 @dataclass
@@ -85,7 +89,8 @@ class ClusterConfig:
     roles: tuple[list[str], list[str]] | None = None
     # The spec's own requests: the nodes that take each, and whether it is idempotent.
     requests: dict[str, tuple[list[str], bool]] = field(default_factory=dict)
-    # Whether it dates from when a spec had the settings of the shipped one with its name.
+    # Whether the folder is from a release in which any spec got the settings of the shipped spec
+    # with the same name. It keeps getting them.
     by_name: bool = False
     max_data: int | None = None  # None: MAX_DATA
 
@@ -97,7 +102,7 @@ class ClusterConfig:
         }
 
     def hash_spec(self) -> bytes:
-        """What all nodes of a cluster must agree on."""
+        """Returns a hash of the spec's text and sizes, on which all nodes must agree."""
         return hashlib.sha256(msgspec.json.encode([self.text, self.sizes], order="sorted")).digest()
 
 
@@ -153,7 +158,7 @@ def check_endpoints(endpoints: Mapping[str, Endpoint], where: str) -> None:
 
 
 def check_names(names: Iterable[str], known: Collection[str]) -> None:
-    """Raises UsageError if one is not the name of a node."""
+    """Raises UsageError if any of `names` is not the name of a node."""
     for name in names:
         if name not in known:
             raise UsageError(f"the cluster has no node `{name}`", f"it has {', '.join(known)}")
@@ -167,7 +172,7 @@ def load_cluster_model(cluster: ClusterConfig) -> Model:
 
 
 def load_cluster_plan(cluster: ClusterConfig) -> ClusterPlan:
-    """The plan of a cluster, with the text and the sizes in its folder."""
+    """Compiles the spec with the text, sizes and settings that the cluster's folder stores."""
     model = load_cluster_model(cluster)
     shipped = spec_files.shipped_specs().get(model.name) if cluster.by_name else None
     if cluster.run_file is None and (file := shipped and spec_files.run_file(str(shipped))):
@@ -228,6 +233,10 @@ def _has_moved(plan: ClusterPlan, folder: Path, old: ClusterConfig) -> bool:
 def _complete_config(
     plan: ClusterPlan, folder: Path, cluster: ClusterConfig, old: ClusterConfig | None
 ) -> ClusterConfig:
+    """Returns the new content of `cluster.json`, from the options in `cluster` and the `old` file.
+
+    Raises UsageError if the folder belongs to another cluster, or the addresses cannot work.
+    """
     model = plan.nodes.instance.model
     sizes = sizes_to_json(plan.nodes.instance)
     cluster = replace(cluster, format=FOLDER_FORMAT, text=model.source.packed, sizes=sizes)
@@ -242,6 +251,8 @@ def _complete_config(
     for request in plan.protocol.interface.requests.values() if plan.protocol.interface else ():
         takers = [name for name, a in plan.addresses.items() if a.process == request.process]
         cluster.requests = cluster.requests | {request.name: (takers, request.idempotent)}
+    # An existing cluster keeps its endpoints, and the stored text of a shipped spec. It keeps its
+    # sizes too, unless the user's own spec or settings have changed.
     if old:
         for key, flag in IDENTITY.items():
             if (value := getattr(old, key)) != getattr(cluster, key):

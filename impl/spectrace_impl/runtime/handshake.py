@@ -1,4 +1,7 @@
-"""Opens connections to a node. Both ends prove that they know the secret, without sending it.
+"""Opens authenticated TCP connections to a node of a real cluster, from a client or another node.
+
+The cluster's folder has a shared secret (membership.py). Both ends prove that they know it, without
+sending it. Each line below is a frame, which is a length and then msgpack:
 
     caller → node   [its name, or CLIENT; a nonce]
     node → caller   [a nonce; a hash of the node's spec; the node's proof]

@@ -1,4 +1,4 @@
-"""The files with which a folder belongs to its cluster.
+"""Manages the files that admit nodes and clients to a real cluster. They lie in its data folder.
 
     secret              nodes and clients prove to each other that they know it (handshake.py)
     cert.pem, key.pem   the certificate that a node shows in TLS, and its key
@@ -6,8 +6,9 @@
     NAME.home           the node NAME runs from this folder; locked while it does
 
 A copy of a folder has the same secret. If no node had run in the folder, the copy is another member
-of the cluster. Otherwise it holds a second state of some node, and must not take part. A home file
-tells the two apart: it contains its own inode number, which copying changes.
+of the cluster; that is how a cluster is put on several machines. Otherwise it holds a second state
+of some node, and must not take part. A home file tells the two apart: it contains its own inode
+number, which copying changes.
 """
 
 from __future__ import annotations
@@ -52,7 +53,7 @@ class Credentials:
 
 
 def is_local(endpoints: Iterable[Endpoint]) -> bool:
-    """Are all of them loopback addresses?"""
+    """Are all these endpoints loopback addresses?"""
     try:
         return all(h == "localhost" or ipaddress.ip_address(h).is_loopback for h, _ in endpoints)
     except ValueError:
@@ -156,7 +157,7 @@ def _is_original(home: Path) -> bool:
 
 
 def is_copy(folder: Path) -> bool:
-    """Was it copied from a folder in which nodes had run, and has none run in it since?"""
+    """Is the folder a copy of one in which nodes had run, and has none run in the copy since?"""
     homes = list_homes(folder)
     return bool(homes) and not any(map(_is_original, homes))
 

@@ -1,6 +1,12 @@
-"""The nodes of a cluster, their addresses, and who receives which message.
+"""Builds the `ClusterPlan`: all that is fixed about a cluster before `spectrace run` starts it.
 
-An address is a name ("Acceptor1", "Proposer-0", "TM"), the same in records, files and messages.
+The plan has the compiled processes of the spec, their settings (a `Protocol`, with timers and the
+service for clients), the nodes, and who receives which message. The simulator and real nodes work
+from the same plan.
+
+Each identity of each `process` becomes a node. Its address is a name, the same in logs, files and
+messages: "Acceptor1" if the identity belongs to a sort, "Proposer-0" if it is a number, and "TM"
+for a process with a single node.
 """
 
 from __future__ import annotations
@@ -68,7 +74,8 @@ class ClusterPlan:
         return self.nodes.processes[address.process]
 
     def peers(self, address: Address) -> list[Address]:
-        """The nodes that exchange pulses with this one."""
+        """Returns the nodes that exchange heartbeats (pulses) with this one, for failure
+        detectors."""
         together = self.protocol.together
         processes = {address.process, *(together if address.process in together else ())}
         return [a for a in self.addresses.values() if a.process in processes and a is not address]
@@ -143,7 +150,8 @@ def _check_node_counts(model: Model, sizes: dict[str, Any]) -> None:
 
 
 def clients_of(model: Model, protocol: Protocol) -> set[str]:
-    """The processes that are clients."""
+    """Returns the processes of the spec that the settings declare to be clients
+    (`client_count`)."""
     return {
         p.name
         for p in model.processes.values()

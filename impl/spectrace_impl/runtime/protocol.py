@@ -1,6 +1,15 @@
-"""What a cluster needs and a spec leaves open: timers, sizes, and how to serve clients.
+"""The settings that a cluster needs and a spec leaves open: timers, sizes, and client service.
 
-run_file.py reads it from the settings beside the spec.
+A spec says which steps are possible, but not when a node takes them. run_file.py reads that from
+the file NAME.run.toml beside the spec into a `Protocol` (docs/reference/run-settings.md). Clients
+are served in one of three ways:
+
+    `service`      the spec replicates a log, which carries the commands of a key-value store
+    `interface`    the settings declare requests that trigger the spec's own actions
+    `operations`   the clients are processes of the spec, whose operations are only measured
+
+A *pulse* is a heartbeat that nodes send beside the spec's messages, for failure detectors.
+*Comparisons* are the runs of `spectrace compare`, which measures several protocols.
 """
 
 from __future__ import annotations
@@ -198,7 +207,10 @@ def parse_interval(text: str) -> tuple[float, float]:
 
 
 def protocol_of(name: str) -> Protocol:
-    """The settings of the shipped or installed protocol of this name, as earlier releases had."""
+    """Returns the `PROTOCOL` of the Python module with a spec's name, or the default settings.
+
+    Earlier releases had the settings in such modules, shipped or installed by the user.
+    """
     return _import_protocol(name, installed_only=False)
 
 

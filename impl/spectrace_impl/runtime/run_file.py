@@ -1,7 +1,19 @@
-"""How to run a spec: the file NAME.run.toml beside it (docs/reference/run-settings.md), and its
-definitions `decided` and `leads`.
+"""Reads a spec's settings file, NAME.run.toml, into the `Protocol` that `spectrace run` needs.
 
-The sizes are read first. All else depends on the instance, and is read by `Protocol.complete`.
+The file says what the spec leaves open (docs/reference/run-settings.md), such as sizes and timers:
+
+    [timers]
+    Evict = { after = "500ms", per = "m", resets = "on Heartbeat" }
+
+It also says what clients do. `[requests]` lets them trigger the spec's actions, `[store]` names a
+replicated log on which a key-value store is served, and `[operations]` describes clients that are
+processes of the spec. Two definitions in the spec can stand in for settings:
+
+    decided()   a sequence is the log of the store; a bool or an option is a one-time decision
+    leads()     whether a node is a leader
+
+Reading has two phases. The sizes come first, since the instance is built from them. Expressions
+can be compiled only for that instance, so plan.py then calls `Protocol.complete` for the rest.
 """
 
 from __future__ import annotations
@@ -44,12 +56,16 @@ Condition = Callable[[dict[str, Any], Any], bool]  # of the variables and the id
 
 
 def protocol_for(model: Model, text: str | None = None, is_strict: bool = True) -> Protocol:
-    """The Protocol of a spec with this run file. `is_strict`: as for `Table`. Raises UsageError."""
+    """Returns the settings of a spec, given the text of its settings file. Raises UsageError.
+
+    Unless `is_strict`, names that the spec lacks are let through. That is for the settings in a
+    cluster's folder, whose spec may be older.
+    """
     return RunFile(model, text, is_strict).read()
 
 
 class RunFile:
-    """The methods raise UsageError."""
+    """Reads one settings file. The methods raise UsageError."""
 
     def __init__(self, model: Model, text: str | None, is_strict: bool) -> None:
         self.model = model
@@ -57,6 +73,7 @@ class RunFile:
         self.steps = {action.name: action for action in reversed(model.actions)}
         # the actions that timers or clients trigger
         self.actions = list(dict.fromkeys(a.name for a in model.actions if a.receive is None))
+        # The file overrides any settings that are installed as a Python module.
         self.base = installed_protocol(model.name)
         # `decided` counts only if nothing else says what clients do
         self.declares_clients = not {"requests", "store", "operations"}.isdisjoint(
@@ -95,6 +112,8 @@ class RunFile:
         )
 
     def _complete(self, protocol: Protocol, nodes: CompiledProcesses) -> Protocol:
+        """Adds the settings that need the compiled instance: timers, clients, leaders and
+        detector."""
         settings = self.settings
         if self.base.complete:
             protocol = self.base.complete(protocol, nodes)
@@ -135,6 +154,7 @@ class RunFile:
                 validate_sizes(model, {n: v(None) if callable(v) else v for n, v in sizes.items()})
         except Error as why:
             raise table.file.error(why.text.removeprefix("-D "), "sizes", why.hint) from None
+        # The values of these sorts encode the data or commands of clients, so they get a huge size.
         carriers = list(self.settings.names("data", model.sorts, "sort"))
         for name in carriers:
             if name in sizes or any(p.ident == types.Sort(name) for p in model.processes.values()):
@@ -198,7 +218,10 @@ class RunFile:
     # ── clients and leaders ──
 
     def _find_accepting_action(self) -> tuple[str, str, str] | None:
-        """For a store: the action that takes a command, its parameter, and the sort of that."""
+        """Returns the action that takes a store's commands, its parameter, and that one's sort.
+
+        Returns None if the spec serves no store.
+        """
         settings = self.settings
         named = settings.name("accepts", self.actions, "action")
         if "store" in settings.data:
@@ -277,6 +300,7 @@ class RunFile:
         return operations
 
     def _read_decision(self, nodes: CompiledProcesses, decided: Def) -> Operation:
+        """Returns the operation that ends when a bool or optional `decided()` gets a true value."""
         if not isinstance(decided.body.type, types.Bool | types.Option):
             what = "is neither a sequence nor a bool nor an option"
             raise UsageError(f"{self.model.place(decided)}: `{DECIDED}` {what}")
@@ -300,11 +324,15 @@ class RunFile:
         own = [(nodes.processes[name].vars.keys(), leads) for name, leads in conditions.items()]
         if not own:
             return None
+        # The caller passes no process, so it is recognised by the names of its variables.
         return lambda state, me: any(names == state.keys() and f(state, me) for names, f in own)
 
 
 def _skips(unless: Expression, now: Snapshot, me: Value, before: Snapshot | None) -> bool:
-    """A condition on `before` skips the first attempt, as there is nothing to compare with."""
+    """Evaluates a timer's `unless`, and returns whether to skip this attempt.
+
+    A condition on `before` skips the first attempt, as there is nothing to compare with.
+    """
     if before is None:
         return "before" in unless.names or bool(unless(now.state, me))
     return bool(unless(now.state, me, {"before": before.state}))

@@ -1,8 +1,15 @@
-"""Serves a spec's own requests at one node, real or simulated.
+"""Serves the requests that a spec's settings file declares, at one cluster node, real or simulated.
 
-A call waits until the node can take it: its action is enabled, and no other request is in its way.
-If that takes too long, it is refused, and its client may ask elsewhere. So a node takes each call
-at most once, and needs no memory of clients.
+Such a request names an action of the spec, and the step that ends it with a reply
+(../requests/pending.py). A *call* is one request of one client, and goes through these stages:
+
+    queued   it waits until its action is enabled, and no other request is in its way
+    taken    `next_step` has returned the step of its action, for the node to persist
+    ended    `follow` has seen the durable step that ends it, and the client gets the reply
+
+A call that is queued for too long is refused, and its client may ask elsewhere. One that is taken
+and does not end in time gets the outcome "unknown". So a node takes each call at most once, and
+needs no memory of clients.
 """
 
 from __future__ import annotations
@@ -34,7 +41,7 @@ class Call(NamedTuple):
 class RequestServer:
     """The calls at one node. Its driver asks for `next_step`, and reports each durable step.
 
-    `note`: called with an event for the record, its call, and for a reply the outcome.
+    `note`: logs a call when it is taken (with None), and when it ends (with the outcome).
     `after`: schedules a function with arguments, after which the driver asks for steps again.
     """
 
@@ -82,6 +89,8 @@ class RequestServer:
         return None
 
     def _take(self, call: Call) -> Ready | None:
+        """Begins a call if it can be taken now, and returns the step of its action, if it has
+        one."""
         core = self.core
         request = call.request
         ready = None
@@ -121,7 +130,8 @@ class RequestServer:
         call.answer(outcome)
 
     def close(self) -> None:
-        """The node has stopped. Its clients cannot tell which calls it had taken."""
+        """Answers all calls with "unknown" when the node stops, as no client can tell what it
+        took."""
         calls = [*self.queue.values(), *self.taken.values()]
         self.queue.clear()
         self.taken.clear()
@@ -133,7 +143,7 @@ class RequestServer:
 def describe_event(
     interface: Interface, call: Call, outcome: Outcome | None
 ) -> tuple[str, dict[str, Any]]:
-    """The event and the fields of the line for the begin of a call, or for its outcome."""
+    """Returns the event and fields of the log line for a call's begin, or for its outcome."""
     fields: dict[str, Any] = {"client": call.key[0], "number": call.key[1]}
     if outcome is None:
         arguments = interface.write_arguments(call.request, call.arguments)

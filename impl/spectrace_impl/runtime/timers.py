@@ -1,4 +1,8 @@
-"""Overrides the timers of a protocol: `--timers Timeout=150ms..300ms,Heartbeat=50ms`."""
+"""Parses and applies `--timers Timeout=150ms..300ms,Heartbeat=50ms`.
+
+A cluster node tries an action after a random delay within such bounds. The flag overrides those in
+the spec's settings file.
+"""
 
 from __future__ import annotations
 

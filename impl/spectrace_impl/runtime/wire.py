@@ -1,9 +1,14 @@
-"""What nodes and clients send over TCP: values as msgpack, in frames.
+"""The wire format of a real cluster: values of the spec as msgpack, and frames for TCP.
 
-`unpack(pack(v, t), t) == v`. An integer of more than 64 bits is a string of hexadecimal digits,
-and a very long one is binary. Sets are sorted, so equal values have equal bytes. A frame is its
-length in four bytes, then msgpack. A message between nodes is a number and a body, in as many
-frames as it needs.
+Both ends know the type of a value, so it has no tags: a record is the list of its fields, a value
+of a sort is its index, and a union is a list with one slot for each variant, of which one is not
+None. `unpack(pack(v, t), t) == v`. An integer of more than 64 bits is a string of hexadecimal
+digits, and a very long one is binary. Sets are sorted, so equal values have equal bytes. A node's
+database stores values in the same way.
+
+A frame is its length in four bytes, then msgpack. A message between nodes is a number and a body,
+in as many frames as it needs. The number is its sequence number on a reliable link, and 0 on a
+lossy one. Negative numbers mark frames of the runtime itself, such as `PART`.
 """
 
 from __future__ import annotations
@@ -119,7 +124,6 @@ def _unpack_int(d: int | str | Ext) -> int:
 
 
 def encode_frame(data: Any) -> bytes:
-    """One frame."""
     body = ENCODER.encode(data)
     return len(body).to_bytes(4, "big") + body
 

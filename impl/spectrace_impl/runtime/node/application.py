@@ -1,12 +1,20 @@
-"""Replicates the commands of a user's program, and hands them to its state machine.
+"""Replicates the commands of a user's program, for `spectrace.Node(..., apply=function)`.
 
-They are commands of the store, with operations that the store ignores:
+The program calls `Node.submit(command)` at any node. The command goes into the replicated log of
+the spec, and every node passes it to its `apply` in the order of that log.
+
+This reuses the built-in key-value store (../store/kv.py). The node acts as a client of its own
+cluster, and sends commands with operations that the store ignores. TOKEN is a random name:
 
     apply TOKEN JSON   a command for the user's function
     sync TOKEN         nothing; its position in the log is what counts
 
-So sessions make each take effect once, records validate as ever, and a result never travels: the
-node that submitted a command recognises its token, and takes the result of its own state machine.
+So the store's client sessions make each take effect once, and the log of the run can be validated
+like any other. A result never travels: the node that submitted a command recognises its token, and
+takes the result of its own state machine.
+
+After a restart, a node executes the log from its beginning. A program that keeps its own state on
+disk says how many commands it has `applied`, and these are skipped.
 """
 
 from __future__ import annotations
@@ -74,7 +82,11 @@ class Application(StateMachine):
         return super()._execute(c)
 
     def _require_no_skip(self) -> None:
-        """A command of this start follows all that were ever applied."""
+        """Raises UsageError if commands remain to be skipped when a new one is executed.
+
+        A command that was submitted since this start follows all that were ever applied, so the
+        user's count must be too high.
+        """
         if self.skip:
             raise UsageError(f"`applied` counts {self.skip:,} more commands than the cluster has")
 

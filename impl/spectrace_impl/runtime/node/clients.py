@@ -1,4 +1,9 @@
-"""Answers the requests of clients.
+"""Answers clients of the replicated key-value store at a node of a real cluster.
+
+A client sends a numbered command, such as a `put`. A node that leads passes it to the spec's action
+that appends to the replicated log. It is answered when it is committed and the node's `Replica`
+(../store/kv.py) has executed it. If the spec's settings declare requests of their own instead of
+the store, requests.py handles them.
 
 An answer is [number, done, result]:
 
@@ -6,7 +11,7 @@ An answer is [number, done, result]:
     [n, false, null]    another node has to be asked
     [n, false, true]    this node has accepted the command, and another one executes it and answers
     [n, false, "why"]   the command is refused
-    [n, null, "why"]    the command is refused because its session has expired
+    [n, null, "why"]    the command is refused because the store has forgotten its client's session
 
 Request number 0 asks how many commands this node has executed.
 
@@ -95,6 +100,7 @@ class ClientHandler:
                 self._enqueue(replica, call)
 
     def _enqueue(self, replica: Replica, call: Call) -> None:
+        """Queues a command, and schedules its batch for when the awaited clients should be back."""
         self.queue.append(call)
         completes_batch = self.awaited == {call[0].session}
         self.awaited.discard(call[0].session)

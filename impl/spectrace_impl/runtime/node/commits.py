@@ -1,7 +1,11 @@
-"""Group commit: all steps of one turn of the event loop are one transaction, with one sync.
+"""Group commit for a real cluster node: the steps of one turn of the event loop share a disk sync.
 
-The messages and answers of a step are sent after its sync. After a disk error nothing more is
-sent.
+A step must be on disk before others learn of it, and a sync for each would be slow. So host.py adds
+steps to `batch`, which is written as one SQLite transaction. After the sync, the node notes how far
+its database has got (status.py), and appends the steps to its log file (recording.py). Only then
+does it call the functions in `batch.then`, which send the messages and answers.
+
+After a disk error nothing more is sent.
 """
 
 from __future__ import annotations

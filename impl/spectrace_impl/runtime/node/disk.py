@@ -1,10 +1,22 @@
-"""The disk of a node (SQLite).
+"""The SQLite database from which a node of a real cluster restarts after a crash.
 
-It holds the durable variables and, in a reliable network, unhandled and undelivered messages.
+A batch of steps is one transaction; it is synced when `commit` returns. The tables (tables.py) are:
 
-A batch of steps is one transaction; it is synced when `commit` returns. The transaction also holds
-the latest lines of the node's record, so that a node that crashed can complete its file
-(records/journal.py).
+    vars            the durable variables of the spec
+    items, pairs    the parts of sequences and maps, so that a step writes only what has changed
+    inbox, outbox   in a reliable network, the messages that are not yet handled or acknowledged
+    recorded        the latest lines of the node's record (its log of steps), so that it can
+                    complete that file after a crash (../records/journal.py)
+    counters        named numbers, as follows
+
+    boots                 the starts of the node
+    started               1 once the step of its first start is committed
+    to NODE, from NODE    the number of the last message to and from a peer, in a reliable network
+    origin                0, or the time at which this database replaced a damaged one
+    life DATABASE/START   the transactions of one start, a *life*; both names are random
+
+The counters of lives are compared with evidence outside the database, to notice when it has lost
+data (witness.py).
 """
 
 from __future__ import annotations
@@ -116,13 +128,15 @@ class Disk:
         self.maps: dict[str, Map] = {}  # maps as they are on disk
         lives = {name: n for name, n in self.counters.items() if name.startswith(LIFE)}
         self.history = History(self.counter("origin"), lives)
+        # All lives of a database share the first part of their name.
         database = min(lives, default=LIFE + os.urandom(6).hex()).partition("/")[0]
         self.life = f"{database}/{os.urandom(6).hex()}"
         self.position: Position | None = None  # after the last sync of this life
         self.witness = Witness(path.with_suffix(".witness"))
 
     def _check_types(self, shapes: str) -> None:
-        """Refuses a file that was written for other variables."""
+        """Raises DiskError if the file was written for other variables, or notes them in a new
+        file."""
         before = self.db.execute("select types from about").fetchone()
         if before is None:
             self.db.execute("begin immediate")

@@ -1,4 +1,11 @@
-"""One node of a cluster, in the event loop of any program. process.py is such a program."""
+"""`spectrace.Node`: runs one node of a real cluster inside any asyncio program.
+
+This is the public face of a node. It opens the node's files in the cluster's folder, and runs a
+`Host` (host.py), which executes the spec with TCP, SQLite and timers. The program can then read the
+node's variables, `take` an action, `call` a request that the spec's settings declare, or `submit` a
+command to its own replicated state machine (application.py). process.py is such a program, which
+`spectrace run` starts for each node.
+"""
 
 from __future__ import annotations
 
@@ -141,7 +148,10 @@ class Node:
             self._resources.callback(asyncio.create_task(self._catch_up()).cancel)
 
     async def _catch_up(self) -> None:
-        """A new leader may learn what was decided before only by deciding something more."""
+        """Gets a no-op into the log after a restart, so that `apply` gets the earlier commands.
+
+        A new leader may learn what was decided before only by deciding something more.
+        """
         while not self._stopping.is_set():
             with contextlib.suppress(UsageError, NoReplyError):
                 await self.sync()
@@ -299,7 +309,7 @@ class Node:
         )
 
     async def _ask(self, request: Request, values: State, timeout: float) -> Outcome:
-        """One attempt, as a client of its own."""
+        """Makes one attempt at a request, under a new client name."""
         reply = asyncio.get_running_loop().create_future()
         self._host.submit(
             Call((uuid.uuid4().hex[:12], 1), request, values, timeout, reply.set_result)

@@ -1,8 +1,21 @@
-"""Runs a `Core` with real connections, disk and clock.
+"""The main loop of a real cluster node: connects a `Core` to the network, the disk and the clock.
 
-A step is persisted and synced before its messages leave. In a reliable network a message is
+The `Core` (../core.py) executes the spec without any I/O, and returns each step as a `Ready`. A
+step is persisted and synced before its messages leave:
+
+    a message, timer or client   makes the core take a step
+    `_take`                      adds it to the current transaction (commits.py)
+    `_on_commit`                 after the sync, sends its messages and answers clients
+
+If the spec's network may lose messages, each is sent once. In a reliable network a message is
 delivered exactly once, in the order in which its sender sent it, across broken connections and
-restarts.
+restarts. For that, the sender numbers its messages to each peer, and stores them in an outbox in
+the transaction of their step. The receiver ignores numbers that it has seen, stores the others in
+an inbox, and acknowledges them after the sync. A message leaves the inbox in the transaction of the
+step that handles it.
+
+Beside the spec's messages, nodes exchange *pulses* (heartbeats for failure detectors, timers.py)
+and a *status* (how far their databases have got, and whether they are busy, status.py).
 """
 
 from __future__ import annotations
@@ -148,6 +161,8 @@ class Host:
     def _boot(self, anew: bool = False) -> None:
         boots, variables = self.recording.boot(self.disk, anew)
         self.status.announce_work(self.disk.size)
+        # The vector clock is not stored. Starting at `boots << 32` puts the node's own entry above
+        # those of its earlier starts.
         self._take(self.core.boot(variables, boots, {self.address.name: boots << 32}))
         for source, number, body in self.disk.inbox():
             self._deliver_stored(source, number, self.codec.decode(source, body))
@@ -155,7 +170,10 @@ class Host:
         self._work()
 
     def _on_replacement(self, peer: str) -> None:
-        """Restarts, to forget what the node believes about a peer, such as how long its log is."""
+        """Restarts this node after a peer was replaced by an empty one (recovery.py).
+
+        That makes it forget what it believes about the peer, such as how long its log is.
+        """
         self.commits.batch.acknowledged[peer] = self.disk.counter(f"to {peer}")
         self.commits.flush()
         self.status.announce_work(self.disk.size)

@@ -1,8 +1,12 @@
-"""Connections to other nodes, for sending. Each is opened again whenever it breaks.
+"""The outgoing TCP connections of a real cluster node. Each is opened again whenever it breaks.
 
-In a reliable network (bag, fifo, or a set network with `Protocol.reliable`) a message stays in the
-outbox on disk until the receiver has it on its own disk. Otherwise it is sent once and may be
-lost.
+A node has one link to each other node. It sends the spec's messages over it, preceded by the node's
+status (status.py) whenever that has changed, and reads only acknowledgements. The peer's messages
+arrive over the peer's own link (server.py).
+
+In a reliable network (a spec with `network bag` or `fifo`, or `set` with `Protocol.reliable`) a
+message stays in the outbox on disk until the receiver has it on its own disk. Otherwise it is sent
+once and may be lost.
 """
 
 from __future__ import annotations
@@ -137,6 +141,7 @@ class LossyLink(PeerLink):
 
     def queue(self, e: Envelope) -> None:
         """Queues a message. The oldest one is lost if there are too many."""
+        # The settings can declare that a kind of message makes its predecessor needless.
         is_cumulative = e.message in self.codec.plan.protocol.cumulative
         if is_cumulative and self.waiting and self.waiting[-1].message == e.message:
             self.waiting.pop()

@@ -1,4 +1,4 @@
-"""Messages of a spec as bytes, and back."""
+"""Encodes and decodes the spec's messages as msgpack, for a real node's connections and disk."""
 
 from __future__ import annotations
 

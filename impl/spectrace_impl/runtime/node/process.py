@@ -1,7 +1,8 @@
-"""One node as a process: `python -m spectrace_impl.runtime.node.process DIR NAME`.
+"""Runs one cluster node as a process: `python -m spectrace_impl.runtime.node.process DIR NAME`.
 
-It writes one JSON object a line to standard output, for the supervisor (cluster.py): that it is
-listening, reports for the user, and how it ended.
+`spectrace run` starts one for each node; DIR is the cluster's folder. It writes one JSON object a
+line to standard output, for the supervisor (../cluster.py): that it is listening, reports for the
+user, and how it ended.
 """
 
 from __future__ import annotations

@@ -1,8 +1,14 @@
-"""Decides which steps of a real node are recorded, and when their lines are written.
+"""Decides which steps of a real cluster node go into its record, and when the lines are written.
 
-Repeated steps are left out. In a set network messages may arrive again, so a step that changes
-nothing and was already taken in the same state simply resends the same messages with the same ids.
-The record is valid without it, and an idle node writes nothing.
+The *record* is the NDJSON log that `spectrace validate` checks against the spec. A `Recorder`
+encodes its lines, and a `Journal` manages its files, which are rotated in *pieces*. The lines of a
+batch of steps go into the node's database transaction first (`encode`), and into the file after the
+sync (`write`). So the file can be completed after a crash in between.
+
+Repeated steps, such as the heartbeats of an idle leader, are left out. With `network set`, messages
+may arrive again, so a step that changes nothing and was already taken in the same state simply
+resends the same messages with the same ids. The record is valid without it, and an idle node writes
+nothing.
 """
 
 from __future__ import annotations
@@ -50,13 +56,15 @@ class Recording:
         if self.recorder:
             durable = {v: x for v, x in (stored or {}).items() if v in self.core.process.durable}
             resumed = None if complete or stored is None else durable
+            # The clock is the one with which the node starts (host.py). How many messages its
+            # previous start has sent is not known, so 1 << 62 admits any.
             self._begin(resumed, {self.core.address.name: boots << 32}, (boots - 1, 1 << 62))
         return boots, stored
 
     def _begin(self, state: State | None, clock: dict[str, int], sent: tuple[int, int]) -> None:
         """Begins a record, or a new piece that continues from `state`.
 
-        sent: as for `Recorder.resume`.
+        sent: the last two numbers in the id of the node's last message, NODE.START.NUMBER.
         """
         assert self.recorder
         self.recorder.n = 0 if self.journal else self.recorder.n
@@ -66,9 +74,10 @@ class Recording:
             self.recorder.resume(time.time(), self.core.address.name, state, clock, sent)
 
     def filter(self, ready: Ready) -> tuple[Ready, bool]:
-        """The step as it takes effect, and whether to record it.
+        """Returns the step as it is to take effect, and whether to record it.
 
-        A repeated step gets the messages of the first one.
+        A repeated step gets the messages of the first one, and the node's vector clock and message
+        counter are set back as if it had not happened.
         """
         # A request may end with a step that has been taken before, so that one is recorded anew.
         if ready.changed or (ready.request and self.core.plan.protocol.interface):

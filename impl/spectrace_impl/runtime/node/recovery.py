@@ -1,8 +1,14 @@
-"""Opens a node's database unless it has lost data, and replaces a node that has.
+"""Opens the database of a real cluster node unless it has lost data, and replaces a node that has.
 
-A replacement starts from the initial state under the old name. No spec has such a step, since the
-node forgets its votes and promises. So it first has the others commit a request without it: a
-quorum of them then holds everything that was acknowledged.
+A node whose disk is lost or rolled back has forgotten its votes and promises, which can break the
+protocol. So its database is compared with outside evidence of how far it had got: the files
+NAME.witness, in which nodes note their own and their peers' progress (witness.py), and the log of
+its steps, NAME.ndjson. If the database is behind, the node refuses to start.
+
+`spectrace run --replace NAME` then starts it from the initial state under the old name. No spec has
+such a step. So the node first has the others commit a request without it: a quorum of them then
+holds everything that was acknowledged. The new database gets a higher *origin*, the time of the
+replacement, by which peers tell it from one that has merely lost data.
 """
 
 from __future__ import annotations
@@ -46,6 +52,7 @@ def open_disk(
 
 
 def _open_checked(folder: Path, name: str, plan: ClusterPlan) -> Disk:
+    """Opens a node's database. Raises DamageError if other files show that it has lost data."""
     path = folder / f"{name}.db"
     record = folder / f"{name}.ndjson"
     # the files of its peers count too, so in a shared folder they need not be running
@@ -67,7 +74,10 @@ def _open_checked(folder: Path, name: str, plan: ClusterPlan) -> Disk:
 
 
 def _require_damage(folder: Path, name: str, plan: ClusterPlan) -> None:
-    """A flag that was left in a script must not empty a healthy node at each start."""
+    """Raises DiskError if the node is healthy.
+
+    A `--replace` that was left in a script must not empty a healthy node at each start.
+    """
     try:
         with closing(_open_checked(folder, name, plan)) as disk:
             if disk.counter("started"):

@@ -1,4 +1,7 @@
-"""Answers a spec's own requests at a real node.
+"""Connects the clients of a real cluster node to the requests that the spec's settings declare.
+
+`RequestServer` (../serving.py) decides when such a request is taken and answered, as it does in the
+simulator. This module adds the wire format, asyncio timers, and the lines in the node's log.
 
 A request is [client, number, name, seconds to wait, the arguments as JSON]. Its answer is:
 
@@ -29,7 +32,12 @@ Send = Callable[[bool | None, Any], None]  # sends an answer, without its number
 
 
 class RequestHandler:
-    """`take` and `guard`: as for `ClientHandler`. `explain_fullness`: why there is no room."""
+    """Handles the requests that arrive at one node.
+
+    take: called with the step of a request's action, for the node to persist.
+    guard: calls a function, and stops the node if that fails.
+    explain_fullness: returns why the node has no room for more data, or None if it has.
+    """
 
     def __init__(
         self,
@@ -72,7 +80,7 @@ class RequestHandler:
         self._work()
 
     def follow(self, ready: Ready) -> None:
-        """Answers the calls that a step ends, which is on disk."""
+        """Answers the calls that a step ends, once that step is on disk."""
         self.server.follow(ready)
         if self.server.queue:
             asyncio.get_running_loop().call_soon(self.guard, self._work)

@@ -1,6 +1,8 @@
-"""Accepts connections.
+"""Accepts the incoming TCP connections of a real cluster node.
 
-A peer proves that it is another node or a client of this cluster, and then sends frames.
+A peer first proves that it is another node or a client of this cluster (../handshake.py). The
+frames that it then sends are passed to the node as messages or requests. Any other connection is
+closed, and reported to the user.
 """
 
 from __future__ import annotations

@@ -1,14 +1,18 @@
-"""What a node tells all others about itself, beside the messages of the spec.
+"""What a node of a real cluster tells all others about itself, beside the messages of the spec.
+
+This status serves three purposes:
+
+- Noticing lost data. A *position* says how many transactions a node's database has synced, and a
+  node *witnesses* the positions that its peers publish, by noting them in a file (witness.py). If a
+  database is behind one of these, it has lost data, and the node stops rather than break a promise
+  that it has made. A higher `origin` in a position means that the user has replaced the node.
+- Avoiding needless elections. A node is *busy* while it moves much data at once, which can take
+  seconds. Meanwhile no node tries to replace the leader, as that would only make the same work
+  begin again.
+- Limiting growth. Requests are refused when the data of any node reaches `--max-data`.
 
 A connection begins with a greeting, in which the two nodes compare their databases with what the
 other has witnessed. After that, a status goes ahead of the messages, and is repeated every second.
-
-A node is *busy* while it moves much data at once, which can take seconds. Meanwhile no node tries
-to replace the leader, as that would only make the same work begin again.
-
-A *position* says how many transactions a database has synced, and a node *witnesses* the positions
-that its peers publish. If a database is behind one of these, it has lost data, and the node stops
-rather than break a promise that it has made.
 """
 
 from __future__ import annotations
@@ -24,14 +28,14 @@ from spectrace_impl.runtime.node.disk import DamageError, Disk
 from spectrace_impl.runtime.node.witness import History, Position
 from spectrace_impl.runtime.wire import ENCODER, BadFrame, encode_message
 
-# the numbers of these messages
+# These take the place of a message's sequence number on the wire.
 GREETING = -3
 STATUS = -4
 INTERVAL = 1.0  # seconds
 BUSY_INTERVALS = 2  # a node stays busy until this many intervals have ended
 MAX_BUSY = 120.0  # seconds for which the others wait for a busy node that is silent
 READ_ALLOWANCE = 1.25  # reads are served up to this multiple of the limit
-PATIENCE_BYTES = 16 << 20
+PATIENCE_BYTES = 16 << 20  # for each such amount of data, failure detectors wait one more period
 BUSY_BYTES = 4 << 20  # moving less takes no time worth announcing
 
 
@@ -131,6 +135,11 @@ class StatusExchange:
             raise BadFrame(str(why)) from None
 
     def _compare(self, source: str, history: History, witnessed: Position | None) -> None:
+        """Checks both databases against a peer's greeting.
+
+        history: the positions that the peer's database has reached.
+        witnessed: the last position that the peer has seen of this node.
+        """
         witness = self.disk.witness
         if witnessed and not self.disk.history.has_reached(witnessed):
             # so that the node also refuses to start while `source` is down
@@ -141,6 +150,7 @@ class StatusExchange:
             raise BadFrame(f"{source} has lost data")
 
     def _note(self, source: str, position: Position) -> None:
+        """Witnesses a peer's position, and notices if the peer has been replaced."""
         before = self.disk.witness.positions.get(source)
         origin = before.origin if before else 0
         if position.origin < origin:

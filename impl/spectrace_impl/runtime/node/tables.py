@@ -1,4 +1,7 @@
-"""The tables of a node's database, with a checksum over all rows, as SQLite has none.
+"""The tables of a real cluster node's database, with a checksum over all rows, as SQLite has none.
+
+A node must not continue from a file that was silently corrupted. So disk.py, which describes the
+tables, makes all its changes through this module.
 
 The checksum is the sum of those of the rows, so a transaction updates it from the rows that it
 changes. It is stored in the same transaction, and compared with every row when the file is opened.
@@ -69,6 +72,7 @@ class Tables:
                     stored = row[1]
                 else:
                     self._add(table, row)
+        # This flag tells a file that has lost its checksum from an old one that never had any.
         (has_checksum,) = self.db.execute("pragma user_version").fetchone()
         if (has_checksum or stored is not None) and stored != self.checksum:
             raise sqlite3.DatabaseError("its content does not match its checksum")

@@ -1,4 +1,4 @@
-"""The timers of a node's actions, and the pulses (heartbeats) for its failure detectors.
+"""The timers of a real cluster node's actions, and the pulses (heartbeats) for failure detectors.
 
 A spec does not say when an action without a message happens. A node tries it when its timer
 expires, after a delay that is drawn from a range, so that nodes do not all act at once. The
@@ -7,7 +7,8 @@ election.
 
 A *pulse* is what a detector (../detector.py) computes from the node's variables. It is sent beside
 the spec's messages, and a peer whose last pulse is too old counts as gone. With much data, pulses
-last longer and the timers of detectors wait longer, by the *patience* of status.py.
+last longer and the timers of detectors wait longer, by a factor that grows with the data, the
+*patience* (status.py).
 """
 
 from __future__ import annotations

@@ -1,9 +1,13 @@
-"""Evidence, kept outside a node's database, of how far that database has got.
+"""Evidence, kept outside a cluster node's database, of how far that database has got.
+
+A node whose disk was restored from a backup has forgotten votes and promises, yet its database
+looks valid. This evidence lets it notice that and stop (recovery.py, status.py).
 
 Each start of a node begins a *life* with a random name, and its database counts the transactions of
-every life. A node publishes its `Position` only after the sync, and before any message that depends
-on it. So a database that has not reached a published position has lost data, whatever it did
-afterwards, and no crash can look like that.
+every life. A `Position` is a life and its count. A node publishes its position only after the sync,
+and before any message that depends on it. So a database that has not reached a published position
+has lost data, and no crash can look like that. A single counter would not do: a database that is
+set back from 100 to 60 and runs on would pass 100 again, but its old life stays at 60.
 
 NAME.witness holds the latest position of the node and of each of its peers. The file may lag
 behind or be lost, which only weakens the evidence.
@@ -32,7 +36,10 @@ class History(NamedTuple):
     lives: dict[str, int]
 
     def has_reached(self, position: Position | None) -> bool:
-        """A replacement does not answer for the positions of its predecessor."""
+        """Does the database have all transactions up to a position?
+
+        A node that has replaced a damaged one does not answer for the positions of its predecessor.
+        """
         if position is None or position.origin < self.origin:
             return True
         return self.lives.get(position.life, 0) >= position.commits
@@ -59,7 +66,7 @@ def read_witness(path: Path) -> dict[str, Position]:
 
 
 class Witness:
-    """The file of one node."""
+    """The file NAME.witness of one node: a line with a CRC, and the positions as JSON."""
 
     def __init__(self, path: Path) -> None:
         self.path = path
@@ -76,7 +83,7 @@ class Witness:
         self.needs_sync |= before is None or before.life != position.life
 
     def write(self) -> None:
-        """Raises OSError."""
+        """Writes the positions if they have changed. Raises OSError."""
         if not self.changed:
             return
         if self.file < 0:

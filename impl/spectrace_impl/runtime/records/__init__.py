@@ -1,3 +1,5 @@
-"""What a run writes about itself, as NDJSON: the lines (record), the file of one real node
-(journal), and several of them merged (merge).
+"""Writes *records*: the NDJSON logs of `spectrace run`, with a line for each step of each node.
+
+record.py has the format, journal.py the files of one real node, and merge.py joins those of several
+nodes. spectrace_impl/records/ reads them, and checks them against the spec.
 """

@@ -1,7 +1,22 @@
-"""Encodes values as JSON with functions that are generated once for each type.
+"""Generates fast JSON encoders for the values in a record, the log of steps of `spectrace run`.
 
-A generated function takes a value apart with a pattern of names and puts the names into an
-f-string: a record `Vote(bal, val)` becomes `_, [v1, v2] = given` and `{"bal":{v1},"val":{…v2…}}`.
+A node encodes messages and variables at every step, so that must be cheap. The types are known in
+advance, so a Python function is generated once for each, instead of inspecting every value.
+
+A generated function unpacks a value with an assignment target, the *pattern*, and puts the names
+into an f-string, the *template*. A value of a spec's record type is a pair of its name and its
+fields, so `Vote(bal: 0..3, ok: bool)` becomes:
+
+    (_, [v1, v3]) = given
+    return f'{{"bal":{v1},"ok":{w2[v3]}}}'    # w2 is {False: "false", True: "true"}
+
+Integers and records are inlined in this way. Any other type has an expression, in which `@` stands
+for the value, such as `w2[@]`. Generated names begin with v for values, w for helper objects, and f
+for functions.
+
+Two things keep lines short. A sequence or map variable is written as its difference from the last
+recorded value. And a *long identity*, a value of a sort that carries much data of a client, is
+written once in Base64, and otherwise by a short name.
 """
 
 from __future__ import annotations
@@ -107,6 +122,7 @@ class Encoders:
         return self._tagged("message", name, [(field_key(field), t) for field, t in fields])
 
     def _tagged(self, tag: str, name: str, fields: Sequence[tuple[str, types.Type]]) -> Encode:
+        """Returns a function that encodes `"tag":"name"` and then the fields, without braces."""
         keyed = [(field_key(field, [tag]), t) for field, t in fields]
         return self.fields(keyed, f'"{tag}":"{name}"{"," if fields else ""}')
 
@@ -154,6 +170,7 @@ class Encoders:
         )
 
     def _keys(self) -> str:
+        """Returns the generated name of a cache from the keys of a map to their JSON texts."""
         return self._bind(BoundedCache(lambda k: to_json(self.plain.display.value(k))))
 
     def _template(self, t: types.Type) -> tuple[str, str]:

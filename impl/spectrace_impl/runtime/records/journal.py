@@ -1,15 +1,18 @@
-"""The record of one real node: a size-limited file that matches the node's disk after any crash.
+"""Keeps the record of a real cluster node in files of limited size, and mends them after a crash.
 
-The lines of a step are committed in the same transaction as the step (node/disk.py) and then
-written here. `open` completes the file from the last transaction, so a crash in between, or in the
-middle of a line, loses nothing.
+The *record* is the NDJSON log of the node's steps. It can be validated against the spec only if no
+step is missing, but a file and the node's database cannot be written atomically. So the lines of a
+step are committed in the same transaction as the step (../node/disk.py), as a `JournalChunk`, and
+then written here. `open` completes the file from the last transaction, so a crash in between, or in
+the middle of a line, loses nothing.
 
-The record has two pieces: NAME.ndjson and the older NAME.ndjson.old. A piece that has grown to
-half of the limit replaces the older one. Each piece begins with the state of the node, so it may
-grow to a multiple of a large state: else little but that state would be written.
+The record has two *pieces*: NAME.ndjson and the older NAME.ndjson.old. A piece that has grown to
+half of the limit replaces the older one. Pieces are numbered in their first line, and a skipped
+number means that steps are missing between them. Each piece begins with the state of the node, so
+it may grow to a multiple of a large state: else little but that state would be written.
 
-Invariant: from its first line on, a piece has every step of its node, except repeated ones
-(node/recording.py).
+Invariant: from its first line on, a piece has every step of its node, except repeated ones that
+change nothing (../node/recording.py).
 """
 
 from __future__ import annotations
@@ -68,6 +71,7 @@ class Journal:
         return False
 
     def _complete(self, last: JournalChunk) -> bool:
+        """Appends what the file lacks of `last`, and returns whether the piece can be continued."""
         with self.path.open("r+b") as file:
             size = file.seek(0, os.SEEK_END)
             if last.piece == self.piece:
@@ -83,7 +87,7 @@ class Journal:
             return len(file.readline()) < self.size  # the second line has the state of the node
 
     def begin_piece(self) -> None:
-        """Begins a new piece."""
+        """Moves the current piece to NAME.ndjson.old, and opens an empty one."""
         self.close()
         if self.path.exists() and self.path.stat().st_size:
             os.replace(self.path, older_path(self.path))
@@ -96,9 +100,11 @@ class Journal:
         return self.size > max(self.limit // 2, MIN_STATES * self.state_size)
 
     def make_chunk(self, text: bytes) -> JournalChunk:
-        """Lines that will be written next, for the transaction.
+        """Returns the lines that will be written next, with their place, to store in the
+        transaction.
 
-        Of very long ones it gets only the end, so after a crash among them a new piece begins.
+        Of a very long text, only the offset of its end is stored. After a crash within it, a new
+        piece begins.
         """
         if len(text) > MAX_CHUNK_BYTES:
             return JournalChunk(self.piece, self.size + len(text), b"")
@@ -118,7 +124,10 @@ class Journal:
 
 
 def has_later_writes(path: Path, last: JournalChunk | None) -> bool:
-    """Does a piece have a step that persisted something after the transaction of `last`?"""
+    """Does a piece have a step that persisted something after the transaction of `last`?
+
+    If `last` is the latest that the database has, the database has lost that step.
+    """
     piece = read_piece_number(path)
     if last is None or piece is None or piece < last.piece:
         return False

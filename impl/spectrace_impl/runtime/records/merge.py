@@ -1,4 +1,9 @@
-"""Merges the records of the nodes of a cluster into one."""
+"""Merges the records (NDJSON logs) of the nodes of a real cluster into one, after `spectrace run`.
+
+The result has one header line, and its lines are numbered anew. spectrace_impl/records/merge.py
+decides their order. A node's record may be rotated into two files, its *pieces* (journal.py). The
+header has `part` if the record of any node begins in the middle of the run.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Writes what a run did: one JSON object a line (NDJSON), in the order of events.
+"""Writes the *record* of `spectrace run`: one JSON object a line (NDJSON), in the order of events.
 
     {"n": 1, "at": 0.0, "event": "run", "format": 1, "spec": "paxos", "text": "protocol paxos …",
      "instance": "small", "sizes": {"Acceptor": 3, ...}, "names": {}, "network": "set",
@@ -12,7 +12,7 @@
 
 The first line describes the run; impl/spectrace_impl/records/ validates the others
 against the spec. `clients` in it names the action that accepts commands of clients, and `service`
-says where the committed commands are. `settings` declares a spec's own requests.
+says where the committed commands are. `settings` has the requests that NAME.run.toml declares.
 
 | key | meaning |
 |---|---|
@@ -81,9 +81,10 @@ class Recorder:
         self.plan = plan
         self.write = write
         self.whole = whole
-        self.n = 0
-        self.latest = -1.0
-        self.at = "0.000000"
+        self.n = 0  # the number of the last line
+        self.latest = -1.0  # the latest time so far
+        self.at = "0.000000"  # that time as text
+        # the time of each line to write, and its step or its encoded fields
         self.pending: list[tuple[float, Ready | str]] = []
         self.encoders = Encoders(JsonEncoder(plan.nodes.instance))
         self.messages = {
@@ -254,7 +255,7 @@ class Recorder:
         return f'"params":{{{params}}},"choices":{choices},'
 
     def _encode_content(self, e: Envelope) -> str:
-        """The name of a message and its fields."""
+        """Encodes the name and the fields of a message, and caches the text."""
         text = self.messages[e.message](e.fields)
         if len(self.contents) >= CACHED_MESSAGES:
             self.contents.clear()

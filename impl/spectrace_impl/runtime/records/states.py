@@ -1,4 +1,9 @@
-"""Writes the global states of a run as an ITF trace, which records/itf.py describes and reads."""
+"""Converts the record (NDJSON log) of a cluster run into an ITF trace, for `run --record`.
+
+ITF is the JSON trace format of Apalache and Quint, and lists global states. These are computed by
+replaying the record in the spec. Each state keeps its lines of the record in `#meta`, so that
+spectrace_impl/records/itf.py can validate the file.
+"""
 
 from __future__ import annotations
 

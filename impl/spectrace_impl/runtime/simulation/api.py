@@ -1,4 +1,9 @@
-"""`spectrace.run`: runs a spec as a simulated cluster."""
+"""`spectrace.run`: runs a spec as a simulated cluster, as `spectrace run --simulate` does.
+
+It checks the arguments and assembles the parts: the plan (the compiled spec, its settings and its
+nodes), the `Simulator`, a `Shadow` that takes every step in the whole spec to check its properties,
+and a `Recorder` for the log. The result also lists what the run has not exercised.
+"""
 
 from __future__ import annotations
 
@@ -34,10 +39,9 @@ def plan_cluster(
     sizes: Mapping[str, Size],
     clients: int = 0,
 ) -> ClusterPlan:
-    """The plan of a cluster.
+    """Compiles a spec and its settings for a cluster of this size. Raises UsageError, BindError.
 
-    clients: the number of clients, if they are processes of the spec. Raises UsageError,
-    BindError.
+    clients: the number of clients, if they are processes of the spec.
     """
     from spectrace.core.interface.spec import DomainTooLarge, NotLocal
     from spectrace_impl.runtime.plan import make_plan
@@ -125,6 +129,8 @@ def run(
         name = plan.nodes.instance.model.name
         text = f"--clients {clients}: {name} does not serve a key-value store"
         raise UsageError(text, plan.protocol.instead or OWN_STORE_HINT)
+    # A bag or fifo network loses or duplicates messages only within the budgets that the instance
+    # declares, and only if `faults` asks for that.
     rates = {"loss": injected.loss, "duplication": injected.duplicate}
     declared = {} if plan.network == "set" else read_budgets(plan.nodes.instance)
     budgets = {fault: n for fault, n in declared.items() if rates.get(fault.kind)}
@@ -160,6 +166,7 @@ def run(
         raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
     is_led = plan.protocol.leads or plan.protocol.service
     may_duplicate = not plan.reliable or any(fault.kind == "duplication" for fault in budgets)
+    # Each entry is a flag, whether it has had no effect, and what it needs to have one.
     idle = [
         ("--faults leader", injected.leader and not is_led, "`[leads]` in the settings"),
         (

@@ -1,8 +1,13 @@
-"""Simulated clients of a spec's own requests.
+"""Simulated clients for the requests that a spec's settings file declares (`run --clients N`).
 
-A client works in rounds: it calls one request of each group of the workload, at the same node and
-with the same value for arguments of the same name. A result becomes the next argument that can take
-it, as the number of a new transaction does. The client retries as a real client does.
+The settings have a *workload*, a list of groups of requests, such as
+`["begin", ["commit", "abort"]]`. A client works in rounds: it calls one random request of each
+group, at the same node and with the same value for arguments of the same name. A result becomes the
+next argument that can take it, so this client commits or aborts the transaction whose number
+`begin` has returned. Other arguments are random. The client retries as a real client does.
+
+A client is a generator, which the simulator resumes when a reply arrives or a pause ends.
+clients.py has the clients of the built-in key-value store.
 """
 
 from __future__ import annotations
@@ -26,7 +31,8 @@ SHARED_KEYS = 4  # data for an argument `key` is drawn from so few that clients 
 MOVE = 0.2  # the probability that a client uses another node in the next round
 PAUSE = 0.01  # mean seconds between two rounds; short, so that requests overlap
 RETRY_DELAY = 0.005  # seconds between a refusal and the next attempt
-# It yields a node and what to call there, or seconds to wait, and gets the outcome.
+# A client yields a call (node, request, arguments, timeout) and gets its outcome, or it yields
+# seconds to wait.
 Round = Generator[tuple[str, Request, dict[str, Value], float] | float, Any, Any]
 
 
@@ -84,7 +90,8 @@ class Caller:
             yield self.rng.expovariate(1 / PAUSE)
 
     def play_round(self) -> Round:
-        """Returns the name of the last request if all were answered, or else None."""
+        """Makes one round of requests. Returns the name of the last if all were answered, else
+        None."""
         drawn: dict[tuple[str, types.Type], Value] = {}
         is_answered = True
         result = None
@@ -107,7 +114,10 @@ class Caller:
         return request.name if is_answered else None
 
     def _call(self, request: Request, arguments: dict[str, Value], stays: bool) -> Round:
-        """Returns the outcome. `stays`: the client does not change the node."""
+        """Makes a request, with retries until its timeout, and returns the outcome.
+
+        stays: the client keeps to its node, instead of trying others.
+        """
         simulation = self.simulation
         addresses = simulation.plan.addresses.values()
         nodes = [address.name for address in addresses if address.process == request.process]
@@ -173,7 +183,10 @@ class Caller:
 
 
 def list_standstill(callers: Sequence[Caller], seconds: float) -> Iterator[NotChecked]:
-    """An entry if the replies have ended in the first half of a run, and not just for a moment."""
+    """Yields a `NotChecked` entry if no client got a reply in the second half of a run.
+
+    There is none if the silence was shorter than a client's timeout, or there was never a reply.
+    """
     last = max((caller.replied_at for caller in callers), default=0.0)
     if last and seconds - last > max(last, callers[0].interface.timeout):
         reason = f"no client got a reply after {last:.3g} s"

@@ -1,8 +1,12 @@
-"""Simulated clients of the key-value store.
+"""Simulated clients of the key-value store that `spectrace run` serves on a spec's replicated log.
 
-Each client runs a workload, a generator like those of store/locks.py. It retries a command at
-different nodes until it is answered. For the lock workload, a `LockMonitor` checks the guarantees
-that no single client can see.
+Each client runs a *workload*: a generator that yields a command (op, args) and gets its answer, or
+yields seconds to wait. The client retries a command at different nodes until it is answered. In
+some protocols one kind of node accepts commands and another executes them; the client then asks one
+node in each *role*.
+
+The lock workload uses the leases and fencing tokens of ../store/locks.py. A `LockMonitor` checks
+the guarantees that no single client can see.
 """
 
 from __future__ import annotations

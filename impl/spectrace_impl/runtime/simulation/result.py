@@ -1,4 +1,4 @@
-"""The result of a simulated run, as text and as data."""
+"""The result of `spectrace run --simulate`: its verdict, and its text, JSON and diagram."""
 
 from __future__ import annotations
 
@@ -195,7 +195,11 @@ def result_of(
     recorded: str | None,
     intended: Sequence[str] = (),
 ) -> Run:
-    """The result of a run that `shadow` followed."""
+    """Builds the result from the simulator's outcome, with the list of what was not checked.
+
+    shadow: what has checked the properties along the run; None with --no-check.
+    intended: the entries of that list which the user has declared to be intended.
+    """
     finding = outcome.finding
     fault = outcome.fault
     if fault:

@@ -1,7 +1,9 @@
-"""Follows a run with the whole spec: every step of a node is also taken by the spec.
+"""Checks a simulated cluster as it runs, by taking each step of a node in the whole spec as well.
 
-This computes the ghost variables, checks the properties of the spec after each step, and finds
-nodes that deviate from the spec.
+A node has only its own variables, and no ghost variables. The `Shadow` has the global state, so it
+can check the properties of the spec. It also compares each step's variables and messages with the
+node's, which finds bugs of the runtime. Its base class, `Follower`, takes the steps and evaluates
+the properties, as it does for the validation of a recorded run.
 """
 
 from __future__ import annotations

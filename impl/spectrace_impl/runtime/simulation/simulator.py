@@ -1,12 +1,20 @@
-"""A whole cluster in one thread, with simulated time.
+"""A discrete-event simulation of a whole cluster in one thread, for `spectrace run --simulate`.
 
-Network, disks, clocks and faults are drawn from one seed, so a run can be repeated byte for byte.
+Each node is a `Core`, the same code that executes the spec in a real node, and returns each step as
+a `Ready`. The simulator supplies its network, disk and timers as callbacks in a queue that is
+ordered by simulated time. All delays and faults are drawn from one seed, so a run can be repeated
+byte for byte.
 
 A step that changes durable variables occupies its node until the disk has synced; then its messages
 leave. A crash in between loses the step, or with the probability `torn` only its messages. In a
 reliable network (`ClusterPlan.reliable`) a lost message is sent again until it arrives, and
 messages that a node had not handled before a crash are delivered again. Only the faults that the
-instance declares for such a network reach the protocol (records/faults.py).
+instance declares for such a network reach the protocol (spectrace_impl/records/faults.py).
+
+Each completed step goes to the `Shadow`, which takes it in the whole spec and checks the
+properties, and to the `Recorder`, which logs it. There are two kinds of clients: `clients` use the
+built-in key-value store, and `callers` make the spec's *own requests*, which its settings declare.
+The answers of both must be linearizable.
 """
 
 from __future__ import annotations
@@ -125,7 +133,8 @@ class Simulator:
         self.rng = random.Random(seed)
         self.now = 0.0
         self.end = 0.0
-        self.number = 0
+        self.number = 0  # a counter that orders simultaneous events, and identifies timers
+        # a heap of (time, number, callback, arguments)
         self.queue: list[tuple[float, int, Callable[..., None], tuple[Any, ...]]] = []
         drift = faults.drift
         self.nodes = {
@@ -141,6 +150,7 @@ class Simulator:
             p.name: [(n, plan.protocol.timer(n)) for n in p.spontaneous]
             for p in plan.nodes.processes.values()
         }
+        # (process, name of a step) → the actions whose timers that step restarts
         self.resets = {
             (p, by): [n for n, t in timers if by in t.resets]
             for p, timers in timed.items()
@@ -228,7 +238,10 @@ class Simulator:
             self.outcome.finding = PropertyFinding("service", LINEARIZABLE, self.store.mismatch)
 
     def report_violation(self, name: str, text: str) -> None:
-        """Records that clients saw a guarantee of locks violated, which needs their own clocks."""
+        """Ends the run because clients saw a guarantee of locks violated.
+
+        That depends on their own clocks, which no step shows, so the record gets a `failure` line.
+        """
         if not self.outcome.finding:
             self.outcome.finding = PropertyFinding("service", name, text)
             self.note("failure", None, property=name, reason=f"{name} is violated: {text}")
@@ -350,7 +363,7 @@ class Simulator:
     def request(
         self, name: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]
     ) -> None:
-        """A command of a client arrives at a node.
+        """Hands a store client's command to the node at which it has arrived.
 
         `refuse` is called if another node has to be asked.
         """
@@ -367,7 +380,7 @@ class Simulator:
             refuse()
 
     def call(self, name: str, call: Call) -> None:
-        """A client sends one of the spec's own requests. Its connection loses nothing."""
+        """Sends one of the spec's own requests to a node, over a connection that loses nothing."""
 
         def answer(outcome: Outcome) -> None:
             self.after(self.client_delay(name), call.answer, outcome)
@@ -408,6 +421,10 @@ class Simulator:
     # timers
 
     def _arm(self, node: SimulatedNode, name: str, *arguments: Any) -> None:
+        """Starts or restarts the timer of an action.
+
+        An earlier expiry stays in the queue, but `_expire` ignores it, as its number is outdated.
+        """
         if node.core is None or not node.core.has_timer(name, arguments):
             return
         timer = self.plan.protocol.timer(name)
@@ -442,7 +459,8 @@ class Simulator:
                 self._take(node, ready)
 
     def _pulses(self, node: SimulatedNode) -> dict[Any, Any]:
-        """The pulses of the peers that run and can be reached."""
+        """Returns the heartbeats of the peers that run and can be reached, for failure
+        detectors."""
         pulse = self.plan.protocol.pulse
         pulses = {}
         for peer in self.plan.peers(node.address):
@@ -488,7 +506,11 @@ class Simulator:
                 self.after(self.delay(envelope), self._arrive, envelope)
 
     def _local_delay(self, node: SimulatedNode) -> float:
-        """Zero, until a node has been in a loop of such messages, which would stop the time."""
+        """Returns the delay of a message that bypasses the network.
+
+        It is zero, until the node has sent MAX_STEPS of them at one instant. Such a loop would keep
+        the simulated time from advancing.
+        """
         at, count = node.burst
         if count < MAX_STEPS:
             node.burst = self.now, count + 1 if at == self.now else 1
@@ -586,6 +608,8 @@ class Simulator:
             node.server.close()
             node.server = None
         inbox = core.inbox if self.plan.reliable else []
+        # A step that was being synced may have reached the disk. If not, its message is still
+        # unhandled.
         if writing and self.rng.random() < self.faults.torn:
             # a reliable network's outbox is in the same transaction
             self._complete(node, writing, send=self.plan.reliable)

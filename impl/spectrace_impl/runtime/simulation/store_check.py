@@ -1,4 +1,9 @@
-"""Gives the events of a simulation to the check of the store that `validate` has for records."""
+"""Checks during a simulation that the clients of the key-value store get linearizable answers.
+
+The check is `Clients` (spectrace_impl/records/clients.py), which `spectrace validate` applies to
+the log of a run. It replays the committed commands on a single store, and compares the answers.
+This adapter feeds it the simulator's events directly, so that no log is needed.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +18,8 @@ from spectrace_impl.runtime.plan import ClusterPlan
 
 
 class StoreCheck:
-    """`mismatch`: the first thing that no single store would have done."""
+    """Feeds `Clients`. `mismatch` describes the first thing that no single store would have
+    done."""
 
     def __init__(self, plan: ClusterPlan) -> None:
         service = plan.protocol.service
@@ -25,7 +31,8 @@ class StoreCheck:
         self.mismatch: str | None = None
 
     def note(self, event: str, fields: dict[str, Any]) -> None:
-        """A client sends a request, or gets its answer."""
+        """Checks a client's request ("invoke") or its answer ("return")."""
+        # The check compares values as it would read them from a log, where tuples are lists.
         line = msgspec.json.decode(msgspec.json.encode(fields))
         self._check(self.clients.request if event == "invoke" else self.clients.answer, line)
 

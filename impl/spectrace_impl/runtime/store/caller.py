@@ -1,4 +1,10 @@
-"""`spectrace.Client`: makes the requests of a spec at a real cluster."""
+"""`spectrace.Client`: the public, blocking client of a real cluster of `spectrace run`.
+
+A cluster serves either the requests that the spec's settings file declares, or the built-in
+key-value store. Commands of the store go to `Session` (client.py). The other requests are retried
+here. Nodes do not recognise a repeat of one, so the client must keep apart the attempts that have
+had no effect from those whose outcome is unknown.
+"""
 
 from __future__ import annotations
 
@@ -78,6 +84,7 @@ class Client:
         return self._retry(request, text, [self._only] if self._only else nodes, is_idempotent)
 
     def _retry(self, request: str, text: str, nodes: list[str], is_idempotent: bool) -> Any:
+        """Asks the nodes in turn until one replies, the time is up, or a repeat would be unsafe."""
         begun = time.monotonic()
         at = nodes.index(self._last) if self._last in nodes else 0
         doubt = None  # why the outcome of an attempt is unknown
@@ -132,7 +139,11 @@ class Client:
     def _ask(
         self, node: str, connection: socket.socket, request: str, text: str, timeout: float
     ) -> tuple[bool | None, Any]:
-        """One attempt. The answer is described in node/requests.py."""
+        """Sends a request once, and returns (done, result), as in ../node/requests.py.
+
+        `done` is True for a reply, False if the request has had no effect, and None if that is
+        unknown.
+        """
         self._number += 1
         try:
             connection.settimeout(timeout + GRACE)
@@ -157,7 +168,7 @@ class Client:
 
 
 def _is_closed(connection: socket.socket) -> bool:
-    """An idle connection has nothing to read, unless it has ended."""
+    """Has the peer closed an idle connection? Otherwise there is nothing to read from it."""
     connection.settimeout(0)
     try:
         connection.recv(1)

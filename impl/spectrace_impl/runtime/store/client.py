@@ -1,7 +1,23 @@
-"""A client of a real cluster. It sends a command to one node after another until one answers.
+"""A blocking client of the key-value store that a real cluster serves (kv.py).
 
-A repeated command keeps its session and number, so it is executed once. A refusal is final only if
-no node can have accepted the command before.
+The client does not know the leader, so it sends a command to one node after another until one
+answers. A request is [session, number, op, *args]. A repeated command keeps its session and number,
+so it is executed once. Number 0 only asks how many commands a node has executed, which becomes part
+of the name of a new session. A reply is one of these (../node/clients.py):
+
+    done    result
+    True    the answer   the command is executed
+    False   None         ask another node
+    False   True         this node has accepted the command, and another one will answer
+    False   a text       it is refused
+    None    a text       it is refused, as the store has forgotten the session
+
+The third occurs where one kind of node accepts commands and another executes them. The client then
+keeps a connection in each of these *roles*, `leader` and `executor`.
+
+A refusal is final only if no node can have accepted the command before. So the client counts the
+attempts that were accepted or got no reply. After any such attempt, a failure is a NoReplyError
+(the outcome is unknown), and otherwise a UsageError (the command was not executed).
 """
 
 from __future__ import annotations
@@ -219,9 +235,10 @@ class Session:
         return done, result
 
     def connect(self, name: str) -> socket.socket:
-        """Raises OSError, EOFError.
+        """Opens an authenticated connection to a node. Raises OSError, EOFError.
 
-        The credentials are read each time, as a cluster that is starting may still replace them.
+        If more is known about a failure, `obstacle` is set to an error for the user. The
+        credentials are read each time, as a cluster that is starting may still replace them.
         """
         host, port = endpoint = self.endpoints[name]
         try:

@@ -1,20 +1,21 @@
-"""The replicated key-value store: get, put, cas and transactions over several keys, each executed
-exactly once.
+"""The key-value store that `spectrace run` serves on top of a consensus spec, such as Raft.
 
-Every command, reads included, goes through the log of the protocol. A replica executes committed
-commands in order.
+It has get, put, cas and transactions over several keys, each executed exactly once. Every command,
+reads included, goes through the replicated log of the spec. Each node's `Replica` executes the
+committed commands in order.
 
-A client numbers its commands and repeats one until it is answered. A replica remembers the last
-answer of each session, so a command that is in the log twice is executed once. It remembers the
-`SESSIONS` sessions that were served last. All replicas forget the same ones, as the order of the
-log decides.
+A client numbers its commands within a *session*, and repeats one until it is answered. A replica
+remembers the last answer of each session, so a command that is in the log twice is executed once.
+It remembers the `SESSIONS` sessions that were served last. All replicas forget the same ones, as
+the order of the log decides.
 
 A replica cannot tell a new session from a forgotten one, so a session has the name NAME@N, where N
 commands had been executed when it began. `floor` is the position of the last command of any
 forgotten session. An unknown session with N < `floor` is refused.
 
-A command is a value of the protocol's sort: its index is the encoded command, read as one number.
-A batch of commands is one value too, so a protocol replicates it with the steps of a single one.
+The spec knows only opaque values of a sort, such as `Value`, which are numbered. So that sort is
+made huge, and a command is the value whose index is the encoded command, read as one number. A
+batch of commands is one value too, so a protocol replicates it with the steps of a single one.
 """
 
 from __future__ import annotations
@@ -233,7 +234,7 @@ class Replica:
         return min(COMMAND_BYTES, (values.bit_length() - 1) // 8)
 
     def submit(self, core: Core, batch: Sequence[Request]) -> Ready | bool:
-        """Like `request`, for new commands that share one entry of the log."""
+        """Proposes new commands as one entry of the log. Returns the same as `request`."""
         ready = None
         if self.ready(core):
             commands = [c for c, _ in batch]
@@ -241,6 +242,8 @@ class Replica:
             value = encode_commands(commands, self.service.sort, limit)
             ready = core.attempt(self.service.action, {self.service.param: value})
             ready = ready and replace(ready, request=(commands[0].session, commands[0].number))
+        # A node that only executes commands waits too, as the client also sends them to one that
+        # accepts them.
         waits = self.executes and (ready is not None or not self.accepts)
         if waits:
             self.waiting.update({(c.session, c.number): answer for c, answer in batch})

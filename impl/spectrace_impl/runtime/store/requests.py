@@ -1,4 +1,8 @@
-"""Turns the arguments of `spectrace client` into requests."""
+"""Parses the words of `spectrace client`, such as `put colour red`, and sends them to a cluster.
+
+`perform` is for the built-in key-value store and its locks, and `perform_own` for a cluster whose
+settings declare requests of their own. Both return the result, and the text to print for it.
+"""
 
 from __future__ import annotations
 
