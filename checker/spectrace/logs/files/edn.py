@@ -1,8 +1,11 @@
 """Parses Jepsen histories: the EDN maps of history.edn, and the columns of history.txt.
 
-EDN becomes JSON: keywords and symbols become strings without the colon; lists, vectors and sets
-become lists; tags are dropped. The members of a set are sorted. Each form comes with its line
-number.
+`spectrace linearizable` reads both. EDN, the data notation of Clojure, becomes JSON:
+
+    {:process 0, :type :ok, :value #{2 1}}   →   {"process": 0, "type": "ok", "value": [1, 2]}
+
+Keywords and symbols become strings without the colon; lists, vectors and sets become lists; tags
+are dropped. The members of a set are sorted. Each *form* (a value) comes with its line number.
 """
 
 from __future__ import annotations
@@ -71,14 +74,18 @@ def parse_columns(text: str) -> Iterator[tuple[int, Any]]:
 
 
 def _parse(text: str) -> tuple[list[Any], list[int], list[int]]:
-    """The forms of a text, their lines, and the lines of the items of the last one."""
+    """Returns the forms of a text, their lines, and the lines of the items of the last one.
+
+    It uses a stack instead of recursion: `items` and `lines` belong to the innermost open bracket.
+    """
     line = 1
     items: list[Any] = []
     lines: list[int] = []
     inner_lines: list[int] = []
-    to_discard = 0  # forms, after as many `#_`
-    outer: list[tuple[str, int, list[Any], list[int], int]] = []  # for each open bracket
-    keywords: dict[str, Any] = dict(WORDS)
+    to_discard = 0  # each `#_` comments out the next form
+    # for each open bracket: its token and line, and the `items`, `lines` and `to_discard` around it
+    outer: list[tuple[str, int, list[Any], list[int], int]] = []
+    keywords: dict[str, Any] = dict(WORDS)  # also caches the keywords that were seen
     for match in TOKEN.finditer(text):
         token = match[1]
         start = line

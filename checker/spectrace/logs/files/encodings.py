@@ -17,8 +17,9 @@ from typing import Any, BinaryIO
 from spectrace.core.interface.errors import UsageError, suggest_install
 from spectrace.core.interface.files import MARKS
 
+# the name under which `_latin` is registered as an error handler
 LATIN = "spectrace-latin"
-# by the first bytes
+# by the first bytes of a file
 DECOMPRESSORS = {b"\x1f\x8b": gzip.open, b"BZh": bz2.open, b"\xfd7zXZ\x00": lzma.open}
 ZSTD = b"\x28\xb5\x2f\xfd"
 DAMAGED = (OSError, EOFError, lzma.LZMAError)  # raised while a damaged file is read

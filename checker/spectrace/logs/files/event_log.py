@@ -103,6 +103,7 @@ class Step(ContextDecorator):
         self.dropped = False
 
     def _recreate_cm(self) -> Step:
+        """Gives each call of a decorated function its own step (a hook of `ContextDecorator`)."""
         return Step(self.log, self.ev, self.received, self.fields)
 
     def __enter__(self) -> Step:

@@ -1,7 +1,9 @@
-"""A log that is read while it grows.
+"""A log that is read while it grows, for `validate --follow` and for pipes.
 
-A search may read a log several times, but a pipe or a rotated file can be read only once. So the
-lines are copied to a temporary file, unless the reader needs only one pass.
+A search may read a log several times, each a *pass*, but a pipe or a rotated file can be read only
+once. So the lines are copied to a temporary file, unless the reader needs only one pass. A pass
+reads that copy first, and then pulls new bytes from the source (tail.py). The copy is in UTF-8 and
+has only complete lines, with a marker where the source went on in another file.
 """
 
 from __future__ import annotations
@@ -33,7 +35,7 @@ from spectrace.logs.files.tail import POLL_SECONDS, Pipe, RotatingFile
 
 NEXT_FILE = b"\0\n"  # stands between the lines of two files; no line starts with a zero byte
 CATCH_UP_SECONDS = 0.25  # a pass that does not follow reads a pipe for at most so long
-RECENT_LINES = 256  # lines that a message can still be traced to
+RECENT_LINES = 256  # lines that are kept so that an error message can name its line
 
 
 def is_stdin_ndjson() -> bool:
@@ -61,8 +63,9 @@ class FollowedLog(Log):
         self.keeps_lines = True  # False: the next pass is the last one
         self.on_idle: Callable[[], bool] | None = None  # returns whether to end the pass
         self._recent = deque[LogLine](maxlen=RECENT_LINES)
-        self._partial = b""
-        self._undecided: bytes | None = b""  # the first bytes of a file, which tell its encoding
+        self._partial = b""  # the start of a line whose end has not arrived
+        # the first bytes of a file, until they tell its encoding; then None
+        self._undecided: bytes | None = b""
         self._decoder: codecs.IncrementalDecoder | None = None
         try:
             self.source = self._open_source(name, has_peeked)
@@ -93,7 +96,10 @@ class FollowedLog(Log):
         self._resources.close()
 
     def has_spans(self) -> bool:
-        """Spans may come later, so only a first line with log records rules them out."""
+        """May this be an OpenTelemetry log with spans?
+
+        Spans may come later, so only a first line with log records rules them out.
+        """
         return self.is_otlp() and otlp.find_signal(self.start()) != "logs"
 
     def reread(self) -> Iterable[LogLine]:
@@ -127,6 +133,7 @@ class FollowedLog(Log):
                 yield number, row
 
     def _rows(self) -> Iterator[Raw]:
+        """Yields the raw lines of one pass: those in the copy, then new ones from the source."""
         deadline = None
         with self.path.open("rb") as copy:
             while True:
@@ -141,6 +148,7 @@ class FollowedLog(Log):
                     self.source.wait()
                 rows = self._pull()
                 if rows is not None:
+                    # Lines that went into the copy are read from there in the next round.
                     yield from () if self.keeps_lines else rows
                 elif not self.follow or (self.on_idle and self.on_idle()):
                     return
@@ -166,7 +174,11 @@ class FollowedLog(Log):
         return rows
 
     def _end_file(self) -> list[Raw]:
-        """A last line without its newline is complete if it is JSON, and else goes on."""
+        """Returns the rows that end a rotated file.
+
+        A last line without its newline is complete if it is JSON, and else goes on in the next
+        file.
+        """
         self._undecided = b""
         if not is_whole_line(self._partial):
             return [NEXT_FILE]

@@ -1,6 +1,9 @@
 """Logs in JSON that are not NDJSON: an array of objects, or a table as pandas writes it.
 
 Neither is streamed.
+
+lines.py uses these to present such a file as a sequence of lines, each one object. This module also
+parses printed Python values, such as `{'a': 1}`, which some logs have in place of JSON.
 """
 
 from __future__ import annotations
@@ -16,9 +19,11 @@ from spectrace.logs.numbers import JSON_DECODER, parse_float
 
 Row = tuple[int, Any]  # line number and content
 MAX_LITERAL = 10_000  # longest Python literal in a cell, in characters
+# Strings are matched too, so that the numbers in them are skipped.
 TEXT_OR_DECIMAL = re.compile(
     r"""'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|(-?\b\d+\.\d+(?:[eE][+-]?\d+)?)"""
 )
+# the beginning of a data frame that pandas wrote as one JSON object
 FRAME = re.compile(
     rb'\s*\{\s*"(?:(?:columns|index)"\s*:\s*\[|schema"\s*:\s*\{\s*"fields"|[^"]*"\s*:\s*\{\s*"0"\s*:)'
 )
@@ -36,7 +41,7 @@ def parse_literal(x: str) -> Any:
 
 
 def _quote_long_decimal(token: re.Match[str]) -> str:
-    """A text keeps the digits that a float would lose."""
+    """Puts a number in quotes if a float would lose some of its digits."""
     is_long = token[1] and parse_float(token[1]) != float(token[1])
     return repr(token[1]) if is_long else token[0]
 

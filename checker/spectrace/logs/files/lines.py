@@ -1,6 +1,17 @@
-"""Lines of a log file: NDJSON or another layout, plain or compressed, or standard input.
+"""Reads a log file as a sequence of lines, each a JSON object, whatever its format.
 
-Files are streamed, once for each pass; a pipe is first copied to a temporary file.
+`validate` and the other commands on logs see only `LogLine`s. The format is told from the first
+bytes:
+
+    NDJSON        one object per line, perhaps after a text such as a logger's prefix
+    OTLP JSON     OpenTelemetry's export requests; each span or log record is a line (otlp.py)
+    other JSON    an array of objects, or a table from pandas (layouts.py)
+    CSV           each row is a line (tables.py)
+
+A file may be compressed, and `-` is standard input. A validation may read a log several times, each
+a *pass*. NDJSON is streamed in each pass; a pipe is first copied to a temporary file. A `Log` also
+collects what reading has lost, such as a truncated last line, for the report.
+
 Invariant: every LogLine knows its location, `file:number`.
 """
 
@@ -47,6 +58,7 @@ from spectrace.logs.numbers import JSON_DECODER, parse_float
 Raw = bytes
 BOM = b"\xef\xbb\xbf"  # UTF-8 byte order mark
 WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # the first bytes of .xlsx, .ods and .xls
+# for `warn_of_repeated_fields`, which needs only the colons and not the digits
 ROUNDING_ENCODER = msgspec.json.Encoder(enc_hook=float)
 MAX_FIRST_LINE = 1 << 22  # bytes in which the end of a long first line is looked for
 START_BYTES = 4096  # that tell the layout of a file
@@ -92,7 +104,8 @@ class _LogType(type):
 class Log(metaclass=_LogType):
     """A log that can be read several times.
 
-    `latest`: the log that was read last; `at`: its last line number.
+    `at` is the number of the line that was read last. `Log.latest` is the log that was read last,
+    so that a run which hits a limit can say how far it came.
     """
 
     def __init__(self, name: str) -> None:
@@ -100,7 +113,8 @@ class Log(metaclass=_LogType):
         self.interrupted = False  # the user has interrupted that wait
         self.flattens_otlp = True  # a line is a span, and not a whole request
         self.at = 0
-        self._read_before = 0  # the last line of an earlier pass, which has made their warnings
+        # the last line of an earlier pass; warnings about the lines up to it were already made
+        self._read_before = 0
         self.columns: list[str] = []  # of a table, once it is read
         self.table_rows: list[tuple[int, Any]] | None = None  # kept for the next pass
         # the fields that a binding reads, and of those the ones that it checks
@@ -120,7 +134,10 @@ class Log(metaclass=_LogType):
             ) from not_a_file(name)
 
     def list_not_extracted(self) -> Iterator[NotChecked]:
-        """What `extract` has left out of this log. No `rule` of a binding declares it."""
+        """Yields what `spectrace extract` left out when it made this log, as its header says.
+
+        A binding that declares the kind `rule` as not checked does not cover these entries.
+        """
         remedy = "correct its rules, or list it in their `not_checked`"
         for subject, reason in self.not_extracted.items():
             yield NotChecked(Unchecked.EVENT, subject, f"in `extract`, {reason}", remedy, self.name)
@@ -240,7 +257,10 @@ class Log(metaclass=_LogType):
             self._read_before = self.at
 
     def decode_rows(self, rows: Iterable[tuple[int, Raw]]) -> Iterator[LogLine]:
-        """The lines of NDJSON, from its rows with their numbers."""
+        """Parses the numbered rows of NDJSON.
+
+        A last row that has no newline and is not JSON was cut off, and is skipped.
+        """
         for number, raw in rows:
             if number == 1:
                 raw = raw.removeprefix(BOM)
@@ -275,7 +295,11 @@ class Log(metaclass=_LogType):
             yield LogLine(self.name, number, data)
 
     def warn_of_repeated_fields(self, raw: Raw, decoded: Any, number: int = 0) -> None:
-        """The decoder keeps the last value of a field. If it has dropped one, a colon is gone."""
+        """Warns if an object in `raw` has two different values for one field.
+
+        The decoder keeps the last value. If it has dropped one, `decoded` has fewer colons than
+        `raw`, and only then is the text parsed again to find the field.
+        """
 
         def check_object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
             fields = dict(pairs)
@@ -384,7 +408,7 @@ def flatten_otlp(request: LogLine, reader: otlp.Reader, serial: str = "") -> lis
 
 
 def is_whole_line(raw: Raw) -> bool:
-    """Is this one JSON object?"""
+    """Are these bytes one complete JSON object?"""
     try:
         return isinstance(msgspec.json.decode(limit_json(raw)), dict)
     except (msgspec.DecodeError, RecursionError, UnicodeError):
@@ -392,9 +416,10 @@ def is_whole_line(raw: Raw) -> bool:
 
 
 def split_prefix(raw: Raw) -> tuple[Raw, Raw]:
-    """The text before the object of a line, if there are both, and the rest.
+    """Splits a line such as `INFO {"a": 1}` into the text before its object, and the object.
 
-    Only the first object counts, so a line that was cut off and continued remains an error.
+    The prefix is empty unless the line has both. Only the first object counts, so a line that was
+    cut off and continued remains an error.
     """
     start = OBJECT_START.search(raw)
     prefix = raw[: start.start()].strip() if start else b""

@@ -1,7 +1,12 @@
 """OTLP JSON, as the OpenTelemetry Collector writes it: each span or log record becomes one line.
 
+A file has *export requests*, which nest their items: `resourceSpans` → `scopeSpans` → `spans`, and
+likewise for logs. Attributes are lists of keys with typed values. `validate` needs flat JSON
+objects, which it calls lines.
+
 A line has the attributes as its fields, with dotted names also as nested objects (`order.id`), and
-the fields of the span or record under their names in OTLP.
+the fields of the span or record under their names in OTLP. Items that an exporter has sent twice
+are dropped.
 """
 
 from __future__ import annotations
@@ -42,9 +47,9 @@ def is_otlp(start: str) -> bool:
 
 
 def find_signal(start: str) -> str | None:
-    """What the request at the start of a text has: "spans", "logs" or "metrics".
+    """Returns what the request at the start of a text has: "spans", "logs" or "metrics".
 
-    Fields with unknown names may come first.
+    Returns None if it is no request. Fields with unknown names may come first.
     """
     if first := BEGINNING.match(start):
         return first[1].lower()
@@ -91,6 +96,7 @@ class Reader:
         return lines
 
     def _repeats(self, content: Fields, events: int) -> bool:
+        """Was this content seen before? If so, its `events` are counted as dropped copies."""
         digest = blake2b(msgspec.json.encode(content, enc_hook=repr), digest_size=16).digest()
         if digest in self._seen:
             self._gaps["the content of an earlier one; such a copy is not counted"] += events
@@ -127,6 +133,7 @@ def _line(item: Fields, resource: Fields, is_span: bool) -> Fields:
         own |= {"timeUnixNano": time, START: time, END: time, "body": _value(item.get("body"))}
     body = own.get("body")
     fields = _nest({**body, **attributes} if isinstance(body, dict) else attributes)
+    # `own` is given twice: its fields come first, and no attribute overrides them.
     return {**own, **fields, **own, "attributes": attributes, "resource": _nest(resource)}
 
 

@@ -1,4 +1,7 @@
-"""Recognises a record of `spectrace run`. Its lines are checked in `spectrace_impl.records`."""
+"""Recognises a *record*: the log that `spectrace run` writes when it executes a spec as a system.
+
+`validate` needs no binding for it. Its lines are checked in `spectrace_impl.records`.
+"""
 
 from __future__ import annotations
 

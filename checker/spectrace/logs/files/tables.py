@@ -1,7 +1,13 @@
 """Reads CSV as programs, people and spreadsheets write it.
 
-A cell is a string, unless it can be read without loss as a number, a JSON or Python constant, a
-list or an object. So `1.10` and `12e3` stay strings.
+Logs and histories may be tables, with one event in each row. Their format is not declared, so
+`read_table` guesses it. The separator is a comma, a semicolon or a tab. The header may follow
+titles and comments; it is the widest row of names that fits the rows below it. Spaces around a cell
+count only inside quotes.
+
+`log_rows` then converts the cells. A cell is a string, unless it can be read without loss as a
+number, a JSON or Python constant, a list or an object. So `1.10` and `12e3` stay strings, as they
+may be versions or ids. A column in one fixed format, such as `0.250` and `0.500`, is numeric.
 """
 
 from __future__ import annotations
@@ -192,7 +198,8 @@ def _find_header(text: str, name: str) -> _Header | None:
 
 
 def _possible_headers(rows: list[Cells], separator: str) -> Iterator[_Header]:
-    """The rows of names that are first, or follow only titles and comments, or an empty row."""
+    """Yields the rows of names that are first, or follow only titles and comments, or an empty
+    row."""
     filled = [(index, row) for index, row in enumerate(rows) if _width(row[1])]
     only_titles = True
     for rank, (index, (line, cells)) in enumerate(filled[:HEADER_ROWS]):
@@ -224,7 +231,7 @@ def _has_names(cells: list[str]) -> bool:
 
 
 def match_columns(columns: Collection[str], fields: Collection[str]) -> dict[str, str]:
-    """The columns that are these fields in another spelling: `ORDER ID` → `order_id`."""
+    """Maps columns to the fields that they are in another spelling: `ORDER ID` → `order_id`."""
     unmatched = {fold_name(name): name for name in sorted(fields) if name not in columns}
     counts = Counter(map(fold_name, columns))
     return {

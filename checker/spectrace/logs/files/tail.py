@@ -1,8 +1,13 @@
 """Reads the bytes of a log as they are written: from a pipe, or from a file that is rotated.
 
-Rotation either renames the file (`app.log.1`) or copies and truncates it. In both cases the rest
-of the old content is read first, then any files that were rotated in the meantime, then the new
-file. If the rest cannot be found, there is a warning.
+This is `tail -F` for `validate --follow`, where a lost line could cause a false rejection. Rotation
+either renames the file (`app.log.1`) or copies and truncates it. In both cases the rest of the old
+content is read first, then any files that were rotated in the meantime, then the new file. If the
+rest cannot be found, there is a warning.
+
+A rename shows in the inode. A truncation need not show in the size, as the file may have grown
+back. So each read repeats the last bytes that were read and compares them. The same bytes identify
+the copy.
 """
 
 from __future__ import annotations
@@ -60,7 +65,7 @@ class Pipe:
         return Chunk(data)
 
     def close(self) -> None:
-        """The stream belongs to the caller."""
+        """Does nothing, as the stream belongs to the caller."""
 
 
 class Rotated(NamedTuple):
@@ -119,7 +124,8 @@ class RotatingFile:
             return chunk
 
     def _read_on(self, file: BinaryIO) -> bytes | None:
-        """The next bytes of a file; None if it does not have those that were read last."""
+        """Returns the next bytes of a file, or None if it does not have those that were read
+        last."""
         known = self._last_bytes
         data = read_at(file.fileno(), len(known) + CHUNK_BYTES, self._offset - len(known))
         return data[len(known) :] if data.startswith(known) else None
@@ -155,7 +161,8 @@ class RotatingFile:
             self.warnings.append(text)
 
     def _open_successor(self) -> BinaryIO | None:
-        """The file after the current one, once that has content."""
+        """Opens the file that follows the current one. Returns None until there is one with
+        content."""
         while True:
             current = os.fstat(self._file.fileno())
             try:

@@ -2,6 +2,10 @@
 
 A time is a date with or without a time zone, or a number of seconds, milliseconds, microseconds or
 nanoseconds.
+
+They are used to merge and order the logs of several nodes. The unit of numbers is guessed from the
+size of the first one. Times are rounded to microseconds; `read_exactly` and `tiebreak` recover the
+further digits, so that close events keep their order.
 """
 
 from __future__ import annotations
@@ -16,6 +20,7 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import to_decimal
 from spectrace.logs.numbers import parse_float
 
+# unit → its decimal places in a second
 UNITS = {"s": 0, "ms": 3, "us": 6, "µs": 6, "ns": 9}
 NUMBER = re.compile(r"[+-]?\d+(\.\d+)?(e[+-]?\d\d?)?", re.ASCII)
 MAX_SECONDS = 1e11  # a larger number is in a smaller unit
@@ -32,6 +37,7 @@ USUAL_FORMATS = (
     "%H:%M:%S.%f",  # logback
     "%H:%M:%S",
 )
+# a time zone after a date, and the monotonic clock that Go appends (` m=+0.5`)
 UTC_ENDS = re.compile(
     r"(?: ?(?:UTC|GMT)| ([+-]\d\d:?(?:\d\d)?)(?: [A-Z]{3,4})?)(?: m=[+-][\d.]+)?$"
 )

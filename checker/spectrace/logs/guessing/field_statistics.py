@@ -1,9 +1,10 @@
 """Finds out which fields a log has, and guesses from their names and values what they mean.
 
-A first binding needs to know which field names the node, and which the kind of event. In
-`{"host": "n1", "what": "order.pay", "ts": 17}`, the node is `host`: it has a usual name, and few
-values in the log. The kind is `what`, although that name is unusual, if most of its values name
-steps of the spec. Failing that, a usual name decides, and then a field with few distinct texts.
+`spectrace new --binding` drafts a binding, the file that maps a log's lines to the steps of a spec.
+For that it needs to know which field names the node, and which the kind of event. In `{"host":
+"n1", "what": "order.pay", "ts": 17}`, the node is `host`: it has a usual name, and few values in
+the log. The kind is `what`, although that name is unusual, if most of its values name steps of the
+spec. Failing that, a usual name decides, and then a field with few distinct texts.
 
 A field is known by its *path*, such as `meta.node`, and its *subject* is what the name is about,
 without endings such as `_id`.
@@ -24,6 +25,7 @@ import msgspec
 
 from spectrace.logs.files.lines import Log, json_text, no_lines_error
 
+# The usual names of fields, for each meaning.
 KINDS = ("ev", "event", "type", "kind", "name", "action", "msg")
 NODES = ("node", "nid", "server", "process", "host", "replica", "instance", "pid", "id")
 CLOCKS = ("vc", "clock", "vclock", "vector_clock")
@@ -55,10 +57,20 @@ HEADER = "meta"  # the kind of the first line that `spectrace extract` writes
 
 
 class FieldStatistics:
-    """For each field of a log: how often it occurs, its kinds of values, and its first values."""
+    """Statistics of the fields of a log, and the guesses that follow from them.
+
+    n, rows       the number of lines that were read, and their fields
+    count         path → the number of lines that have it
+    kinds         path → how often it has each JSON type
+    values        path → its first distinct values, as JSON texts, with their counts
+    node, event   the paths of the node and of the kind of event, or None
+    clock         the path of the vector clock, or None
+    sent          how lines list the messages that they sent, or None
+    receiving     the kinds of events that receive a message
+    """
 
     def __init__(self, log: Log, steps: Collection[str] = ()) -> None:
-        """`steps`: the names of the spec's actions and messages."""
+        """Reads the log and makes the guesses. `steps` has the names of the spec's steps."""
         self.n = 0
         self.count = Counter[str]()
         self.kinds = dict[str, Counter[str]]()
@@ -75,6 +87,8 @@ class FieldStatistics:
             self._add("", line.data)
         if not self.n:
             raise no_lines_error([log])
+        # The node and the kind are among the fields that at least half of the lines have. For the
+        # kind, those in nine of ten lines are preferred.
         often = [p for p in self.count if 2 * self.count[p] >= self.n and is_plain_path(p)]
         self.node = best_named([p for p in often if 0 < len(self.values[p]) <= MAX_LISTED], NODES)
         texts = [p for p in often if p != self.node and self.kinds[p]["text"]]

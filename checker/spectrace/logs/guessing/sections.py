@@ -1,4 +1,8 @@
-"""The parts of a guessed binding that do not depend on the language of the spec."""
+"""The parts of a guessed binding that do not depend on the language of the spec.
+
+`spectrace new --binding` drafts a binding, the TOML file that maps a log to a spec. Each `write_`
+function returns some lines of that file, for ../spec/template.py and ../tla/template.py.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +22,7 @@ def write_head(stats: FieldStatistics, file: str, spec: str | None, more: list[s
 
 
 def write_fields(stats: FieldStatistics) -> list[str]:
+    """Returns a comment that lists the fields of the log, with their counts and values."""
     out = [f"# {'field':30} {'lines':>8}  values"]
     for p, n in sorted(stats.count.items()):
         seen = stats.values[p]
@@ -39,7 +44,8 @@ def write_order(stats: FieldStatistics, has_pairs: bool = True) -> list[str]:
 
 
 def join_lines(lines: Iterable[str]) -> str:
-    """A line break in a name from the log must not end a comment."""
+    """Joins the lines of the file. Line breaks in names from the log are escaped, so that they do
+    not end a comment."""
     return "".join(line.replace("\n", "\\n") + "\n" for line in lines)
 
 

@@ -1,4 +1,10 @@
-"""Finds the events of a log that a mutant changes."""
+"""Finds the events of a log that a mutant changes.
+
+A *mutant* is a log with one changed, dropped, duplicated or swapped line. `spectrace mutate`
+resumes the validation of the original log at the first change. But validation sees *events*: lines
+that are grouped, and put in order by their clocks or times. A changed clock may move an event far
+from its line. So the change of lines is translated into one replaced range in the list of events.
+"""
 
 from __future__ import annotations
 
@@ -64,7 +70,10 @@ class DifferenceFinder:
         return self._find_by_ordering(mutant)
 
     def _affects_agree(self, old: LogLine, new: LogLine) -> bool:
-        """Does an [[agree]] rule read the change? Then other events may conflict with it."""
+        """Does an [[agree]] rule, which demands equal values in related lines, read the change?
+
+        Then other events may conflict with it.
+        """
         return self.order.agreement.content(old.data) != self.order.agreement.content(new.data)
 
     def _keeps_clock(self, old: LogLine, new: LogLine) -> bool:
@@ -77,6 +86,7 @@ class DifferenceFinder:
         return event
 
     def _find_by_ordering(self, mutant: Mutant) -> Difference:
+        """Orders the whole changed log, and strips the events that are the same at both ends."""
         old = self.events
         new = list(self.order.events(mutant.apply_to_files(self.files)))
         prefix = _common_prefix_length(old, new)

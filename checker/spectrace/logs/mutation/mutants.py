@@ -3,6 +3,8 @@
 The new value of a field is plausible: a value of the same field on another line, a number changed
 by one, the negated bool, or a list without one item. The sample is drawn with a seed: first a
 line, then a field, then a place in it and a value, so that long lists do not dominate.
+
+These *mutants* are for `spectrace mutate`, which counts how many of them validation rejects.
 """
 
 from __future__ import annotations
@@ -16,6 +18,7 @@ from spectrace.logs.files.lines import LogLine
 
 KINDS = ("field", "drop", "duplicate", "swap")
 MAX_VALUES = 64  # values remembered for each field
+# attempts for each wanted mutant, since a draw may repeat one or find nothing to change
 DRAWS_PER_MUTANT = 20
 
 Path = tuple[str | int, ...]

@@ -1,11 +1,17 @@
 """Mutation testing: how many small changes of an accepted log are rejected?
 
-That measures how strict a spec and its binding are.
+That measures how strict a spec is, together with its binding, which maps lines to its steps. A
+*mutant* is the log with one changed field or line (mutants.py).
 
-The original is validated once. At the first change, the validation is copied and continues with
-the changed lines, until an event is rejected, or the copy is in the same state as the original and
-so accepts the rest. It also stops after `horizon` accepted events. If only a search of the whole
-changed log can prove a rejection, that search is run as in `validate`.
+To validate each mutant from the start would be slow. So the original is validated once, by a
+`Validator` that can be copied. At the first change, a copy continues with the changed lines, until
+an event is rejected, or the copy is in the same state as the original and so accepts the rest. It
+also stops after `horizon` accepted events. Where copies are cheap, one is kept before each event as
+a *checkpoint*. Otherwise the mutants are sorted by position, and one validator advances along them.
+
+These validators do not look ahead, so they may miss an explanation that needs another order or an
+unlogged step. If only a search of the whole changed log can prove a rejection, that search is run
+as in `validate`.
 
 An accepted mutant is one of:
 
@@ -137,7 +143,8 @@ class Mutation:
     """Validates mutants of a log.
 
     `make_validators()` returns fresh validators, the cheapest first. `validation` decides where
-    they cannot; a record needs none. A mutant counts as accepted after `horizon` further events.
+    they cannot; a record of `spectrace run` needs none. A mutant counts as accepted after `horizon`
+    further events.
     """
 
     def __init__(
@@ -198,7 +205,8 @@ class Mutation:
         return outcomes
 
     def _advance_to(self, position: int) -> list[Validator]:
-        """The validators before this event, unless there are checkpoints."""
+        """Returns validators that have taken the events before `position`; none if there are
+        checkpoints."""
         if self.checkpoints:
             return []
         if position < self._position:
@@ -223,6 +231,7 @@ class Mutation:
 
     def _validate(self, difference: Difference, baselines: list[Baseline]) -> MutantOutcome:
         changed = self.events[difference.at : difference.at + difference.removed]
+        # A line that gives initial values changes where the search starts, so no copy can resume.
         if self.validation and any(e.place in self.validation.initial_places for e in changed):
             return self._validate_whole_log(difference, None)
         rejection = None
@@ -269,6 +278,7 @@ class Mutation:
         next_comparison = 0
         for n, event in enumerate(rest):
             original = next(originals, None)
+            # The states are compared at doubling intervals: after 0, 1, 3, 7, … events.
             if n == next_comparison:
                 if original is not None and mutated.same(original):
                     return None
@@ -315,6 +325,8 @@ class Mutation:
             return "explained"
         if difference.mutant.kind != "field":
             return "same"
+        # Both values decode alike. If even a value that no field has does so, the field is not
+        # read.
         probe = self._find_difference(replace(difference.mutant, new=UNUSED_VALUE))
         if probe is None or probe.at != difference.at:
             return "same"

@@ -1,6 +1,10 @@
-"""Validations that can be copied while they run.
+"""Validations that can be copied while they run, for `spectrace mutate`.
 
-The original log and a mutant share a validation up to the first difference.
+A *mutant* is a log with one small change. It shares a validation with the original log up to the
+first difference, and continues in a copy. `LogValidator` does this with the search of
+../validation/. Its whole progress is a list of *configurations*, the states of the spec that the
+events so far allow, so a copy shares the search and only keeps its own list. Records of
+`spectrace run` have another validator, in `spectrace_impl`.
 
 Invariant: copies do not affect each other.
 """
@@ -79,6 +83,7 @@ class LogValidator:
         return cls(search, validation.start(search))
 
     def copy(self) -> LogValidator:
+        """Returns a copy, and clears what an earlier mutant has left in the shared search."""
         self.search.statistics.cut = ""
         self.search.failures = EventFailures()
         self.search.statistics.is_void = False
@@ -114,6 +119,7 @@ class LogValidator:
         if self.is_refuted:
             return True
         search = self.search
+        # The search has hit a limit, or has made an assumption that turned out false.
         if search.statistics.cut or search.statistics.is_void:
             return False
         if search.reorders or has_restart:  # the complete search needs to look ahead
@@ -145,6 +151,10 @@ class LogValidator:
 
 
 def _frontier_key(frontier: Iterable[Config]) -> set[Any]:
+    """Returns a value that is equal for two lists of configurations that will behave alike.
+
+    It has their states, messages in flight, counts of silent steps, and postponed events.
+    """
     return {
         (
             tuple(c.state.values()),

@@ -1,10 +1,25 @@
 """Which messages a step can receive, and which are in flight after it.
 
-A candidate explanation maps the log's message ids to messages of the spec. A line that receives the
-id 7 must get the message that was sent under it. That map may replace the network in the state
-(`network_outside`), but a receive without an id needs the network there.
+In log validation, a line may say that its node sent or received the message with the id 7. The
+spec's messages have no ids. So each *configuration* of the search, a state of the spec that the log
+so far allows, also maps the log's ids to messages of the spec (`in_flight`). A line that receives
+the id 7 must get the message that was sent under it. A received id is removed, unless a set network
+or duplication can deliver it again.
 
-A received id is removed, unless a set network or duplication can deliver it again.
+That map may replace the network in the state (`network_outside`). A receive without an id needs the
+network there: it marks the search as void, and the validation starts again with the network inside.
+
+    handler     an action of the spec that receives a message
+    pattern     what a line says of a message: its kind and some of its fields (messages.py)
+    paired      the log has ids for both sends and receipts
+    open        said of a receipt whose message may come from outside the log
+    discarded   removed from the network by the spec, as useless to its receiver
+    kept        accepted by no handler on arrival, and perhaps handled later (refused.py)
+    attempt     one event of the log in one configuration; `progress` is where its steps have led
+    note        the record of a mismatch, which reasons.py puts into words after a rejection
+
+The search calls `fits` before the steps of an event, `receivable` for each handler, and `after` to
+match what the steps sent with what the line lists.
 """
 
 from __future__ import annotations
@@ -45,7 +60,7 @@ from spectrace.logs.validation.rules import DecodedEvent, calls_in
 
 
 class MissingMessage(NamedTuple):
-    """The details of a note "received"."""
+    """The details of a note "received": no message in flight fits the line."""
 
     line: ReceivedLine | None
     known: Rec | None  # the message in flight with the id of the line
@@ -53,7 +68,7 @@ class MissingMessage(NamedTuple):
 
 
 class WrongEndpoints(NamedTuple):
-    """The details of a note "astray". An end that fits is None."""
+    """The details of a note "astray": the receiver or sender is wrong. An end that fits is None."""
 
     line: ReceivedLine
     message: AddressedMessage
@@ -62,7 +77,7 @@ class WrongEndpoints(NamedTuple):
 
 
 class ReusedId(NamedTuple):
-    """The details of a note "twice"."""
+    """The details of a note "twice": a message is sent under the id of another one in flight."""
 
     id: Any
     in_flight: Rec
@@ -70,7 +85,7 @@ class ReusedId(NamedTuple):
 
 
 class UnmatchedSends(NamedTuple):
-    """The details of a note "sent"."""
+    """The details of a note "sent": the steps sent other messages than the line lists."""
 
     lines: list[SentLine]
     sent: dict[Rec, int]
@@ -131,7 +146,10 @@ class Delivery:
     def wanted_by(
         self, call: ActionCall, receiver: Value, line: ReceivedLine | None
     ) -> WantedMessage | None:
-        """The message for a call; None if it is no handler, or not one of the line's message."""
+        """Returns what is known of the message that a step has to receive.
+
+        Returns None if the step is no handler, or not one of the line's message.
+        """
         if call.action.origin.receive is None:
             return None
         kind = self.instance.messages[call.action.origin.receive.message]
@@ -203,7 +221,7 @@ class Delivery:
     def in_flight(
         self, config: Config, state: State, wanted: WantedMessage, message_id: Any = MISSING
     ) -> Iterable[Rec]:
-        """The messages in flight among which the wanted one is."""
+        """Returns the messages in flight that could be the wanted one. The caller filters them."""
         known = config.in_flight.get(message_id) if message_id is not MISSING else None
         if self.machine.network_outside:
             if message_id is MISSING:
@@ -240,7 +258,7 @@ class Delivery:
     def discarded_message(
         self, config: Config, state: State, call: ActionCall, args: Env, line: ReceivedLine
     ) -> Rec | None:
-        """A sent message that matches the received one, but that the receiver discards.
+        """Returns a sent message that matches the line's, but that its receiver discards, or None.
 
         The network may have dropped it already, or may keep it for other receivers.
         """
@@ -284,9 +302,9 @@ class Delivery:
     def _with_addresses(
         self, config: Config, decoded: DecodedEvent, add: MessagesById
     ) -> MessagesById:
-        """Adds receivers and sender from the log to messages.
+        """Attaches the logged receivers and sender to messages that lack them in the spec.
 
-        A message with several lines collects the receivers of all.
+        A message with several lines, such as a broadcast, collects the receivers of all.
         """
         assert decoded.sent is not None
         receiver = decoded.env.get("self")
@@ -307,7 +325,7 @@ class Delivery:
         return old.to if isinstance(old, AddressedMessage) else None
 
     def update(self, messages: MessagesInFlight, add: MessagesById, gone: Any) -> MessagesInFlight:
-        """The messages in flight after some were sent and one was received."""
+        """Returns the messages in flight after `add` were sent and the id `gone` was received."""
         if self.inferred and gone is not MISSING and (received := messages.get(gone)) is not None:
             messages = messages.changed({Delivered("id", gone): received})
         leaves = gone is not MISSING and gone not in add and messages.get(gone) is not None
@@ -316,6 +334,7 @@ class Delivery:
         if leaves and messages.has_copies and messages.get(ExtraCopy(gone, 0)) is not None:
             # Copies are equal, so the last one leaves, and their numbers keep having no gaps.
             gone = ExtraCopy(gone, messages.unused_copy(gone).number - 1)
+        # A message that is sent again under its id, while still in flight, becomes a further copy.
         add = {
             messages.unused_copy(i) if i != gone and messages.get(i) == m else i: m
             for i, m in add.items()
@@ -325,7 +344,10 @@ class Delivery:
         return messages.changed(add, gone if leaves else None)
 
     def gone(self, decoded: DecodedEvent, taken: bool) -> Any:
-        """The id that leaves the network with an event; MISSING if none does."""
+        """Returns the id that leaves the network with an event, or MISSING.
+
+        `taken`: a step of the event has received the message.
+        """
         if decoded.received and taken and not self.set_network and not self.duplicates:
             return decoded.received.id
         return MISSING

@@ -1,4 +1,10 @@
-"""The diagram of a rejected log: the last events, with the steps of the spec that match them."""
+"""The diagram of a rejected log: the last events, with the steps of the spec that match them.
+
+`validate --html` shows it, like a counterexample of `check`: each event has its process, the
+variables that it changed, and the messages that it sent and received. The states come from the
+search, which keeps the *configurations* (candidate states) before each of the last events. An
+event's `kind` is the rule of the binding that maps its line to steps.
+"""
 
 from __future__ import annotations
 
@@ -132,6 +138,7 @@ class RejectionDiagram:
     def _received_message(
         self, e: LogEvent, before: Config, who: str | None
     ) -> TakenMessage | None:
+        """Returns the message that an event received, with the drawn event that sent it, if any."""
         with suppress(UsageError):
             got = self.rules.messages.received(e)
             if got is None or not got.patterns:

@@ -1,8 +1,18 @@
-"""A shortcut for the ordinary event: one step, whose parameters and message the line gives.
+"""A shortcut for the ordinary event of a log: one step, whose parameters and message the line
+gives.
 
-It returns what `PlanRunner` would, several times faster. It never rejects: whatever is unusual or
-does not match is left to the general search. So each `return None` is safe, and each result needs a
-reason why the general search would have found this configuration and no other.
+To explain an event, the general search (`PlanRunner` in ../validation/) enumerates the sequences of
+steps that the binding allows for it, their open parameters, and the messages that they may receive.
+Most events leave no such choice. Here, their compiled action is called once, and its result is
+compared with the line: the logged state, the sent messages, and then the properties. That leads
+from one *configuration*, a state of the spec with its messages in flight, to the next.
+
+The shortcut returns what `PlanRunner` would, several times faster. It never rejects: whatever is
+unusual or does not match is left to the general search. So each `return None` is safe, and each
+result needs a reason why the general search would have found this configuration and no other.
+
+A *rule* of the binding lists alternative *plans*, such as `receive; Apply*`. A plan is a sequence
+of *items*, and an item a choice of *calls* of actions.
 """
 
 from __future__ import annotations
@@ -177,6 +187,8 @@ class DirectSteps:
         before: State,
         state: State,
     ) -> bool:
+        """Do the expressions have their logged values in `state`? MISSING means "as in
+        `before`"."""
         for comparison, want in wanted:
             evaluate = comparison.expr.evaluate
             expected = evaluate(before, None, decoded.env) if want is MISSING else want

@@ -1,7 +1,13 @@
 """Infers duplications of messages that the instance allows and no rule of the binding makes.
 
-A copy is made only when a message arrives again: guessing at its first receipt would double the
-configurations each time. This is exact as long as nothing but handlers reads the network.
+A log does not show the moment at which the network copies a message, only that it is received
+twice. So received messages are remembered, under `Delivered` keys among the messages in flight.
+When one arrives again, a copy is put into the network, and the spec's counter of duplications is
+raised, if its limit allows that.
+
+To guess at the first receipt whether there is a copy would double the candidate states each time.
+Making it late is exact as long as nothing but handlers, the actions that receive messages, reads
+the network.
 """
 
 from __future__ import annotations
@@ -38,7 +44,7 @@ class Duplicates:
                     self.counters[name] = action.name.partition(" of ")[2]
 
     def entries(self, received: Iterable[Rec]) -> MessagesById:
-        """What to remember of received messages."""
+        """Returns the entries by which received messages are remembered."""
         return {self._key(m): m for m in received}
 
     def _key(self, m: Rec) -> Delivered:

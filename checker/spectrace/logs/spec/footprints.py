@@ -1,8 +1,26 @@
 """The footprints of events, from the statements of the actions that they may stand for.
 
-A footprint is a set of accesses, each with a target, a key and a mode. `term[self] += 1` touches
-only one key of `term`, so such events of two nodes commute, and one order of them suffices. An
-unknown key is ANY, since a missing access could prune the order that explains the log.
+If a log leaves the order of its events open, validation has to try all orders. *Footprints*, the
+read and write sets of events, give it a partial-order reduction (../validation/footprints.py). A
+footprint is a set of accesses, each with a target, a key and a mode. `term[self] += 1` touches only
+one key of `term`, so such events of two nodes commute, and one order of them suffices. An unknown
+key is ANY, since a missing access could prune the order that explains the log.
+
+Each action is analysed once, into a *template* whose keys may be parameters. An event fills in its
+arguments. It also covers the steps without a line that may precede it, and its comparisons with the
+state.
+
+Besides variables, these are targets:
+
+    the network variable   sends and receipts are TRAFFIC, which commutes with other traffic
+    ("message", M)         by sender: a receipt of an M may depend on a send of one
+    ("id",)                by the log's id of a message: its sends and receipts
+    ("inbox", network)     by receiver: its receipts compete, unless the network is a set
+    ("outbox", network)    by sender: the order of its sends matters in fifo channels
+
+*Ghosts* are variables that are only there for properties. *Refusals* are what has refused a step in
+earlier searches: properties, evaluation errors, and messages that no handler accepted. A node may
+handle such a message during any of its later events.
 """
 
 from __future__ import annotations
@@ -42,6 +60,7 @@ from spectrace.logs.validation.footprints import (
 from spectrace.logs.validation.plans import ActionCall, PlanItem
 from spectrace.logs.validation.rules import DecodedEvent, calls_in
 
+# a key that differs from that of every process of an event
 OTHER_PROCESS = object()
 
 
@@ -95,6 +114,10 @@ class SpecFootprints(Footprints):
         return has_new_message or super().is_outdated(refusals)
 
     def list_flows(self) -> Iterator[Flow]:
+        """Yields which variables are read to compute which others, or for a condition.
+
+        The base class finds from these the variables that nothing depends on (`unread`).
+        """
         instance = self.instance
         yield from (Flow(name) for name, variable in instance.vars.items() if variable.hidden)
         yield from map(Flow, variables_in(instance, (x.origin for x in self.list_expressions())))
@@ -108,6 +131,7 @@ class SpecFootprints(Footprints):
         return variables_in(self.instance, (p.expr for p in properties if p.name in names))
 
     def is_visible(self, footprint: Footprint) -> bool:
+        """Can a property notice an event with this footprint?"""
         changes = (a.target for a in footprint if a.mode in (Mode.WRITE, Mode.TRAFFIC))
         return self.observes_steps or not self.observed.isdisjoint(changes)
 
@@ -149,6 +173,8 @@ class SpecFootprints(Footprints):
         return frozenset(accesses)
 
     def of_last_step(self, restart: DecodedEvent) -> Footprint:
+        """Returns the footprint of the unlogged step that a killed process may have taken before
+        this restart."""
         assert self.rules.unlogged
         return frozenset(self._of_plans(self.rules.unlogged.plans, restart, None))
 
@@ -268,12 +294,14 @@ def reads_network(rules: SpecRules) -> bool:
 
 
 def _removes_discarded(instance: Instance, action: Transition, s: ir.Stmt) -> bool:
+    """Is this the statement that removes from the network the messages that are discarded?"""
     if not isinstance(s, ir.Assign) or action.kind in ("loss", "duplication"):
         return False
     return instance.vars[s.var].hidden == "network"
 
 
 def _key(e: ir.Expr, keys: Keys) -> Any:
+    """Returns the key for an index expression: a constant, an `Argument`, or ANY."""
     while isinstance(e, ir.Fit):
         e = e.value
     if isinstance(e, ir.Local):

@@ -1,8 +1,14 @@
 """The messages in flight, by id: a persistent map that is cheap to update at any size.
 
-Versions share a large base, and each has a small overlay of changes. When the overlay grows to
-about the square root of the base's size, the two are merged. Further copies of a message in flight
-are stored under `ExtraCopy` keys.
+In log validation, each candidate state maps the ids that the log gives its messages to messages of
+the spec (`Rec`). Every event makes a new version of that map, and candidates are hashed and
+compared. So versions share a large base, and each has a small overlay of changes, in which None
+marks a removal. When the overlay grows to about the square root of the base's size, the two are
+merged.
+
+Other facts about messages are stored in the same map, under keys of the classes below: further
+copies of a message, and those that were discarded, delivered or kept for later. So they too count
+when candidates are compared.
 """
 
 from __future__ import annotations
@@ -48,7 +54,10 @@ class Delivered:
 
 @dataclass(frozen=True, slots=True)
 class KeptBy:
-    """Stands for the refused messages that a node may have kept. They are the values of a `Rec`."""
+    """The key for the messages that a node could not handle on arrival, and may have kept.
+
+    Its value is a `Rec` whose values are the `KeptMessage`s. See refused.py.
+    """
 
     node: Any
 
@@ -59,13 +68,13 @@ class KeptMessage(NamedTuple):
     node: Any  # the `self` of the line
     receiver: Any
     name: str
-    known: tuple[tuple[int, Any], ...]
+    known: tuple[tuple[int, Any], ...]  # the values of its fields, by position
     id: Any
-    open: bool
+    open: bool  # it may come from outside the log
 
 
 class MessagesInFlight:
-    """id → message. Immutable. `_sum` is the sum of the hashes of all pairs."""
+    """An immutable map from ids to messages. `_sum` is the sum of the hashes of all pairs."""
 
     __slots__ = ("_base", "_over", "_sum", "has_copies")
 

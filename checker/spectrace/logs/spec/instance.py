@@ -1,8 +1,13 @@
 """Chooses the instance for a log: sizes are given in the binding or derived from the log.
 
+An *instance* fixes the sizes of a spec's sorts (such as `Server`), its parameters, and the faults
+that may happen. The *binding*, the user's TOML file for a log, may start from a declared instance
+and override these.
+
 A size is a number, a list of names (of identities), `{ from = FIELD }` (the names that occur in a
-field, single or in lists) or `{ max = FIELD, plus = N }` (the largest number in a field).
-Capacities are set so high that they reject nothing.
+field, single or in lists) or `{ max = FIELD, plus = N }` (the largest number in a field). The
+capacities and bounds that keep model checking finite must not reject a real log, so they are
+lifted.
 """
 
 from __future__ import annotations
@@ -118,6 +123,7 @@ def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:
 def _sizes(
     model: Model, binding: Binding, logs: list[Log], reader: FieldCompiler
 ) -> tuple[dict[str, Any], dict[str, tuple[str, ...]]]:
+    """Returns the value of each size in the binding, and the names of the sorts' identities."""
     sizes: dict[str, Any] = {}
     names: dict[str, tuple[str, ...]] = {}
     derived = find_sizes(binding, logs, reader)

@@ -3,6 +3,10 @@
 Each state must follow from the one before by the action it names, or by any action. If the
 behaviour loops, the step back must be possible, too, or change nothing. Variables that a file
 leaves out are not compared; then several states of the spec may match one of the file.
+
+ITF, the Informal Trace Format, is the JSON that Apalache, Quint and spectrace write. Such a file is
+checked by the search for logs: `ItfStates` presents each state as a line, and `ItfRules` replaces
+the user's binding by rules that take one step and then compare all variables.
 """
 
 from __future__ import annotations
@@ -52,7 +56,11 @@ def is_itf(log: Log) -> bool:
 
 
 class ItfRules(SpecRules):
-    """Rules for states instead of lines."""
+    """Rules that read each state as an event: a step, after which the variables must be equal.
+
+    `first` is for the initial state and takes no step. `named` has a rule for each action, and
+    `any` is for a state that names none.
+    """
 
     def __init__(self, file: ItfValidation) -> None:
         instance = file.instance
@@ -122,9 +130,10 @@ class ItfStates(Log):
 
 
 def _with_variables_of_file(model: Model, data: dict[str, Any]) -> Model:
-    """The model in which a message type has its own variable if it has one in the file.
+    """Returns the model in which a message type has its own variable if it has one in the file.
 
-    In a network with a capacity, that depends on the sizes that `check` guessed for its fields.
+    The messages of a set network are stored in one variable, or in one for each type. In a network
+    with a capacity, that depends on the sizes that `check` guessed for its fields.
     """
     if model.network.kind != "set" or model.network.capacity is None:
         return model

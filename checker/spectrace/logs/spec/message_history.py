@@ -1,4 +1,9 @@
-"""What the other lines of a log say about the message that a rejected event receives."""
+"""Finds what the other lines of a log say about the message that a rejected event receives.
+
+The search only knows that the message's id is not in flight. The diagnosis should say why: no line
+sends it, it is sent later, its line is ignored, or it was already received. The search keeps no
+such history, so the logs are read again.
+"""
 
 from __future__ import annotations
 

@@ -1,8 +1,19 @@
-"""Reads the messages that an event sent and received, and matches them with those of a step.
+"""Reads the messages that an event of a log sent and received, and matches them with those of a
+step.
 
-`[message.M]` says when an object is an M (`when`, over the fields of the object) and where its
-fields are. By default a field has the same name, and an object is an M if its `type` (or
+The binding, the user's TOML file for the log, says in `[send]` and `[receive]` where a line has its
+messages. `[message.M]` says when an object is an M (`when`, over the fields of the object) and
+where its fields are. By default a field has the same name, and an object is an M if its `type` (or
 `message`, `name`, `kind`) is "M".
+
+A message of the spec is a `Rec`: the values of its payload, then its receiver and its sender if it
+declares them. A log may omit some of these, so a logged message becomes a *pattern*. For a message
+`Vote` with the fields `term` and `granted`, the object `{"type": "Vote", "term": 3}` is the pattern
+`{0: 3}`, which fits each Vote of term 3. `SentLine` and `ReceivedLine` add the log's id of the
+message.
+
+Several of the messages that a step sent may fit one pattern. So `find_matchings` enumerates the
+ways to pair them with the logged ones.
 """
 
 from __future__ import annotations
@@ -166,9 +177,9 @@ class MessageReader:
             if m.to
         }
         self._cached_identities: dict[Any, Identities] = {}
-        # if only the id tells which message is received: the sender → what `_read_origin` returns
+        # A cache of `_read_origin` by sender, for logs in which only the id tells the message.
         self._origins: dict[Any, tuple[list[MessagePattern], Identities]] = {}
-        self.sends = s.each != "[]"  # lines report what they send
+        self.sends = s.each != "[]"  # does the log report what is sent?
         # ids link each receipt to its send
         self.paired = self.sends and s.id is not None and r.id is not None
         kinds = instance.messages.values()
@@ -184,6 +195,8 @@ class MessageReader:
     def _kind(
         self, name: str, m: MessageType
     ) -> tuple[Getter, list[tuple[int, Getter, FieldReader]]]:
+        """Compiles `[message.M]`: returns the test whether an object is an M, and for each field of
+        M its position, its getter and its converter."""
         given = dict(self.binding.message.get(name, {}))
         when = given.pop("when", None)
         names = [n for n, _ in m.payload.fields]
@@ -210,7 +223,10 @@ class MessageReader:
     # ── reading ──
 
     def read_compared(self, e: LogEvent, sends: bool) -> list[Any]:
-        """All that is compared of the messages of an event. Some parts matter only with ids."""
+        """Returns all that is compared of the messages of an event, to tell which fields are read.
+
+        Some parts matter only with ids.
+        """
         sent = self.sent(e) if sends else None
         compared: list[Any] = [sent is None]  # an empty list says that nothing was sent
         for line in filter(None, [self.received(e), *(sent or ())]):
@@ -222,7 +238,10 @@ class MessageReader:
         return compared
 
     def received(self, e: LogEvent) -> ReceivedLine | None:
-        """What an event says about the message it received; None if that is none of the spec."""
+        """Reads what an event says about the message it received.
+
+        Returns None if it received none, or one that the spec does not have.
+        """
         if not self.when(e.data):
             return None
         raw_sender = self.sender(e.data) if self.sender else MISSING
@@ -311,7 +330,10 @@ class MessageReader:
         }
 
     def _identities(self, messages: tuple[str, ...] | None, raw: Any) -> Identities:
-        """The receivers of these messages (None: the processes) that a field may name, if any."""
+        """Returns the identities that a logged name may stand for, or None if there are none.
+
+        They are sought among the receivers of `messages`, or among all processes if that is None.
+        """
         key = (messages, repr(raw))
         if key not in self._cached_identities:
             receivers = self.process_types
@@ -338,6 +360,7 @@ class MessageReader:
             self.reader.note_skipped(e.data, text, f"it is not {expected}")
 
     def _patterns(self, e: LogEvent, data: Any, text: str) -> list[MessagePattern]:
+        """Returns a pattern for each kind of message that the logged object `data` may be."""
         if text == "missing":  # only the id identifies the message
             return [MessagePattern(m, {}) for m in self.instance.messages.values()]
         if not isinstance(data, dict):
@@ -381,9 +404,12 @@ def find_matchings(
 def _assign(
     lines: list[SentLine], sent: dict[Rec, int], shared: bool
 ) -> Iterator[tuple[MessagesById, bool]]:
-    """All assignments, and whether a message is left over.
+    """Yields all assignments of messages to lines, each with whether a message is left over.
 
-    Depth first without recursion, as an event may send thousands of messages.
+    This is backtracking without recursion, as an event may send thousands of messages. `ways` has,
+    for each line up to the current one, the fitting messages that are still to try. `used` counts
+    the lines of each message, `free` the messages without a line, and `named` is the assignment so
+    far. Lines with the same id must get the same message.
     """
     if not lines:
         yield {}, bool(sent)
@@ -398,6 +424,7 @@ def _assign(
     while ways:
         line = lines[len(ways) - 1]
         named_at = MISSING if line.lost else line.id
+        # Undo the previous choice for this line.
         if len(chosen) == len(ways):
             m, first = chosen.pop()
             used[m] -= 1

@@ -1,8 +1,20 @@
-"""Describes a rejection by a `.spec` file: false guards, messages, and faults that would help.
+"""Describes why a `.spec` file rejects a log: false guards, messages, and faults that would help.
 
-The search leaves a short note where an attempt fails, such as "blocked". Only after a rejection is
-the action interpreted again to find its false guard, so accepted logs do not pay for that.
-Undeclared crashes and losses are tried too, since the binding may just lack a fault.
+The search leaves a short *note* where a step fails to explain the rejected event.
+../validation/reasons.py ranks the notes and describes those that any language has. This subclass
+puts the others into words:
+
+    blocked    a `require` of the step is false
+    received   no message in flight fits the line
+    astray     the message has another receiver or sender than the line says
+    sent       the step sends other messages than the line lists
+    twice      a message is sent under the id of another one in flight
+
+Only after a rejection is a blocked action interpreted again to find its false guard, so accepted
+logs do not pay for that.
+
+The diagnosis also asks for the steps that were enabled instead. Undeclared crashes and losses are
+tried too, since the binding, the user's map from lines to steps, may just lack such a fault.
 """
 
 from __future__ import annotations
@@ -154,6 +166,8 @@ class SpecReasons(Reasons):
     def _describe_blocked(
         self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State
     ) -> Iterator[str]:
+        """Yields the guards that stop a step, which it finds by running the action in the
+        interpreter."""
         label = self._label(call, args)
         seen = False
         for env in _assign_parameters(call.action.origin, args):
@@ -186,7 +200,11 @@ class SpecReasons(Reasons):
         )
 
     def _describe_missing_message(self, n: RejectionNote) -> Iterator[str]:
-        """Why a handler, or the event as a whole, has no message to receive."""
+        """Yields why a handler, or the event as a whole, has no message to receive.
+
+        `known` is the message in flight under the line's id, and `wanted` what the handler needs.
+        The most specific reason is given.
+        """
         line, known, receiver = n.what
         delivery = self.search.delivery
         who = f"{self._label(n.call, {})}: " if n.call else ""
@@ -285,6 +303,7 @@ class SpecReasons(Reasons):
     def steps(
         self, config: Config, e: LogEvent, actions: Iterable[Action]
     ) -> Iterator[EnabledStep]:
+        """Yields enabled steps of these actions, for the event's own process where that applies."""
         env = self.search.rules.phrase_reader.readable_env(e)
         names = self.search.rules.phrase_reader.names
         for action in actions:
@@ -303,6 +322,8 @@ class SpecReasons(Reasons):
             _ = machine.compiled  # it may be refused
         except (BindError, UsageError):
             return
+        # The other instance has more variables, such as counters of its faults. They are added for
+        # the step, and removed after it.
         extra = {
             v.name: v.init.value
             for v in other.vars.values()

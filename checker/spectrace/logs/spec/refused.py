@@ -1,7 +1,17 @@
 """Lines that receive a message which no handler accepts: the code has ignored it, or kept it.
 
-Such a line takes no step, and the message stays in flight. Its node may handle it later, with a
-line of its own or during another event.
+A *handler* is an action of the spec that receives a message. If its guard is false, as for a vote
+of an old term, the spec just leaves the message in the network. Real code does receive it and logs
+a line, and then drops it or keeps it for later. Log validation allows that where the binding says
+`receive?`.
+
+Such a line takes no step, and the message stays in flight. It is remembered as *kept* by its node,
+which may handle it later, with a line of its own or during another event (search.py). The message
+must have been sent, and all its handlers must refuse it: a line cannot skip one that the spec would
+accept. In a fifo channel, the messages behind a kept one can be kept too.
+
+An `Attempt` is one event in one candidate state, and an `EventProgress`, or *run*, is where its
+steps have led so far.
 """
 
 from __future__ import annotations
@@ -57,7 +67,8 @@ class RefusedMessages:
             yield replace(progress, state=state, taken=True, kept=() if is_vague else (kept,))
 
     def is_refused(self, message: Rec, receiver: Value, state: State, process: str | None) -> bool:
-        """Has a running process only handlers that refuse a message? `receiver`: None for any."""
+        """Do all handlers of a running process refuse a message? `receiver` is None for any
+        process."""
         compiled = self.machine.compiled
         actions = [
             x.action.origin for x in self.handlers[message.name] if x.action.process == process
@@ -73,6 +84,7 @@ class RefusedMessages:
                     self.machine.code[id(action)], state, given, message
                 )
             ]
+            # A result that is an int is the number of the statement that refused the step.
             if results and all(type(x) is int and _is_written(compiled.place(x)) for x in results):
                 return True
         return False
@@ -102,7 +114,11 @@ class RefusedMessages:
     def list_kept(
         self, attempt: Attempt, run: EventProgress
     ) -> Iterator[tuple[KeptMessage, ActionCall, Rec, State]]:
-        """Each message that the event's node has kept, with a handler and the state for it."""
+        """Yields the ways to handle a message that the event's node has kept.
+
+        Each has the record of the message, a handler, the message itself, and the state to run it
+        in.
+        """
         config = attempt.config
         own = attempt.decoded.received
         left = Counter(config.in_flight.list_kept(attempt.decoded.env.get("self")))
@@ -119,5 +135,9 @@ class RefusedMessages:
 
 
 def _is_written(guard: ir.Node) -> bool:
-    """The guards without a place say that the process is neither stopped nor Byzantine."""
+    """Did the user write this guard?
+
+    The implicit guards, which have no place in the source, say that the process is neither stopped
+    nor Byzantine.
+    """
     return guard.span is not None or not isinstance(guard, ir.Require)

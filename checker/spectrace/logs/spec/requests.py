@@ -1,12 +1,23 @@
-"""Compares the requests and replies of a log with the settings of its spec.
+"""Checks the clients' requests and replies in a log against what the spec allows.
+
+The *settings* of a spec, its `.run.toml`, may declare requests: which action a request causes, when
+its reply is due, and with which value. With `[[request]]` and `[[reply]]`, the user's binding marks
+the lines at which a node gets and answers them. A reply that comes too early or has a wrong value
+is then rejected:
 
     {"ev": "call", "id": 7, "v": 3}     [[request]]  the call waits
     {"ev": "write"}                     [[event]]    it causes the step `Write(3)`
     {"ev": "acked"}                     [[event]]    the settings make its reply due
     {"ev": "done", "id": 7}             [[reply]]    one line earlier, this would be rejected
 
-The open calls are one more variable of the search's states. So silent steps, kept messages and
-other orders of events affect them like any variable, and need no case of their own.
+A `Call` is one request of a client, and is *open* until its reply. (An `ActionCall` is something
+else: a step that the binding names.) The `Service` (core/models/requests.py) knows how each step
+changes the open calls. The classes here connect it to the reading of lines, to the search, and to
+the footprints by which the search skips orders of independent events.
+
+The open calls are one more variable of the search's states. So steps without a line, messages that
+are handled late and other orders of events affect them like any variable, and need no case of their
+own.
 """
 
 from __future__ import annotations
@@ -152,7 +163,10 @@ class RequestRules(SpecRules):
         return call._replace(expects_reply=self.replied is None or call.id in self.replied)
 
     def find_replied(self, events: Iterable[LogEvent]) -> set[Hashable]:
-        """The ids of the replies up to the first mistake, at which the search will end too."""
+        """Returns the ids of all replies in the log, to tell which calls will never get one.
+
+        It stops at the first line that cannot be read, at which the search will end too.
+        """
         ids = set[Hashable]()
         with suppress(UsageError):
             for e in filter(self.kind, events):
@@ -214,7 +228,7 @@ class RequestRules(SpecRules):
             yield self.phrase_reader.names["self"].want
 
     def _can_take(self, call: Call, state: State) -> bool:
-        """Is this a waiting call whose action the spec does not hold back?"""
+        """Is this a waiting call whose action is enabled in the spec?"""
         process, identity, name, _ = self.service.requests[call.name]
         if call.is_taken or name is None or not self.service.admits(read_calls(state), call):
             return False
@@ -235,6 +249,8 @@ class RequestRules(SpecRules):
         return is_begun and not call.is_taken and not self.service.admits(opened, call)
 
     def list_omissions(self, last: State) -> Iterator[NotChecked]:
+        """Yields what was not checked, given the last state: calls without a reply, unused tables
+        of the binding, and values of replies that were not read."""
         left_open = read_calls(last)
         yield from self.service.list_omissions(left_open.given_up)
         for name in self.service.requests:
@@ -261,10 +277,13 @@ class RequestSearch(SpecSearch):
     """The search for a binding that has a [[request]]."""
 
     rules: RequestRules
-    wrong_reply: tuple[int, str] | None = None  # what `check_history` has found in an earlier pass
-    last: State | None = None  # once it has explained the whole log
+    # the position of a reply that an earlier pass has found not to be linearizable, and the reason
+    wrong_reply: tuple[int, str] | None = None
+    last: State | None = None  # the final state, once the whole log is explained
 
     def finish(self, frontier: list[Config]) -> list[Config]:
+        """Ends the search, and sets `last` to the final state with the fewest unanswered calls."""
+
         def count_withheld(state: State) -> tuple[int, int]:
             calls = read_calls(state)
             return len(calls.given_up) + len(calls.due), len(calls.waiting)
@@ -338,7 +357,8 @@ class RequestSearch(SpecSearch):
     def _run_call(
         self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: Env
     ) -> Iterator[EventProgress]:
-        """The action of a request gets the arguments that its line lacks from a waiting call."""
+        """Runs a step. The action of a request is run for each waiting call, which supplies the
+        arguments that the line lacks."""
         service = self.rules.service
         action = call.action
         if (action.process, action.name) not in service.called:
@@ -373,7 +393,7 @@ class RequestSearch(SpecSearch):
         return super()._take(config, run, call, followed, tried)
 
     def _follow(self, config: Config, before: State, step: Step) -> list[Step]:
-        """A step with each effect that it can have on the open calls."""
+        """Returns a copy of the step for each effect that it can have on the open calls."""
         if step.state is None:
             return [step]
         outcomes = self.rules.service.follow(read_calls(before), before, step)

@@ -1,4 +1,10 @@
-"""What a binding for `.spec` has in addition: messages, and handlers and faults as steps."""
+"""Compiles what a binding for `.spec` has in addition: messages, and handlers and faults as steps.
+
+A binding is the user's TOML file that maps the lines of a log to steps, as in
+`do = "receive; Apply*"`. ../validation/rules.py and plans.py compile it for any language. The
+subclasses here resolve the names of steps in a `.spec` file, and read the messages of each event
+(messages.py). A *handler* is an action that receives a message.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +31,8 @@ class SpecPlanParser(PlanParser):
     """
 
     def find_actions(self, name: str, near: Any) -> list[Action]:
+        """Returns the actions that a name in `do` stands for. A suffix after `#` in an action's
+        name is ignored."""
         actions = self.machine.actions
         if name == "receive":
             if self.binding.receive.when == "false":
@@ -82,10 +90,12 @@ class SpecRules(BindingRules):
         return self.messages.received(e), self.messages.sent(e) if kind.rule.sends else None
 
     def handles(self, call: ActionCall, decoded: DecodedEvent) -> bool:
+        """Is `call` a handler for a kind of message that the event may have received?"""
         patterns = decoded.received.patterns if decoded.received else ()
         return any(p.message.name == call.action.origin.receive.message for p in patterns)
 
     def list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
+        """Adds the messages to what is read from an event, for the report of unread fields."""
         yield from super().list_uses(decoded)
         sends = decoded.kind.rule.sends
         yield lambda data: self.messages.read_compared(LogEvent(decoded.event.lines, data), sends)

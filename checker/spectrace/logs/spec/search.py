@@ -1,18 +1,25 @@
-"""Adds messages to the search: a run must receive and send those of its event.
+"""Adds messages to the search that validates a log: a run must receive and send those of its event.
 
-The general search (../validation/) explains each *event* of the log by a *run*: a few steps of the
-spec, in the order that the binding's *plan* gives. With a `.spec` file, a configuration also has
-the messages in flight. If a line says that n2 received message 7 and sent an `Ack`, a run fits only
-if a handler of n2 takes the message that an earlier line sent as 7, and sends such an `Ack`.
+The general search (../validation/) keeps *configurations*, the states of the spec that the log so
+far allows. It explains each *event* of the log by a *run* (`EventProgress`): a few steps of the
+spec, in the order that a *plan* such as `receive; Apply*` gives. Plans come from the user's
+binding. `SpecSearch` overrides the hooks of that search, and delivery.py keeps track of the
+messages.
+
+With a `.spec` file, a configuration also has the messages in flight. If a line says that n2
+received message 7 and sent an `Ack`, a run fits only if a handler of n2 takes the message that an
+earlier line sent as 7, and sends such an `Ack`. A run is `taken` once it has received the event's
+message.
 
 Two kinds of steps have no line of their own, and are called *hidden*:
 
-- A node may receive a message that no handler accepts yet, *keep* it, and handle it later
-  (refused.py).
+- A node may receive a message that no handler accepts yet, *keep* it, and handle it *late*, during
+  another event (refused.py).
 - A process may be killed after it has sent a message, but before it has logged that. The receipt
-  then has an *unsent* id, which is explained by a last step before the restart.
+  then has an *unsent* id, which is explained by a last step before the restart (unlogged.py).
 
-Both multiply the configurations, so they are tried first only where nothing else fits.
+Both multiply the configurations, so they are tried first only where nothing else fits. After a
+rejection the search is repeated, and tries kept messages for all events from `kept_from` on.
 """
 
 from __future__ import annotations
@@ -70,6 +77,11 @@ class SpecSearch(LogSearch):
         self.max_unsent = 1  # how many receipts may do so; the cheap search only guesses
 
     def make_footprints(self, exact: bool) -> Footprints:
+        """Returns the read and write sets by which orders of independent events are skipped.
+
+        They assume that a send may always be moved earlier. That is false if a handler is marked
+        `if enabled`, so then all events conflict.
+        """
         plans = [*(k.plans for k in self.rules.kinds), [x.plan for x in self.rules.silent_rules]]
         plans += [self.rules.unlogged.plans] if self.rules.unlogged else []
         guarded = [x for each in plans for plan in each for x in plan if x.kind == IF_ENABLED]
@@ -91,6 +103,11 @@ class SpecSearch(LogSearch):
     def _leave_out(
         self, attempt: Attempt, progress: EventProgress, item: PlanItem
     ) -> Iterable[EventProgress]:
+        """Returns the runs that skip an optional step.
+
+        If the line has received a message, `receive?` may be skipped only if its handlers refuse
+        it.
+        """
         if attempt.received is None or progress.taken:
             # The rule that [receive] adds by itself explains no line without a message of the spec.
             is_written = attempt.is_hidden or attempt.decoded.kind.rule in self.binding.event
@@ -106,7 +123,10 @@ class SpecSearch(LogSearch):
         return runs
 
     def run_event(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
-        """At first, kept messages are tried only if nothing else fits, since most are stale."""
+        """Yields the configurations after an event.
+
+        Before `kept_from`, kept messages are tried only if nothing else fits, since most are stale.
+        """
         if not config.in_flight.list_kept(decoded.env.get("self")):
             return super().run_event(config, decoded)
         successors = list(super().run_event(config, decoded))
@@ -115,7 +135,8 @@ class SpecSearch(LogSearch):
         return iter(successors)
 
     def _run_with_kept(self, config: Config, decoded: DecodedEvent) -> list[Config]:
-        """The node handles kept messages during the event, or has done so without a trace."""
+        """Returns the configurations after an event if its node also handles kept messages, either
+        during the event or in hidden steps before it."""
         notes, self.notes = self.notes, None
         self._handles_kept = True
         self._late_runs = 0
@@ -138,7 +159,7 @@ class SpecSearch(LogSearch):
         return (end for run in runs for end in self._handle_kept(attempt, run))
 
     def _handle_kept(self, attempt: Attempt, start: EventProgress) -> list[EventProgress]:
-        """The run itself, and its continuations by handlers of kept messages, shortest first."""
+        """Returns `start` and its continuations by handlers of kept messages, shortest first."""
         runs = [start]
         seen = {self._identify(attempt, start)}
         for run in runs:
@@ -175,6 +196,7 @@ class SpecSearch(LogSearch):
             yield self.delivery.with_traffic(in_flight, progress)
 
     def _identify(self, attempt: Attempt, run: EventProgress) -> Hashable:
+        """Returns a key that is equal for runs that continue alike, so that only one is kept."""
         has_copies = not self.delivery.set_network
         counts_matter = has_copies and attempt.decoded.sent is not None
         sent = frozenset(run.sent.items() if counts_matter else run.sent)
@@ -187,6 +209,7 @@ class SpecSearch(LogSearch):
     def _without_unreported(
         self, attempt: Attempt, runs: list[EventProgress]
     ) -> list[EventProgress]:
+        """Drops the runs that have sent messages which the line does not list."""
         lines = attempt.decoded.sent
         if attempt.is_hidden or lines is None or not self.binding.send.complete:
             return runs
@@ -268,6 +291,8 @@ class SpecSearch(LogSearch):
     def _after_last_step(
         self, config: Config, restart: DecodedEvent, progress: EventProgress
     ) -> Config:
+        """Returns the configuration after the unlogged last step of a killed process, with a record
+        from which later receipts can take its messages."""
         if self._keeps_last_states():
             killed = KilledProcess.at(config, restart, stepped=progress.state)
         else:  # only its messages, as the states would keep more configurations apart
@@ -286,7 +311,7 @@ class SpecSearch(LogSearch):
         return self.rules.unlogged.reads_fields or not self.can_start_again
 
     def _with_all_ids(self, sent: dict[Rec, int]) -> tuple[Rec, ...]:
-        """Each message as often as it can have an id.
+        """Lists each sent message as often as it can have an id.
 
         In a set network, a broadcast may have one for each receiver.
         """

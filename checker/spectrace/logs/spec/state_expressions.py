@@ -1,4 +1,16 @@
-"""The binding's expressions in the `.spec` language, whose names have types."""
+"""Compiles the expressions of a binding that are in the `.spec` language, whose names have types.
+
+A binding, the user's TOML file for a log, compares the state of the spec with fields of the lines:
+
+    [names]
+    self = "RM = node"              # TYPE = FIELD: makes the field `node` a typed name
+
+    [after]
+    "rm_state[self]" = "state"      # the left side is compiled here
+
+../validation/state_expressions.py has the part that is common to all languages. An event may also
+`set` a part of the initial state; its left side becomes a `StatePath`, which `put` assigns to.
+"""
 
 from __future__ import annotations
 
@@ -68,6 +80,8 @@ class SpecExpressionReader(StateExpressionReader):
         return named[text]
 
     def _make_reader(self, name: BoundName) -> FieldReader:
+        """Returns the converter for a name's field, with a check of the range for numbers and
+        records."""
         read = super()._make_reader(name)
         t = name.type
         if not isinstance(t.elem if isinstance(t, types.Option) else t, types.Int | types.Record):
@@ -104,7 +118,8 @@ class SpecExpressionReader(StateExpressionReader):
         return partial(put, self.machine.valuations, self.path(path.origin, text))
 
     def path(self, e: ir.Expr, text: str) -> StatePath:
-        """A place in the state. Raises UsageError."""
+        """Converts an expression such as `log[self].term` to a place in the state. Raises
+        UsageError."""
         steps: list[ir.Expr | str] = []
         inner = e
         while not isinstance(inner, ir.Read):

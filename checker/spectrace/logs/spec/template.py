@@ -1,7 +1,22 @@
-"""Writes a first binding for a log, as a commented TOML file.
+"""Writes a first binding for a log, as a commented TOML file, for `spectrace new --binding`.
 
-With a spec, it guesses the meaning of fields from their names. Guesses are comments, or marked
-with `?`.
+A *binding* maps the lines of a log to a spec. With a spec, this module guesses the meaning of
+fields from their names and JSON types (`FieldStatistics`), one table at a time:
+
+    [sizes]             the identities of each sort, and the values of parameters
+    [names]             the fields that give `self` and the parameters of actions
+    [after]             for each variable, the field with its value after an event
+    [send], [receive]   where a line has its messages; [message.M] has the fields of each kind
+    [[event]]           for each kind of event, the actions with a similar name
+
+Guesses are comments, or marked with `?`. ../api/new_binding.py looks for some of these marks, to
+tell the user what is left to edit.
+
+Much of the work is to tell which process of the spec a *node* of the log is. A `single process` has
+no identity, so `self` must be null in its lines. If several *kinds* of process have identities,
+only the first gets the name `self`. In two-phase commit, with a single process `TM`, the result is
+
+    self = "RM = node if node not in ['tm'] else null"  # ?
 """
 
 from __future__ import annotations
@@ -72,6 +87,7 @@ def _crashing(stats: FieldStatistics, model: Model) -> list[str]:
 
 
 def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
+    """Returns the lines of [sizes] and [names]."""
     out = ["[sizes]"]
     singles = _single_processes(stats, model)
     if model:
@@ -187,9 +203,9 @@ def _self_process(model: Model | None) -> str | None:
 
 
 def _single_processes(stats: FieldStatistics, model: Model | None) -> dict[str, str]:
-    """The nodes that are single processes, judging by their names or their actions.
+    """Maps the nodes that seem to be single processes, by their names or actions, to these.
 
-    These have no identity, so `self` does not apply to them.
+    Such a process has no identity, so `self` does not apply to it.
     """
     if model is None or stats.node is None:
         return {}
@@ -210,7 +226,11 @@ def _single_processes(stats: FieldStatistics, model: Model | None) -> dict[str, 
 
 
 def _nodes_by_kind(stats: FieldStatistics, model: Model | None) -> dict[str, list[str]]:
-    """If several kinds of process have identities, the nodes of each, by their steps or names."""
+    """Maps each kind of process with identities to its nodes, judging by their steps and names.
+
+    The result is empty unless there are several such kinds. A tie goes to a kind that has only
+    handlers.
+    """
     kinds = [name for name, p in model.processes.items() if p.ident is not None] if model else []
     if model is None or stats.node is None or len(kinds) < 2:
         return {}
@@ -240,14 +260,16 @@ def _format_list(words: Collection[str]) -> str:
 
 
 def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
-    """The variables of the spec, with fields of similar names or the same values."""
+    """Returns the lines of [after], which pair each variable with a field of a similar name or the
+    same values, and the [values.TYPE] tables for what the log spells differently."""
     out = ["[after]"]
-    written = dict[str, dict[str, str]]()
+    written = dict[str, dict[str, str]]()  # type → spelling in the log → value in the spec
     kinds = _nodes_by_kind(stats, model)
     singles = _single_processes(stats, model)
     for name, v in (model.vars if model else {}).items():
         if v.ghost:
             continue
+        # The left side is the variable, or its entry for the line's process or key.
         left = f"{name}[self]" if v.process and v.process in model.sorts else name  # type: ignore[union-attr]
         if v.process in kinds:
             left = f"{name}[{_name_for(v.process, kinds)}]"
@@ -255,9 +277,10 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
             field = similar_field(name, stats, MESSAGES)
             if not (field and stats.kinds[field]["object"] and not _holds_objects(v.type)):
                 left = f"{name}[{key}]"
+        # The right side is a field of a similar name, if its values fit the type.
         close = similar_field(name, stats, MESSAGES)
         t = v.type.val if isinstance(v.type, types.MapOf) else v.type
-        # `self` does not stand for its process
+        # Does the variable belong to a process that `self` does not stand for?
         other = v.process and left != name and v.process != _self_process(model)
         if close and (
             (other and v.process not in kinds)
@@ -391,9 +414,8 @@ def _sent_and_received(stats: FieldStatistics, model: Model) -> list[str]:
 
 
 def _message_kinds(messages: list[Any], model: Model) -> tuple[str | None, dict[str, str]]:
-    """The field that names the kind of a message, and which of its values is which message of the
-    spec.
-    """
+    """Returns the field that names the kind of a message, and a map from its values to the messages
+    of the spec."""
     called = {normalize(n): n for n in model.messages}
     by_field: dict[str, dict[str, str]] = {}
     for m in messages:

@@ -1,14 +1,25 @@
-"""Explains events by a step that left no line, because its process was killed.
+"""Explains events of a log by a step that left no line, because its process was killed.
 
 A process writes its line after a step. If it is killed before that, others may still receive what
-the step sent, and the process restarts from what the step stored. `[unlogged]` of a binding says
-which event follows such a step (`when`), and which steps it may have been (`do`). The search takes
-at most one such step between the last line of a process and its restart.
+the step sent, and the process restarts from what the step stored:
 
-A message of that step gets its id when it is received. If the steps have arguments, these may be
-fields of the line that receives the message. Then the states around the restart are kept. Where an
-id is received that is not in flight, a step must exist that sends this message in the sender's last
-state, and after which the sender restarts as its log says.
+    n1 sends the message 7, and is killed      (no line)
+    n1 restarts
+    n2 receives the message 7                  (but no line has sent it)
+
+`[unlogged]` of the user's binding says which event follows such a *last step* (`when`), and which
+steps it may have been (`do`). The search takes at most one such step between the last line of a
+process and its restart. Each of its configurations (candidate states) keeps a `KilledProcess`
+record of that, and a message of the last step gets its id when it is received. The record has one
+of two forms:
+
+- It lists the messages of the step that have no id yet (`sent`). The receipt takes one of them.
+- It has the states before and after the restart (`state`, `after`). This is needed if the arguments
+  of the step are fields of the line that receives the message, and so are not known earlier. Where
+  an id is received that is not in flight, a step must exist that sends this message in the sender's
+  last state, and after which the sender restarts as its log says.
+
+A sender whose log ends too early, as the receiver's vector clock shows, counts as killed too.
 """
 
 from __future__ import annotations
@@ -33,7 +44,7 @@ RunHidden = Callable[[Config, list[PlanItem], DecodedEvent], Iterator[EventProgr
 
 
 def with_restart(config: Config, decoded: DecodedEvent, after: State) -> tuple[KilledProcess, ...]:
-    """The killed processes after an event with which a process restarts.
+    """Returns the records of killed processes after an event with which a process restarts.
 
     Messages of its earlier lives can still arrive, so their records stay.
     """
@@ -106,6 +117,9 @@ def _find_last_messages(
             sent = [m for m in step.sent if fits_any(decoded.received.patterns, m)]
             if not sent:
                 continue
+            # `stepped` is the state after a last step that the search has already taken; this step
+            # must lead there too. Without one, a restart that has happened is run again after the
+            # step.
             if sender.after is None or sender.stepped is not None:
                 fits = sender.stepped is None or step.state == sender.stepped
             else:
@@ -117,7 +131,8 @@ def _find_last_messages(
 
 
 def _senders_with_truncated_log(config: Config, decoded: DecodedEvent) -> Iterator[KilledProcess]:
-    """The sender, if its log is truncated before the step that the event's clock counts."""
+    """Yields a record for the message's sender, if its log ends before the step that the event's
+    clock counts."""
     assert decoded.received
     senders = {
         p.known.get(len(p.message.full.fields) - 1)

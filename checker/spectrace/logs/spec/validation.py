@@ -1,14 +1,18 @@
 """Validates logs against a `.spec` file.
 
-../validation/ has the search, and this module sets it up. Two choices depend on the spec:
+../validation/ has the search, and this module sets it up from the spec and the *binding*, the
+user's map from lines to steps. It also answers the report's questions on coverage and on what was
+not checked. Two choices depend on the spec:
 
-- If the binding pairs sends with receipts, the messages in transit can stay *outside* the spec's
-  state. That needs a network that is not fifo, that nothing reads, and that neither duplicates nor
-  has logged losses.
+- If the binding pairs sends with receipts by ids, the messages in transit can stay *outside* the
+  spec's state, in a map by id. That needs a network that is not fifo, that nothing reads, and that
+  neither duplicates nor has logged losses.
 - A log seldom shows that the network has duplicated a message. The copy is inferred when it is
-  received. If something reads the network, its moment matters, and it becomes a silent step.
+  received. If something reads the network, its moment matters, and it becomes a *silent* step,
+  which the search may take between any two lines.
 
-With requests in the binding, an accepted log must also have a linearizable history of replies.
+With clients' requests in the binding, an accepted log must also have a linearizable history of
+replies.
 """
 
 from __future__ import annotations
@@ -156,6 +160,10 @@ class SpecValidation(Validation):
         return coverage
 
     def count_guards(self, search: SpecSearch) -> dict[str, tuple[int | None, int]]:
+        """Maps each `require` to the steps that its action took, and to how often it refused one.
+
+        The first number is None for a `require` inside a nested block.
+        """
         machine = search.machine
         taken = search.statistics.actions
         out = dict[str, tuple[int | None, int]]()
@@ -172,6 +180,7 @@ class SpecValidation(Validation):
         return [w for sort, names in sorts for w in warn_of_look_alikes(sort, dict.fromkeys(names))]
 
     def list_held(self) -> list[str]:
+        """Returns the names of the properties that are checked after each step."""
         safety = [p.name for p in self.instance.properties if p.kind != "reachable"]
         return [name for name in safety if name not in self.binding.skip]
 

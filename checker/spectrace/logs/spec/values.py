@@ -1,4 +1,12 @@
-"""Reads the JSON values of a log as values of the spec, with the notations of `[values.TYPE]`."""
+"""Reads the JSON values of a log as values of the spec, with the notations of `[values.TYPE]`.
+
+`PlainReader` makes a converter for each type of the spec. `Decoder` adds what logs need:
+
+- The user's binding may translate spellings: under `[values.RMState]`, `done = "committed"`.
+- Some other notations are understood, such as null for an empty collection.
+- With `validate --per Order`, each order (a *key*) is checked in an instance that has only one. So
+  every name of an order is read as that one identity, and is noted in `keys_read`.
+"""
 
 from __future__ import annotations
 
@@ -96,6 +104,7 @@ class Decoder(PlainReader, FieldDecoder):
         return f"{hint}; `[values.{_type_name(t)}]` maps other spellings"
 
     def of(self, t: types.Type) -> Converter:
+        """Returns the converter for a type. A translation of the binding takes precedence."""
         convert = super().of(t)
         if isinstance(t, types.Set):
             convert = partial(self._convert_set, convert)
@@ -112,6 +121,7 @@ class Decoder(PlainReader, FieldDecoder):
         return translate
 
     def _convert_set(self, convert: Converter, given: Any) -> Value:
+        """Converts a set, and remembers if the log has listed an element twice."""
         elements = convert(given)
         # Different names may stand for one value, as with `read_as_keys`.
         if len(elements) < len(given) and len({*map(repr, given)}) < len(given):
@@ -137,7 +147,7 @@ class Decoder(PlainReader, FieldDecoder):
         return _type_name(t)
 
     def field_reader(self, t: types.Type, text: str) -> FieldReader:
-        """`field` for one field, as a faster function of the event and the JSON value."""
+        """Returns a faster form of the method `field` for one field, which caches its values."""
         cache: dict[Any, Value] = {}
         is_number = isinstance(t, types.Int) and not self._find_notations(t)
         key = (text, _type_name(t))
@@ -171,7 +181,10 @@ def _with_notations(t: types.Type, convert: Converter) -> Converter:
 
 
 def _read_otherwise(t: types.Type, given: Any) -> Any:
-    """The usual form of null for a collection, of an object for a set, or of a text in TLA+."""
+    """Rewrites a value in an unusual notation to the usual one; returns None if there is none.
+
+    These are null for a collection, an object for a set, and a text in TLA+ syntax.
+    """
     match t, given:
         case types.Seq() | types.Set() | types.BagOf(), None:
             return []

@@ -1,5 +1,10 @@
 """A `.spec` file for `watch`: typed values, identities that the code names, and keys.
 
+With `watch`, running Python code reports each of its steps, as in
+`did("Pay", order, status="paid")`, and a step that the spec does not allow is rejected at once.
+../watching/ does the checking. This module gives it the spec, and converts the Python values of a
+report.
+
 With `per="Order"`, each order is a *key*, and is checked in an instance that has only one order.
 keys/independence.py first makes sure that orders cannot affect each other.
 
@@ -7,8 +12,8 @@ The code has its own names for identities. The first worker that it names for a 
 first of the sort, and so on, which is valid because identities are interchangeable.
 
 A reported variable is usually a part of the spec's. For `status: map Order -> Status`, the report
-`did("Pay", order, status="paid")` gives the entry of that order. Likewise, a Boolean for a set says
-whether the subject of the step is in it. Each such part is an `ObservedPart`.
+above gives the entry of that order. Likewise, a Boolean for a set says whether the subject of the
+step is in it. Each such part is an `ObservedPart`.
 """
 
 from __future__ import annotations
@@ -97,6 +102,11 @@ class WatchedSpec(WatchedModel):
     def read(
         self, name: str, arguments: Given, variables: Given, key: str, names: Names
     ) -> tuple[ReportedStep, Names, bool]:
+        """Converts a report to a step.
+
+        Also returns the names of identities with any new ones, and whether the result holds for
+        other keys too.
+        """
         idle = self._idle_readers
         reader = idle.pop() if idle else ValueReader(self.instance, self._sort)
         reader.begin(key, names)
@@ -213,7 +223,10 @@ class ValueReader(PlainReader):
         value: Any,
         arguments: list[tuple[types.Type, Value]],
     ) -> list[ObservedPart]:
-        """A dict gives some entries of a map. Another value is the entry that the step is about."""
+        """Returns the parts of the state that a reported value gives.
+
+        A dict gives some entries of a map. Another value is the entry that the step is about.
+        """
         if value is ...:
             return []
         if isinstance(t, types.Set) and is_bool(value):
@@ -232,13 +245,14 @@ class ValueReader(PlainReader):
         return observed
 
     def _lists_entries(self, t: types.MapOf, value: Mapping[Any, Any]) -> bool:
+        """Does a dict list entries of the map, rather than being the value of one entry?"""
         if self.sort and is_key(t.key, self.sort):
             return [name_of(index) for index in value] == [self.key]
         entry = t.val.elem if isinstance(t.val, types.Option) else t.val
         return not (isinstance(entry, types.Record) and value.keys() == dict(entry.fields).keys())
 
     def _subject(self, t: types.Type, arguments: list[tuple[types.Type, Value]]) -> Value:
-        """The key, or the only argument of a type."""
+        """Returns what a step is about: its key, or its only argument of the type `t`."""
         if self.sort and is_key(t, self.sort):
             return Id(self.sort, 0)
         matching = {value for given, value in arguments if given == t}
