@@ -90,12 +90,12 @@ class Atom:
 
     @property
     def compares_slots(self) -> bool:
-        """Is it `$0 == $1` or `$0 < $1`?"""
+        """Is the atom `$0 == $1` or `$0 < $1`? Only these patterns cost nothing."""
         return isinstance(self.meaning, Expression) and self.meaning.pattern.cost == 0
 
 
 def read_atoms(vocabulary: Vocabulary) -> list[Atom]:
-    """The atoms of the vocabulary and the phrases of a model, as far as they type check."""
+    """Returns those generated atoms and phrases of a spec that type check."""
     model = vocabulary.model
     found = map(with_guard, find_phrases(model, vocabulary.elements))
     phrases = list(filter(vocabulary.can_quantify, found))[:MAX_PHRASES]
@@ -122,6 +122,7 @@ def type_check(
         except SpecErrors as errors:
             rejected = {diagnostic.span.line - first_line for diagnostic in errors.diagnostics}
             kept = [pattern for i, pattern in enumerate(patterns) if i not in rejected]
+            # If no error is on the line of a pattern, another round would fail in the same way.
             patterns = kept if len(kept) < len(patterns) else []
             continue
         exprs = {prop.name: prop.expr for prop in loaded.properties}
@@ -148,6 +149,7 @@ def _quantify(pattern: Pattern) -> str:
 
 
 def _atom(pattern: Pattern, expr: ir.Expr, is_phrase: bool) -> Atom:
+    """Makes an atom from the typed lemma of a pattern, by removing one `forall` for each slot."""
     slots: list[tuple[str, types.Type]] = []
     domains: list[SlotType] = []
     for kind in pattern.slots:

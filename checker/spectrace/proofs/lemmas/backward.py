@@ -1,9 +1,21 @@
-"""Finds clauses that make the properties inductive in small instances, backward from these.
+"""The main loop of the lemma search: collects clauses until the properties are inductive.
 
-A counterexample to induction needs a clause that excludes its first state and holds in all samples.
-The clauses that a proof uses must then be proved in the same way. If no clause excludes the first
-state, then no inductive set of clauses excludes the second one either. So that state and its
-successors join the samples, and all clauses that are false there are given up at once.
+It works on small instances of the spec, and backward from the properties. A *clause* is a candidate
+lemma. The *pool* (pool.py) offers those that hold in all *samples*, which are states that no lemma
+may exclude, at first the reachable ones that random walks have found. A *target* is what has to be
+proved: a *goal*, which comes from the spec, or a clause. For each target:
+
+1. Ask the solver for a step that breaks the target although the clauses so far hold before it.
+2. If there is one, get a clause from the pool that is false in its first state, and ask again.
+3. If there is none, the unsatisfiable core tells which clauses the proof has used. Only these
+   become targets in turn.
+
+If no clause excludes the first state, then no inductive set of clauses excludes the second one
+either. So that state and its successors join the samples, and all clauses that are false there are
+given up at once. If the target is a goal, or these states violate a property, the pool has no proof
+at all (`Inexpressible`).
+
+In the end, the clauses that the proofs can do without are dropped, the costliest first.
 """
 
 from __future__ import annotations
@@ -30,7 +42,7 @@ FOLLOWED_STATES = 1000  # are sampled from a state that cannot be excluded
 
 
 class Inexpressible(Exception):
-    """No set of clauses of the language proves the properties."""
+    """No set of the clauses that the pool can offer proves the properties."""
 
 
 class Swamped(Exception):
@@ -39,7 +51,7 @@ class Swamped(Exception):
 
 @dataclass
 class Statistics:
-    """Statistics of a search."""
+    """Counts the work of a search, for its report."""
 
     states: int = 0
     """How many reachable states were sampled."""
@@ -54,10 +66,11 @@ class Statistics:
 
 
 class Backward:
-    """One search. It keeps its clauses and their proofs when it gets a larger pool.
+    """One run of the loop. It keeps its clauses and their proofs when it gets a larger pool.
 
-    effort: the most counterexamples that it tries to exclude.
-    focus: if given, it takes more care over each of them.
+    effort: the most counterexamples that it tries to exclude before it raises Swamped.
+    focus: if given, each counterexample is first made to resemble an initial state, and the
+        clause against it may only mention what the failed step reads (focus.py).
     """
 
     def __init__(
@@ -76,11 +89,12 @@ class Backward:
         self._counterexamples: dict[InstanceQueries, list[Flags]] = {}
 
     def run(self, instances: Sequence[InstanceQueries]) -> list[Clause]:
-        """Few clauses that complete the proofs of all instances.
+        """Returns a small set of clauses that completes the proofs of all instances.
 
         Raises Inexpressible, Swamped, TimeLimitExceeded.
         """
-        # A minimal set would count where the proof for any size cannot, or take long to find.
+        # Neither case is minimised. Without the wanted clauses, a proof could rely on exact
+        # counting, which the proof for any size cannot do. With a focus, it would take long.
         if self.wanted or self.focus:
             self._close(instances)
             return self._needed(instances)
@@ -93,7 +107,10 @@ class Backward:
         return self._needed(instances)
 
     def _close(self, instances: Sequence[InstanceQueries]) -> None:
-        """Proves the goals, and the clauses that their proofs use, the first instance first."""
+        """Proves the goals and every clause that a proof uses, beginning with the first instance.
+
+        In the other instances, the clauses that sufficed in the first one are tried first.
+        """
         while True:
             needed = self._needed(instances)
             unproved = (x for x in _list_obligations(instances, needed) if x not in self.proofs)
@@ -157,6 +174,10 @@ class Backward:
     def _exclude(
         self, queries: InstanceQueries, state: Flags, selected: Selection | None = None
     ) -> Clause | None:
+        """Returns a clause that is false in the state, and in many recent counterexamples too.
+
+        Returns None if the pool has no clause that is false in the state.
+        """
         self.statistics.counterexamples += 1
         recent = self._counterexamples.setdefault(queries, [])
         recent.insert(0, state)
@@ -165,10 +186,10 @@ class Backward:
         return self.pool.find_excluding(queries.small, table, selected)
 
     def _admit(self, queries: InstanceQueries, state: Flags, doubted: Clause | None = None) -> None:
-        """Adds a state and its successors to the samples.
+        """Adds a state that no lemma can exclude, and its successors, to the samples.
 
-        doubted: the clause to ban instead if they have a violation. Atoms outside the focus may
-        exclude them.
+        If they violate a property, it raises Inexpressible. But if a `doubted` clause is given,
+        that is banned instead, since atoms outside the focus might exclude these states.
         """
         small = queries.small
         states = small.walker.sample(state, FOLLOWED_STATES).states
@@ -233,7 +254,8 @@ class Backward:
     def _shrink(
         self, target: Target, queries: InstanceQueries, core: frozenset[Clause], free: list[Clause]
     ) -> frozenset[Clause]:
-        """A core with a minimal set of clauses besides the `free` ones."""
+        """Returns a core for the target that has a minimal set of clauses besides the `free`
+        ones."""
         for clause in self._costliest_first(core.difference(free)):
             if clause in core:
                 others = sorted(core.difference(free, [clause]))
@@ -244,8 +266,10 @@ class Backward:
     def _grow(
         self, target: Target, queries: InstanceQueries, core: frozenset[Clause], given: list[Clause]
     ) -> frozenset[Clause]:
-        """A smaller core, built from below: in a large instance, proofs take longer than failures.
+        """Returns a smaller core, by adding clauses of `core` to the `given` ones until they
+        suffice.
 
+        In a large instance, proofs take longer than failures, and this way needs only one proof.
         The latest clauses come first, since the earlier ones were not enough.
         """
         while (used := queries.prove(target, given)) is None:
@@ -267,7 +291,10 @@ class Backward:
     def _prove_without(
         self, clause: Clause, instances: Sequence[InstanceQueries], essential: set[Clause]
     ) -> bool:
-        """Repeats the proofs that use a clause. Those clauses that need it are dropped as well."""
+        """Tries to redo the proofs without a clause, and returns whether that has succeeded.
+
+        Other clauses whose proofs then fail are dropped as well, unless they are `essential`.
+        """
         kept = [other for other in self._needed(instances) if other != clause]
         while True:
             needed = [other for other in self._needed(instances) if other in kept]
@@ -286,9 +313,10 @@ class Backward:
                 return False
 
     def salvage(self, instances: Sequence[InstanceQueries]) -> Iterator[list[Clause]]:
-        """Yields clauses that are inductive together, and again without those that others imply.
+        """After a failed search, yields a list of clauses that are inductive together.
 
-        They are the simplest ones, and those that some proof has used.
+        The candidates are the simplest clauses, and those that some proof has used. It then yields
+        the list again without the clauses that others imply, which takes more time.
         """
         used = {clause for core in self.proofs.values() for clause in core}
         kept = self._costliest_first(used.union(self._costliest_first(self.clauses)[-MAX_UNUSED:]))

@@ -1,7 +1,15 @@
-"""Evaluates the Boolean terms of the finite encoding in many states at once, without the solver.
+"""Evaluates Boolean Z3 terms over the bits of a state in many states at once, without the solver.
 
-States are bit-sliced: an array has one row of 64-bit words for each bit of the encoding, and each
-bit position in a row is one state.
+The lemma search needs the truth of its atoms in thousands of sampled states, and the random walks
+that sample them need the guards and effects of all actions. So the terms are translated into a list
+of AND gates, which a native kernel runs.
+
+States are bit-sliced: an array has one row of 64-bit words for each bit of the state, and each bit
+position in a row (a *lane*) is one state. One AND of two words thus serves 64 states.
+
+An *operand* is twice the number of a node, plus 1 if it is negated, so `^ 1` negates it. Node 0 is
+false, then come the inputs, and then the gates. A gate is stored as the number of its operands,
+followed by these. With the inputs a and b, `a and not b` is the gate `2, 2, 5`.
 """
 
 from __future__ import annotations
@@ -38,11 +46,11 @@ def unslice_states(sliced: Sliced) -> Flags:
 
 
 class Circuit:
-    """Some terms over the bits of a state, as gates for kernels/lemmas/circuits.py."""
+    """Some terms over the bits of a state, as gates for proofs/kernels/circuits.py."""
 
     def __init__(self, inputs: Sequence[z3.BoolRef], outputs: Sequence[Bit]) -> None:
         self._inputs = len(inputs)
-        # By the address of a term. Node 0 is false, and the inputs follow it.
+        # The operand of each term that is translated already, by the address of the term.
         self._operands = {bit.ast.value: 2 * node for node, bit in enumerate(inputs, 1)}
         self._nodes = len(inputs) + 1
         self._code: list[int] = []
@@ -50,15 +58,18 @@ class Circuit:
         self.set_outputs(outputs)
 
     def set_outputs(self, outputs: Sequence[Bit]) -> None:
-        """The gates of earlier outputs stay, and are shared."""
+        """Chooses the terms that `evaluate` computes. Gates of earlier outputs stay and are
+        shared."""
         self._terms += outputs
         results = np.array([self._add(bit) for bit in outputs], np.int64)
         self._gates = np.array(self._code, np.int64)
         self._rows = results >> 1
+        # All ones for a negated output, and otherwise 0.
         self._flips = -(results & 1)[:, None]
 
     def evaluate(self, states: Sliced) -> Sliced:
-        """A row for each output."""
+        """Returns the truth of the outputs in the states, with one bit-sliced row for each
+        output."""
         results = np.empty((len(self._rows), states.shape[1]), np.int64)
         for start in range(0, states.shape[1], BLOCK_WORDS):
             block = states[:, start : start + BLOCK_WORDS]

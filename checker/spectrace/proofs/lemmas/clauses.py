@@ -1,4 +1,11 @@
-"""Clauses, the form of every lemma that is found: a disjunction below universal quantifiers."""
+"""Clauses, the form of every lemma that is found: a disjunction below universal quantifiers.
+
+Variables are numbered by their position in `types`. A literal is a triple: the index of an atom (a
+condition with slots, see atoms.py), the variables in its slots, and False if it is negated. If atom
+0 is `inside[$0]` and atom 1 is `$0 == $1`, mutual exclusion is:
+
+    Clause(("Client", "Client"), ((0, (0,), False), (0, (1,), False), (1, (0, 1), True)))
+"""
 
 from __future__ import annotations
 
@@ -17,7 +24,7 @@ class Clause:
     literals: tuple[Literal, ...]
 
     def cost(self, atoms: Sequence[Atom]) -> int:
-        """How complex it is."""
+        """Returns how complex the clause is. The search prefers cheap clauses."""
         return len(self.types) + sum(atoms[atom].costs[sign] for atom, _, sign in self.literals)
 
     def has_exists(self, atoms: Sequence[Atom]) -> bool:
@@ -43,7 +50,10 @@ class Clause:
         return tuple(sorted(literals))
 
     def splits(self) -> Iterator[Clause]:
-        """Yields the stronger clauses in which some uses of a variable become a new variable."""
+        """Yields the stronger clauses in which some uses of a variable become a new variable.
+
+        For example, `forall a. p[a] or q[a]` gives `forall a, b. p[a] or q[b]`.
+        """
         for variable, kind in enumerate(self.types):
             uses = [
                 (i, slot)

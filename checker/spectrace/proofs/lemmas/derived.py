@@ -1,8 +1,19 @@
-"""Atoms with quantifiers, built from the plain ones: `exists`, and what holds for a whole quorum.
+"""Builds atoms with quantifiers from the plain ones, for the lemma search.
 
-What a quorum has shown is usually of use only if it stays true, or stays false. Of the thousands of
-conditions with two literals, few are stable in this sense without being trivially so. An example
-is "has voted in round r or has not left it yet". The sampled steps tell which these are.
+An atom is a condition with slots for variables, such as `($0, $1) in votes` (atoms.py). A lemma is
+a disjunction of atoms under `forall`, so every other quantifier has to be inside an atom:
+
+    projection   exists r: Round. ($0, r) in votes
+    join         the same with two atoms that share the bound variable
+    quorum       exists q: Quorum. forall n in q. (n, $0) in votes
+
+What all members of a quorum satisfy may also be a combination of two literals. Such a fact is
+usually of use only if it is *stable*: it stays true, or stays false. Of the thousands of
+combinations, few are stable without being trivially so. An example is "has voted in round r or has
+not left it yet". The sampled steps tell which these are.
+
+Atoms are recognised by their cost and text. The costs of an `Atom` are a pair, for the negated and
+the positive literal, and a plain test such as the one above costs 2.
 """
 
 from __future__ import annotations
@@ -27,10 +38,12 @@ QUORUM_COST = 2  # in addition to that of the condition
 
 
 def find_distinct(atoms: Sequence[Atom], small: SmallInstance, sample: Sample) -> list[int]:
-    """The indices of all atoms but the phrases that are constant or repeat another atom.
+    """Returns the indices of the atoms to keep.
 
-    Atoms are compared in states whose variables come from different samples, since two that agree
-    in all reachable states may still be needed both.
+    It drops the phrases (atoms taken from the spec's text) that are constant, or that repeat
+    another atom up to negation and the order of slots. Atoms are compared in states whose variables
+    come from different samples, since two that agree in all reachable states may still both be
+    needed.
     """
     random = np.random.default_rng(0)
     mixed = np.empty((MIXED_STATES, sample.states.shape[1]), np.uint8)
@@ -55,7 +68,7 @@ def find_distinct(atoms: Sequence[Atom], small: SmallInstance, sample: Sample) -
 
 
 def _truth(table: Table, small: SmallInstance, atoms: Sequence[Atom], index: int) -> Sliced:
-    """The rows of one atom, with an axis for each slot."""
+    """Returns the truth of one atom, with an axis for each slot and a last one for the states."""
     shape = [len(small.domains[kind]) for kind in atoms[index].types]
     rows = table.truth[table.offsets[index] : table.offsets[index + 1]]
     return rows.reshape(*shape, rows.shape[1])
@@ -65,7 +78,7 @@ def _truth(table: Table, small: SmallInstance, atoms: Sequence[Atom], index: int
 
 
 def _is_relation(atom: Atom) -> bool:
-    """Is it a generated test for membership, or a cell of a map of Booleans?"""
+    """Is the atom a generated test for membership, or a cell of a map of Booleans?"""
     if not isinstance(atom.meaning, Expression) or atom.meaning.pattern.cost != 1:
         return False
     text = atom.meaning.pattern.text
@@ -75,7 +88,8 @@ def _is_relation(atom: Atom) -> bool:
 
 
 def _is_record(atom: Atom) -> bool:
-    """Does it give all fields of a record, which the wildcard `_` cannot leave open?"""
+    """Does the atom equate a term with a record? There, the wildcard `_` cannot leave a field
+    open."""
     if not isinstance(atom.meaning, Expression) or atom.is_phrase or atom.meaning.pattern.guard:
         return False
     text = atom.meaning.pattern.text
@@ -83,7 +97,7 @@ def _is_record(atom: Atom) -> bool:
 
 
 def project(atoms: Sequence[Atom]) -> list[Atom]:
-    """For each relation and some of its slots, that there are values for these."""
+    """Returns atoms that bind some slots of a relation or record with `exists`."""
     return [
         _exists(atom.types, bound, [(i, tuple(range(len(atom.types))), True)], (2, 3))
         for i, atom in enumerate(atoms)
@@ -95,7 +109,7 @@ def project(atoms: Sequence[Atom]) -> list[Atom]:
 
 
 def project_quorums(atoms: Sequence[Atom], first: int) -> list[Atom]:
-    """For what all members of a quorum have done, that there is a value for one of its slots.
+    """Returns atoms that bind one slot of a quorum atom with `exists`.
 
     An example is "chosen in some round", which a spec needs if a decision forgets its round.
 
@@ -123,7 +137,7 @@ def _is_quorum_of_plain_atom(atom: Atom, atoms: Sequence[Atom]) -> bool:
 
 
 def join(atoms: Sequence[Atom]) -> list[Atom]:
-    """For two atoms that share a slot, that some value makes both true."""
+    """Returns atoms that say that some value makes two plain atoms true at once."""
     joins = []
     plain = [
         (i, atom)
@@ -189,7 +203,7 @@ class _Condition:
 
     @property
     def is_stable(self) -> bool:
-        """Does it change, but only in one direction?"""
+        """Does the condition change, but only in one direction?"""
         return self.rises != self.falls
 
     def negate(self) -> _Condition:
@@ -229,7 +243,8 @@ class QuorumAtoms:
         return built
 
     def _singles(self, family: Family) -> Iterator[Atom]:
-        """Each atom about a member, and the negations of the stable ones."""
+        """Yields a quorum atom for each atom about a member, and for its negation if it is
+        stable."""
         for i, condition in self.conditions.items():
             types = self.atoms[i].types
             for member in (slot for slot, kind in enumerate(types) if kind == family.sort):
@@ -238,7 +253,10 @@ class QuorumAtoms:
                     yield self._atom(family, types, member, [literal], True)
 
     def _pairs(self, family: Family) -> Iterator[Atom]:
-        """The stable disjunctions of two literals about a member, and their negations."""
+        """Yields quorum atoms for the stable disjunctions of two literals, and for their negations.
+
+        The variables are the slots of the first atom. The second one takes some of these.
+        """
         seen = {
             signed.tobytes()
             for condition in self.conditions.values()
@@ -262,7 +280,11 @@ class QuorumAtoms:
     def _stable_signs(
         self, outer: int, inner: int, variables: tuple[int, ...], seen: set[bytes]
     ) -> Iterator[tuple[bool, bool]]:
-        """The polarities in which the disjunction is new, and more stable than its parts."""
+        """Yields the polarities in which a disjunction of two atoms is more stable than its parts.
+
+        variables: the slots of `outer` that fill those of `inner`.
+        seen: the truth tables of the conditions so far, which are not repeated.
+        """
         first = self.conditions[outer]
         grid = np.indices(first.before.shape[:-1], sparse=True)
         index = tuple(grid[v] for v in variables)

@@ -1,8 +1,13 @@
-"""Slots that range over the elements of a stored set, as in `forall m in messages. …`.
+"""Lets lemmas range over the elements of a stored set, as in `forall m in messages. …`.
 
-A record with many fields, or with a sequence, has too many values for a slot each. But a small
-instance stores only a few elements, so a slot can stand for a position in that store. All atoms
-about an empty position are false.
+The lemma search builds its conditions (atoms) with *slots* for quantified variables, and evaluates
+them for all values of these. Usually each field of a record gets a slot, as in
+`Vote($0, $1) in votes`. A record with many fields, or with a sequence, has too many values for
+that, and a set of such records is called *wide*.
+
+But a small instance stores only a few elements, so one slot can stand for a position in that store,
+as in `$0.term == 0`. The type of such a slot is the text `in messages`. All atoms about an empty
+position are false.
 """
 
 from __future__ import annotations
@@ -21,11 +26,11 @@ from spectrace.proofs.lemmas.patterns import (
 )
 from spectrace.proofs.lemmas.phrases import to_pattern
 
-MAX_FIELDS = 4  # scalars of a record with an `int` that still gets a slot for each
+MAX_FIELDS = 4  # a record with an `int` is wide if it has more numbers and identities than this
 
 
 def is_wide(t: types.Type) -> bool:
-    """Is it a set of records that atoms cannot spell out?"""
+    """Is the type a set of records whose fields cannot each get a slot?"""
     if not isinstance(t, types.Set) or not isinstance(t.elem, types.Record | types.Union):
         return False
     for record in variants(t.elem):
@@ -49,7 +54,7 @@ def name_elements(sets: TermTemplate, model: Model) -> str:
 
 
 def list_records(kind: str, t: types.Type) -> Iterator[TermTemplate]:
-    """Yields an element as each kind of record that it may be."""
+    """Yields the element `$0` as each record that it may be, guarded by a test of which it is."""
     for record in variants(t):
         guard = f"$0 in {record.name} and " if isinstance(t, types.Union) else ""
         yield TermTemplate("$0", (kind,), 0, guard, record)

@@ -1,4 +1,10 @@
-"""The families of quorums about which lemmas may speak: declared ones, or thresholds of `len`."""
+"""Finds the kinds of quorums about which the lemma search may make claims.
+
+A lemma may say that all members of some quorum have done something (derived.py). A *family* says
+which sets are quorums. A spec may declare it, or only compare the size of a set with a *threshold*,
+as in `2 * len(votes[n]) > len(Node)`. That comparison is taken from the spec's text, with a slot
+for the set: `2 * len($0) > len(Node)`.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +24,7 @@ def list_declared(model: Model) -> list[Family]:
 
 
 def find_thresholds(model: Model) -> list[Family]:
-    """For sorts without declared quorums, the sizes of sets that the spec asks for."""
+    """Returns a family for each threshold on a sort that has no declared quorums."""
     covered = {family.sort for family in model.quorums.values()}
     sorts = {pattern: sort for pattern, sort in _find_comparisons(model) if sort not in covered}
     atoms = type_check(model, list(sorts)[:MAX_THRESHOLDS])
@@ -28,6 +34,7 @@ def find_thresholds(model: Model) -> list[Family]:
 
 def _find_comparisons(model: Model) -> Iterator[tuple[Pattern, str]]:
     """Yields the comparisons of a set's size with parameters, and the sort of its elements."""
+    # If the comparison is the whole body of a definition, the lemma calls that definition.
     wrappers = {
         id(definition.body): definition.name
         for definition in model.defs.values()

@@ -1,10 +1,16 @@
-"""Finds lemmas for a proof.
+"""Runs `prove --find-lemmas`: tries the proof, searches for lemmas, and explains a failure.
 
-It samples small instances, searches for clauses that complete their proofs, then adds these to the
-spec as text and hands that to the prover of written lemmas. So nothing in the search is trusted.
+The search (search.py) samples small instances, and finds clauses that complete their proofs. This
+module adds these to the spec as text, and hands that to the prover of written lemmas. So nothing in
+the search is trusted.
 
-If a proof for any size fails there, the search continues with larger instances, and then without
-the lemma that failed.
+Clauses that suffice in small instances may fail in a proof for any size (`unbounded`). A series of
+remedies is then tried, such as larger instances, and finally a search without the lemma that
+failed. See `Finder._prove_any_size`.
+
+If there is no proof in the end, the user should still get something to go on with: the lemmas that
+are inductive so far, and a counterexample to induction in spite of them. So parts of the time limit
+are held back for these.
 """
 
 from __future__ import annotations
@@ -68,6 +74,7 @@ MAX_REFUTATIONS = 5  # of proofs for any size with counters; those with long lem
 MAX_BANS = 4  # of lemmas, after proofs for any size that small instances cannot improve
 MAX_ANNOUNCED = 2  # of the things that no lemma can express, before the search
 INTERRUPTED_SECONDS = 5.0  # after Ctrl-C, for sorting out the lemmas, and again for their proof
+# The reasons why a search ends without a proof, as the report states them.
 INTERRUPTED = "interrupted"
 OUT_OF_TIME = "time limit reached"
 VIOLATED = "a property is violated"
@@ -90,7 +97,7 @@ class FoundLemmas:
     failure: str = ""
     """Why there is no proof."""
     sizes: str = ""
-    """Of the first instance in which lemmas were searched for."""
+    """The sizes of the first instance in which lemmas were searched for."""
     seconds: float = 0.0
     open: list[str] = field(default_factory=list)
     """The obligations that have a counterexample to induction in spite of the lemmas."""
@@ -105,7 +112,7 @@ class FoundLemmas:
     are_assumed: bool = True
     """False if no time was left to repeat the failed proof with the lemmas."""
     are_proved: bool = True
-    """Do they hold as long as the invariants do? Otherwise they may be false."""
+    """Do the lemmas hold as long as the invariants do? Otherwise they may be false."""
 
     @property
     def is_out_of_time(self) -> bool:
@@ -139,6 +146,7 @@ def prove_with_search(
     end = settings.end or now + SECONDS
     if unbounded:  # capacities only limit its counterexamples, and small ones are found sooner
         instance = SizeChooser(instance, unbounded).narrow(instance)
+    # The spec may need no new lemma.
     first = _attempt(
         instance, replace(settings, end=now + (end - now) * FIRST_PROOF_SHARE), unbounded
     )
@@ -150,6 +158,7 @@ def prove_with_search(
         if first.proof.interrupted:
             return first.finish(end), FoundLemmas(failure=INTERRUPTED)
 
+    # Search, but keep some time for explaining a failure.
     if progress and (gaps := describe_gaps(instance.model, (), unbounded)):
         note = f"searching for lemmas, which cannot express {'; '.join(gaps[:MAX_ANNOUNCED])}"
         progress(Progress(0, 0, 0, 0, perf_counter() - now, 0, note=note))
@@ -161,6 +170,8 @@ def prove_with_search(
     if search.proof is not None:
         return search.proof, search
 
+    # The search has failed. The user sees a second attempt, with the lemmas found so far. The first
+    # one is shown if there is no second, or if that is undecided where the first has a finding.
     if search.failure == INTERRUPTED:
         end = min(end, perf_counter() + INTERRUPTED_SECONDS)
     is_explainable = first.is_encoded and search.failure != INTERRUPTED
@@ -184,6 +195,7 @@ def prove_with_search(
         proof = first.finish(end)
         if proof.verdict is Verdict.HOLDS:
             search.lemmas = []
+    # With the extra time, the attempt may have ended in a proof or a real violation after all.
     proof.interrupted |= search.failure == INTERRUPTED
     if proof.verdict is Verdict.HOLDS:
         search.proof = proof
@@ -202,7 +214,7 @@ def prove_with_search(
 
 
 def _list_settled(proof: Proof) -> set[Query]:
-    """The goals that need no new lemma, whatever the action."""
+    """Returns the goals that the proof has shown for all actions, and that so need no new lemma."""
     proved = {answer.query for answer in proof.status("proved")}
     unproved = {replace(x, action=None) for x in proof.plan.rest(proof.implied) if x not in proved}
     return {replace(x, action=None) for x in proof.plan.rest(frozenset())} - unproved
@@ -293,7 +305,11 @@ class Finder:
         return self.result
 
     def _search(self) -> str | None:
-        """Returns the reason why there is no proof, or None if one was found."""
+        """Returns the reason why there is no proof, or None if one was found.
+
+        For any size, simpler copies of the spec are searched first: without the variables that only
+        record history (flow.py), or with smaller numbers (scaling.py).
+        """
         if not self.unbounded:
             return self._search_copy()
         copies = list(list_copies(self.instance, self.sizes.needs_high_limits))
@@ -309,6 +325,7 @@ class Finder:
         return failure
 
     def _search_copy(self) -> str | None:
+        """Searches the spec of `self.sizes`. Returns the reason why there is no proof, or None."""
         search = self._start_search()
         self.search = search
         try:
@@ -359,7 +376,11 @@ class Finder:
         yield from self.sizes.main_instances()
 
     def _find_clauses(self, search: ClauseSearch) -> list[Clause]:
-        """Clauses that complete the proofs of small instances. Raises Inexpressible, Violated."""
+        """Returns clauses that complete the proofs of the small instances.
+
+        It allows more complex clauses as long as the simpler ones fail. Raises Inexpressible,
+        Violated.
+        """
         while True:
             try:
                 return search.find()
@@ -373,7 +394,10 @@ class Finder:
                     raise
 
     def _explore(self, instance: Instance) -> SpecReport | None:
-        """A counterexample to what is to be proved, by the search of `check`."""
+        """Returns a counterexample to what is to be proved, if the search of `check` finds one.
+
+        It is not run on a simplified copy of the spec, nor on other sizes than those to be proved.
+        """
         if self.sizes.given is not self.instance or (
             not self.unbounded and instance is not self.instance
         ):
@@ -397,6 +421,19 @@ class Finder:
                 return "the proof fails even with the lemmas found"
 
     def _prove_any_size(self, search: ClauseSearch, main: Instance) -> str | None:
+        """Alternates between finding clauses and trying the proof for any size with them.
+
+        Returns the reason why there is no proof, or None. After a failed proof these remedies are
+        tried in order, and the first that changes the clauses starts the next round:
+
+        - once, a fresh search that avoids the lemma on which the solver is stuck
+        - the conditions on variables that never change, as lemmas
+        - more effort for the small instances that were too hard for the solver
+        - the configured instance, or a larger one
+        - the equations between counters, as lemmas
+        - the same proof with longer time-outs, if nothing was refuted
+        - a ban on the lemma that has failed
+        """
         larger = chain(
             self.sizes.neighbours(main) if search.is_large else (),
             self.sizes.larger(main, 1),
@@ -487,9 +524,9 @@ class Finder:
         return attempt.proof
 
     def explain_failure(self, end: float) -> Proof | None:
-        """The proof with the lemmas found so far, and its counterexample.
+        """Returns the failed proof with the lemmas found so far, and with its counterexample.
 
-        None without time, or if one of these lemmas is false.
+        Returns None if the time runs out, or if one of these lemmas is false.
         """
         halfway = (perf_counter() + end) / 2
         try:

@@ -1,7 +1,14 @@
-"""Which numbers have to do with each other, and which variables matter, by the flow of data.
+"""Narrows the lemma search in large specs, by following the flow of data.
 
 A spec with terms, positions and amounts has far more pairs of numbers than a search can try. So it
-compares only those that the spec assigns to each other or compares, directly or not.
+compares only those that the spec assigns to each other or compares, directly or not. `Flow` finds
+these, much like a union-find. A *place* is anything that holds a number: a variable, a field, a
+bound name or a named range. After `term[n] := m.ballot`, the places `term` and `ballot` are in one
+class, and atoms may compare them. A place is only a name, so two fields of the same name are one
+place. That is good enough, since a wrong class can only slow the search or miss a lemma.
+
+`without_unused` removes the variables that no condition or property depends on, so that the search
+can try that smaller spec first.
 """
 
 from __future__ import annotations
@@ -26,11 +33,12 @@ from spectrace.proofs.lemmas.patterns import ANY_INT, Pattern, type_text
 
 LENGTH = "#length"  # the place of all positions and sizes
 INDEX = re.compile(r"\[[^][]*\]")
+# Matches `len(`, or the last name of a dotted path, such as `term` in `m.term`.
 LAST_NAME = re.compile(r"(len\(|[^\W\d]\w*(?=[^.\w(]|$))")
 
 
 class Flow:
-    """Classes of places: of variables, fields, bound names and ranges, each by its name."""
+    """Groups the places of a spec into classes that hold the same kind of number."""
 
     def __init__(self, model: Model) -> None:
         self.model = model
@@ -78,7 +86,10 @@ class Flow:
                 self._place(test)
 
     def _place(self, e: ir.Expr) -> str | None:
-        """Where the numbers in a value come from. Links the places that meet inside it."""
+        """Returns the place from which the numbers in a value come, or None if there is none.
+
+        On the way, it links the places that meet inside the expression.
+        """
         inner = [self._place(part) for part in parts(e)]
         match e:
             case ir.Read(var=name) | ir.Local(name=name) | ir.Param(name=name):
@@ -110,7 +121,10 @@ class Flow:
 
 
 def _name_place(term: Pattern) -> str:
-    """The first variable or field in a sum, or the type of a slot. Empty for a constant."""
+    """Returns the place of a term: its first variable or field, or else the type of its slot.
+
+    The result is empty for a constant.
+    """
     text, count = term.text, 1
     while count:
         text, count = INDEX.subn("", text)
@@ -120,7 +134,7 @@ def _name_place(term: Pattern) -> str:
 
 
 def without_unused(given: Instance) -> Instance:
-    """The instance without the variables that only record history. Itself if there is none."""
+    """Returns the instance without the variables that only record history, or else unchanged."""
     model = given.model
     decl = model.instances.get(given.name)
     steps = [step for action in model.actions for step in statements(action.body)]

@@ -1,8 +1,12 @@
-"""The atoms that have to do with one counterexample to induction.
+"""Restricts the lemma search to the atoms that have to do with one counterexample to induction.
 
-In a large spec, most of such a state is arbitrary, and the cheapest clause that excludes it is
-about that part. So a search can keep to what the failed step reads: the names in its target, in the
-action's conditions, and in the values that it gives to the target's names. This is the variable
+The search looks for a clause, a disjunction of simple conditions (atoms), that excludes the first
+state of the counterexample. In a large spec, most of that state is arbitrary, and the cheapest such
+clause is about that part and does not help the proof.
+
+So a search that is swamped keeps to what the failed step reads: the names in its target (the
+property or clause that the step breaks), in the action's conditions, and in the values that it
+gives to the target's names. An atom is selected if it has no other names. This is the variable
 slicing of Schultz et al., "Scalable, Interpretable Distributed Protocol Verification by Inductive
 Proof Slicing" (2024), for the fields and kinds of records too.
 """
@@ -47,7 +51,11 @@ class Focus:
                 self._names.append(names)
 
     def select(self, target: Target, action: str | None) -> tuple[int, ...]:
-        """The indices of the atoms for a step. All, if its action is not in the spec's text."""
+        """Returns the indices of the atoms that matter for a step of an action that breaks a
+        target.
+
+        If the action is not in the spec's text, all atoms are selected.
+        """
         self._name_new_atoms()
         actions = [x for x in self.model.actions if x.name == action]
         if not actions:
@@ -66,6 +74,11 @@ class Focus:
         return tuple(i for i, used in enumerate(self._names) if used <= names)
 
     def _read(self, *exprs: ir.Expr) -> set[str]:
+        """Returns the names in some expressions.
+
+        Numbers above 1 and `%` count as names too, so that an atom which only the samples have
+        suggested is left out unless the step has these.
+        """
         names = set()
         for node in walk_with_definitions(self.model, *exprs):
             match node:
@@ -75,7 +88,7 @@ class Focus:
                     names.add(name)
                 case ir.Apply(op="mod"):
                     names.add("%")
-                case ir.Const(value=int(number)) if number > 1:  # or the samples have suggested it
+                case ir.Const(value=int(number)) if number > 1:
                     names.add(str(number))
                 case ir.Apply() if node.op in SELECTORS:
                     names.add(str(node.attr))

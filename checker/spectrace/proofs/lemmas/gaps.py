@@ -1,4 +1,9 @@
-"""What a failed search could not express."""
+"""Tells the user which parts of a spec the lemma search cannot talk about.
+
+Found lemmas consist of generated conditions (atoms), and no atom covers, say, a product or the
+order of messages. If the proof needs such a *gap*, the lemma has to be written by hand. The texts
+appear in a note before the search, and after `cannot express:` in the report of a failed one.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +30,10 @@ GENERAL_GAP = (
 
 
 def describe_gaps(model: Model, suspects: Collection[str], unbounded: bool) -> list[str]:
-    """What no atom can say about the suspects, or about the spec if there are none."""
+    """Returns the texts of the gaps that concern the suspects, or all if none does.
+
+    suspects: the variables and messages that the missing lemma seems to be about (suspects.py).
+    """
     gaps = [*_of_types(model), *_of_arithmetic(model)]
     texts = [text for name, text in gaps if name in suspects] or [text for _, text in gaps]
     if model.messages and model.network.kind != "set":

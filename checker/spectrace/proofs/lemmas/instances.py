@@ -1,8 +1,15 @@
-"""A small instance as the lemma search sees it: its terms, its sampled states, and its atoms.
+"""A small instance as the lemma search sees it: its atoms as Boolean terms over a state's bits.
 
-An atom such as `voted[$0]` becomes one Boolean term over the bits of a state for each value of its
-slots. The same terms serve the solver, and a circuit that evaluates them in many states at once.
-Testing a clause on the samples thus needs no solver.
+An *atom* is a condition with *slots* for the variables of a lemma, such as `voted[$0]`. It becomes
+one Z3 term for each *assignment* of values to its slots, so three terms if there are three nodes. A
+clause, which is a quantified disjunction of atoms, is then a conjunction of disjunctions of these.
+
+The same terms serve the solver, and a circuit (circuit.py) that evaluates them in many states at
+once. The result of that is a `Table`, so testing a clause on the sampled states needs no solver.
+States come as `Flags`, a byte for each bit, or `Sliced`, with 64 states in a word.
+
+The type of a slot is named by its text, often called `kind`. A slot may also range over the
+positions at which a set stores its elements (elements.py).
 """
 
 from __future__ import annotations
@@ -65,9 +72,12 @@ class Table:
 
 
 class SmallInstance:
-    """One instance. Values of slots are given by their index in the domain of their type.
+    """Encodes and evaluates atoms in one instance. Raises TooLarge.
 
-    slot_types: by their text. Raises TooLarge.
+    The value of a slot is given by its index in `domains[kind]`.
+
+    slot_types: the types of all slots, by their text.
+    end: the deadline, by `perf_counter`.
     """
 
     def __init__(self, induction: Induction, slot_types: dict[str, SlotType], end: float) -> None:
@@ -138,7 +148,7 @@ class SmallInstance:
         self._build_circuit()
 
     def keep_atoms(self, kept: Sequence[int]) -> None:
-        """Forgets all other atoms."""
+        """Keeps only the atoms with these indices, and renumbers them."""
         self._bits = [self._bits[atom] for atom in kept]
         self._build_circuit()
 
@@ -241,7 +251,10 @@ class SmallInstance:
         return Table(self._circuit.evaluate(slice_states(states)), counts.cumsum(), sizes)
 
     def measure(self, atom: Atom, states: Flags) -> Numbers:
-        """The left operand of a comparison, for each assignment of the slots and each state."""
+        """Returns the value of the left operand of an atom that is a comparison.
+
+        The result has a row for each assignment of the slots, and a column for each state.
+        """
         assert isinstance(atom.meaning, Expression) and isinstance(atom.meaning.expr, ir.Apply)
         operand = replace(atom.meaning, expr=atom.meaning.expr.args[0])
         values = np.zeros((self.count_assignments(atom.types), len(states)), np.int64)
@@ -270,7 +283,8 @@ class SmallInstance:
 
 
 def bind_types(instance: Instance, slot_types: dict[str, SlotType]) -> dict[str, types.Type]:
-    """Leaves out the slots over sets."""
+    """Returns the type of each slot at the sizes of an instance, except for slots over stored
+    sets."""
     binder = Binder(instance.model, instance.sizes)
     return {
         text: find_int_range(instance) if text == ANY_INT else binder.type(open_type(t))

@@ -1,8 +1,14 @@
-"""Variables of lemmas that range over all integers.
+"""Handles the variables of found lemmas that range over all integers.
 
-A spec cannot quantify over `int`, only over a set. So such a variable takes its set from a premise
-of the clause: `i < n implies …` is written `forall i in range(0, n). …`. No set has the numbers in
-the messages that were sent. For these the lemma says `forall n: int`, which only the search reads.
+A spec cannot quantify over `int`, only over a set. So when a clause is written as a lemma, such a
+variable takes its set from a premise (a negated literal): `i < n implies …` is written
+`forall i in range(0, n). …`. Premises are recognised by their text, in which `$0`, `$1`, … are the
+variables of the clause.
+
+No set has the numbers in the messages that were sent. For these the lemma says `forall n: int`,
+which only the search reads. To get that past the type checker, `with_stand_in` in patterns.py
+replaces `int` by a range with a conspicuous bound, and `without_stand_in` here opens that range
+again in the typed expression.
 """
 
 from __future__ import annotations
@@ -22,7 +28,9 @@ from spectrace.proofs.lemmas.patterns import (
 SLOT = r"\$(?P<slot>\d)"
 TERM = r"(?P<term>[^ ]+)"
 MESSAGE = re.compile(r"sent |\w*\(.*\) in [^ ]+$")
-# The text of an atom and its truth in a premise; the set, and whether that says all of the premise.
+# The premises that give an integer a set, the preferred ones first. Each entry has a regex for the
+# text of the atom, the truth that the premise gives the atom, a format for the set, and whether the
+# set says all of the premise, which can then be left out.
 PREMISES = (
     (rf"{SLOT} in {TERM}", True, "{}", True),
     (rf"\({SLOT} in {TERM} and .*", True, "{}", False),
@@ -38,9 +46,10 @@ INNER_INT = "inner int"
 
 
 def find_domains(clause: Clause, atoms: Sequence[Atom]) -> dict[int, tuple[str, Literal | None]]:
-    """The set of each integer variable that has one, and the literal that this replaces, if any.
+    """Returns the text of a set for each integer variable that has one, by the variable's number.
 
-    A slot in the text of a set is a variable of the clause.
+    Each set comes with the literal that it replaces, or None. A slot in its text is a variable of
+    the clause.
     """
     found = [entry for literal in clause.literals for entry in _read_premise(literal, atoms)]
     # A range from 0 would leave out the messages with negative numbers, which a proof must exclude.
@@ -66,6 +75,8 @@ def _is_message(atom: Atom) -> bool:
 def _read_premise(
     literal: Literal, atoms: Sequence[Atom]
 ) -> Iterator[tuple[int, int, str, Literal | None]]:
+    """Yields the sets that a literal offers: (rank, variable, text of the set, replaced
+    literal)."""
     atom, variables, sign = literal
     meaning = atoms[atom].meaning
     if isinstance(meaning, Expression):
@@ -105,7 +116,10 @@ def without_stand_in(expr: ir.Expr) -> ir.Expr:
 
 
 def has_idle_number(clause: Clause, atoms: Sequence[Atom]) -> bool:
-    """Is an `int` only compared once? Then the clause is about where the sampled numbers end."""
+    """Does an `int` variable occur only in one comparison?
+
+    Such a clause only says where the sampled numbers end.
+    """
     for variable in (v for v, kind in enumerate(clause.types) if kind == ANY_INT):
         uses = [atoms[atom].meaning for atom, used, _ in clause.literals if variable in used]
         if len(uses) == 1 and isinstance(uses[0], Expression):

@@ -56,7 +56,7 @@ class TermTemplate(Pattern):
 
 
 def type_text(t: types.Type) -> str | None:
-    """A type as text, if it can be quantified over: a sort, a range, an enum."""
+    """Returns the text of a sort, a range, an enum or `int`, and None for other types."""
     match t:
         case types.Sort(name, _) | types.Enum(name, _):
             return name
@@ -95,7 +95,11 @@ def slot_text(t: types.Type) -> str | None:
 
 
 def with_stand_in(text: str) -> str:
-    """A lemma with a size for each `int` and sequence, since a spec cannot quantify over these."""
+    """Returns the text of a lemma with the size STAND_IN for each `int` and unbounded sequence.
+
+    A spec cannot quantify over these, so the type checker would reject the text as it is.
+    integers.py removes the size again afterwards.
+    """
     text = OPEN_SEQUENCE.sub(rf"seq[\1, {STAND_IN}]", text)
     return OPEN_INT.sub(f"-{STAND_IN}..{STAND_IN}", text)
 
@@ -109,7 +113,7 @@ def is_element(kind: str) -> bool:
 
 
 def is_unbounded(t: types.Type) -> bool:
-    """Is it `int`?"""
+    """Is the type `int`?"""
     return isinstance(t, types.Int) and (t.lo is None or isinstance(t.lo, OpenSize))
 
 
@@ -160,6 +164,8 @@ def fresh_name(type_name: str, taken: Collection[str]) -> str:
 
 
 def with_guard(pattern: Pattern) -> Pattern:
+    """Returns the pattern with its guard as part of the text, so that it is false where
+    undefined."""
     if not pattern.guard:
         return pattern
     return replace(pattern, text=f"({pattern.guard}{pattern.text})")
@@ -170,6 +176,7 @@ def followed_by(t: Pattern, what: str) -> Pattern:
 
 
 def join(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:
+    """Returns `a`, `between` and `b` as one pattern. The slots of `b` follow those of `a`."""
     b = b.shift_slots(len(a.slots))
     slots = (*a.slots, *b.slots)
     guard = a.guard if a.guard == b.guard else a.guard + b.guard
@@ -177,7 +184,7 @@ def join(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:
 
 
 def compose(form: str, guard: str, *operands: Pattern) -> Pattern:
-    """An atom from two format strings. Each operand keeps slots of its own."""
+    """Fills the format strings of a text and a guard. Each operand keeps slots of its own."""
     texts = []
     slots: tuple[str, ...] = ()
     for operand in operands:

@@ -1,7 +1,15 @@
-"""Atoms that are taken from the spec's text: the conditions in guards, definitions and properties.
+"""Takes conditions for the lemma search from the spec's own guards, definitions and properties.
 
-The free names of a condition become its slots. These atoms supply what no grammar would guess, such
-as arithmetic, or `exists s: Round. s > r and (n, s) in joined`.
+Lemmas are built from atoms: conditions with slots (`$0`, `$1`, …) for quantified variables. Most
+atoms are generated from the types of the variables (vocabulary.py). The *phrases* found here supply
+what no grammar would guess, such as arithmetic or an inner quantifier. The source text of a
+condition is copied, and its free names become slots:
+
+    in the spec   exists s: Round. s > r and (n, s) in joined
+    phrase        (exists s: Round. s > $0 and ($1, s) in joined)
+
+A variable of a process gets its full name, and a slot for `self` as its key. Working on text can
+give nonsense, which the type checker discards later (atoms.py).
 """
 
 from __future__ import annotations
@@ -40,7 +48,7 @@ def find_phrases(model: Model, elements: Mapping[types.Type, str]) -> list[Patte
 
 
 def relax_limits(phrases: list[Pattern]) -> Iterator[Pattern]:
-    """A set that grows only while `len(s) < n` keeps `len(s) <= n`."""
+    """Yields `len(s) <= n` for each phrase `len(s) < n`: a set that grows only then keeps that."""
     for phrase in phrases:
         if STRICT_LIMIT.match(phrase.text):
             yield Pattern(STRICT_LIMIT.sub(r"\1 <= ", phrase.text), phrase.slots, phrase.cost)
@@ -108,9 +116,10 @@ def _conditions(expr: ir.Expr) -> Iterator[ir.Expr]:
 def to_pattern(
     model: Model, condition: ir.Expr, process: str | None, elements: Mapping[types.Type, str] = {}
 ) -> Pattern | None:
-    """A condition with slots for its free names; None if a lemma cannot quantify over them.
+    """Returns a condition with slots for its free names; None if a lemma cannot quantify over them.
 
-    elements: the slots for the elements of sets, by the type of these.
+    process: the process in which the condition is written, if any.
+    elements: the slot types for the elements of stored sets (elements.py), by the element's type.
     """
     used = _free(condition, frozenset())
     free = {ir.base_name(x.name): elements.get(x.type) or _kind(x.type) for x in used}

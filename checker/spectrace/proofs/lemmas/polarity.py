@@ -1,7 +1,12 @@
-"""Which atoms a proof for any size can use, and in which polarity.
+"""Tells the lemma search which atoms a proof for any size can use, and in which polarity.
 
-With a forall-exists alternation within one sort the solver may not terminate, and the lemma may
-hold only because instances are finite. Such literals are *cyclic*, and are tried last.
+An atom is a condition whose *slots* a lemma fills with universally quantified variables. Atoms that
+the first-order encoding refuses are dropped. Others contain a quantifier: if `$0` is a node, then
+`exists m: Node. next[$0] == m` puts an `exists` inside a `forall` over the same sort, whereas its
+negation does not.
+
+With such an alternation the solver may not terminate, and the lemma may hold only because instances
+are finite. Such literals are *cyclic*, and are tried last.
 """
 
 from __future__ import annotations

@@ -1,9 +1,26 @@
-"""The clauses that hold in all sampled states, searched for those that exclude a given state.
+"""Finds a cheap clause that holds in all sampled states and is false in a given bad state.
 
-There are far too many to list. For each list of variable types, kernels/lemmas/covers.py looks for
-the cheapest ones that are false in the given state. It takes only distinct values for the
-variables, which loses nothing: where two are equal, the clause with one variable for both is false
-as well. Such a clause is then made as general as the samples allow.
+This is the inner step of the lemma search: the bad state begins a counterexample to induction. A
+clause is a universally quantified disjunction of atoms or their negations (clauses.py). There are
+far too many to list, so the search is posed as a hitting-set problem.
+
+Fix the types of the variables, say `a, b: Client`. A *column* is an atom applied to some of them. A
+*row* has the truth of all columns, for one state and one choice of values. A *cover* is a set of
+columns such that every sampled row differs from the bad row in at least one:
+
+                  inside[a]   inside[b]   a == b
+    bad row       1           1           0
+    sampled rows  1           1           1
+                  1           0           0
+                  0           1           0
+
+Here the only cover has all three columns. "Some column differs from the bad row" is the clause
+`not inside[a] or not inside[b] or a == b`. Covers are found by proofs/kernels/covers.py, for each
+list of types and with a growing budget, so the cheapest come first.
+
+Bad rows take only distinct values for the variables, which loses nothing: where two are equal, the
+clause with one variable for both is false as well. A clause that is found is then made as general
+as the samples allow.
 """
 
 from __future__ import annotations
@@ -47,15 +64,15 @@ class Language:
     """The limits of the clauses that are searched for."""
 
     cost: int
-    """Of the variables and literals together."""
+    """The highest cost of the variables and literals together."""
     variables: int
     literals: int
     wide: int = 4
-    """Of the variables with many values: integers and collections."""
+    """How many of the variables may have many values, being integers or collections."""
     cyclic: bool = False
     """Whether a clause may have an `exists` inside a `forall` over the same sort."""
     cyclic_exists: bool = False
-    """The same only for a plain `exists` over a relation.
+    """Like `cyclic`, but only for a plain `exists` over a relation.
 
     A condition of the spec may define itself by smaller values. Such a lemma completes the proof of
     each instance, but that for any size would need a second induction.
@@ -102,6 +119,7 @@ class ClausePool:
         self._type_numbers = {kind: i for i, kind in enumerate(instances[0].domains)}
         self._scratch = np.zeros(k.SCRATCH_WORDS, np.int64)
         self._grids: dict[tuple[Selection, tuple[str, ...]], _Grid] = {}
+        # The possible quantifier prefixes: the lists of variable types, the shortest first.
         self._prefixes = [
             kinds
             for count in range(language.variables + 1)
@@ -123,12 +141,16 @@ class ClausePool:
         return not self._evaluate(clause, states, 0)
 
     def count_excluded(self, clause: Clause, table: Table) -> int:
-        """In how many lanes of a table the clause is false."""
+        """Returns in how many states of a table the clause is false, counting those that pad it."""
         marks = np.zeros(table.truth.shape[1], np.int64)
         self._evaluate(clause, StateSets([table]), marks.ctypes.data)
         return int(np.unpackbits(marks.view(np.uint8)).sum())
 
     def _evaluate(self, clause: Clause, states: StateSets, marks: int) -> int:
+        """Returns 1 if the clause is false in one of the states.
+
+        marks: 0, or the address of a bit set that gets all such states instead.
+        """
         literals = _pack_literals(clause.literals)
         types = self._pack_types(clause.types)
         return KERNELS.is_violated(literals, types, states.fields, self._scratch, marks)
@@ -177,7 +199,11 @@ class ClausePool:
     def _bad_rows(
         self, small: SmallInstance, bad: StateSets, kinds: tuple[str, ...], selected: Selection
     ) -> tuple[_Grid, Numbers] | None:
-        """A grid, and the distinct rows of a state for ascending values of each type."""
+        """Returns the grid for variables of these types, and the distinct rows of the bad state.
+
+        Variables of one type get ascending values, since other orders only rename them. Returns
+        None if a type has too few values for that.
+        """
         choices = [
             combinations(range(len(small.domains[kind])), count)
             for kind, count in Counter(kinds).items()
@@ -204,6 +230,7 @@ class ClausePool:
         search[k.WORK] = MAX_WORK
         for row in bad_rows:
             for cover in grid.find_covers(row, self.samples.fields):
+                # The kernel gives each literal as 2 * column + sign, and ends the list with -1.
                 numbers = cover[: cover.index(-1)]
                 signed = ((grid.columns[n >> 1], bool(n & 1)) for n in numbers)
                 literals = tuple((atom, arguments, sign) for (atom, arguments), sign in signed)
@@ -229,7 +256,13 @@ class ClausePool:
 
 
 class _Grid:
-    """The columns over variables of some types, and the sampled rows that are stored for them."""
+    """The columns over variables of some types, and the kernel's working memory for them.
+
+    There are too many sampled rows to store. So `rows` has only those that have refuted an earlier
+    candidate, as bit sets of `width` words, and `by_column` is its transpose. For each depth of the
+    search, `agree` has the rows that are not covered yet. `search` holds the kernel's parameters
+    and counters.
+    """
 
     def __init__(
         self, atoms: Sequence[Atom], columns: list[Column], types: Numbers, language: Language
@@ -251,7 +284,10 @@ class _Grid:
         self._bound_samples: Numbers | None = None
 
     def find_covers(self, bad: Numbers, samples: Numbers) -> list[list[int]]:
-        """Most searches take less time than converting their arguments, so these are kept."""
+        """Returns the covers of one bad row.
+
+        Most searches take less time than converting their arguments, so the bound call is kept.
+        """
         self._bad[:] = bad
         while True:
             if samples is not self._bound_samples:
@@ -299,7 +335,7 @@ def _apply(atom: Atom, kinds: tuple[str, ...]) -> Iterator[tuple[int, ...]]:
 
 
 def _is_symmetric(atom: Atom) -> bool:
-    """Is it an equation whose two slots can be exchanged?"""
+    """Is the atom an equation whose two slots can be exchanged?"""
     if not isinstance(atom.meaning, Expression) or len(atom.types) != 2:
         return False
     if atom.types[0] != atom.types[1]:

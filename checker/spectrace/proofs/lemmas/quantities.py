@@ -1,8 +1,21 @@
-"""The numbers that a lemma may relate: variables, lengths, counts, sums and parameters.
+"""Lists the numbers that a found lemma may relate: variables, lengths, counts, sums and parameters.
 
 A semaphore may need the lemma `free + len(holders) == limit`. This module proposes such summands
-from the types and statements of a spec, and relations.py finds how they relate in sampled states. A
-quantity is a text with slots for bound names, such as `load[$0]`.
+from the types and statements of a spec, and relations.py finds how they relate in sampled states.
+
+A *quantity* is a text in the spec's language, with *slots* (`$0`, `$1`) for the variables of a
+lemma. Most are derived from the *terms* of vocabulary.py, which are the parts of the spec's
+variables. A term that is not always defined has a *guard*, the text of the condition for that. Some
+examples:
+
+    term                       quantity
+    load[$0], a number         load[$0], and sum(load[n] for n in Node)
+    busy[$0], a Boolean        len({n for n in Node if busy[n]}), and the same with `not`
+    holders, a set             len(holders)
+    queue, a sequence          sum(x.amount for x in queue), also from a cursor on
+
+A *cursor* is a stored number that the actions use as a position in a sequence. The proposals are
+guesses: those that do not type check are dropped later.
 """
 
 from __future__ import annotations
@@ -38,6 +51,7 @@ from spectrace.proofs.lemmas.vocabulary import Vocabulary
 
 MAX_SLOTS = 2
 MAX_DIVISOR = 11  # steps of 4 and of 6 keep a number even
+# Splits a text such as `len({n for n in Node if phase[n] == idle})` before the last `==`.
 ENUM_COUNT = re.compile(r"(.*len\(\{\w+ for [^{]* if [^ ]+) == (\w+)\}\)")
 SUM = "sum({body} for {name} in {kind})"
 LINEAR = ("add", "sub", "mul")
@@ -133,9 +147,11 @@ def list_literals(model: Model, stored: bool = False) -> set[int]:
 
 
 def list_moduli(model: Model) -> dict[int | str, bool]:
-    """The numbers and parameters by which a spec divides, multiplies or steps, other than 1.
+    """Returns the numbers and parameters by which a spec divides, multiplies or steps, except 1.
 
-    True for those that come first: a proof knows little about the remainder by a parameter.
+    These are the candidates for congruences such as `version % 2 == 0`. Each maps to whether it is
+    tried first. A parameter is only if the spec itself takes a remainder by it, since a proof knows
+    little about such remainders.
     """
     moduli: dict[int | str, bool] = {}
     for node in walk_with_definitions(model, *model.actions, *model.properties):
@@ -202,6 +218,8 @@ def _role(operand: ir.Expr) -> Role | None:
 
 
 def _of_term(term: TermTemplate, model: Model) -> Iterator[Quantity]:
+    """Yields the value, size or counts of a term that is always defined, as its type allows."""
+
     def about(text: str, *more: str) -> Pattern:
         return Pattern(text, (*term.slots, *more))
 
@@ -227,6 +245,7 @@ def _of_term(term: TermTemplate, model: Model) -> Iterator[Quantity]:
 
 
 def _unwrap_options(terms: list[TermTemplate]) -> Iterator[TermTemplate]:
+    """Yields `the(x)` for each optional number x, guarded by `x != none`."""
     for term in terms:
         if isinstance(term.type, types.Option) and isinstance(term.type.elem, types.Int):
             guard = f"{term.guard}{term.text} != none and "
@@ -279,7 +298,10 @@ def _list_groups(vocabulary: Vocabulary) -> Iterator[Pattern]:
 def _of_elements(
     term: TermTemplate, vocabulary: Vocabulary, has_amounts: bool
 ) -> Iterator[Quantity]:
-    """How many items of a sequence pass a test, and sums of their numbers; also from a cursor."""
+    """Yields counts and sums over the items of a sequence: all of them, or those from a cursor on.
+
+    A count is of the items that pass a test, and is written as a sum of ones.
+    """
     if not isinstance(term.type, types.Seq):
         return
     name = fresh_name("x", declared_names(vocabulary.model))
@@ -322,14 +344,14 @@ def _list_cursors(vocabulary: Vocabulary) -> list[TermTemplate]:
 
 
 def _count(condition: Pattern, model: Model, kept: int = 0) -> Iterator[Quantity]:
-    """For how many values of a slot a condition holds; without slots, 1 or 0."""
+    """Yields the number of values of a slot for which a condition holds; without slots, 1 or 0."""
     if not condition.slots:
         yield Quantity(Pattern(f"(1 if {condition.text} else 0)"), Role.AGGREGATE)
     yield from _aggregate(condition, model, "len({{{name} for {name} in {kind} if {body}}})", kept)
 
 
 def _aggregate(body: Pattern, model: Model, form: str, kept: int = 0) -> Iterator[Quantity]:
-    """Yields the form over each slot of the body, except the last `kept`."""
+    """Yields a sum or count (`form`) over each slot of the body in turn, except the last `kept`."""
     for bound, kind in enumerate(body.slots[: len(body.slots) - kept]):
         if kind == ANY_INT:
             continue

@@ -100,6 +100,7 @@ class InstanceQueries:
             if len(states) > 1:
                 wishes = _cube(bits, random.random(len(bits)) < random.random())
                 wishes = [bit for bit in wishes if bit.get_id() not in impossible]
+            # Drop half of the conflicting wishes until there is a new state, or no wish is left.
             while not (exists := self._check(self._start, [is_new, *wishes])) and wishes:
                 conflict = [bit for bit in self._start.unsat_core() if not bit.eq(is_new)]
                 if len(conflict) == 1:
@@ -123,7 +124,10 @@ class InstanceQueries:
         return None
 
     def prove(self, target: Target, given: Iterable[Clause]) -> frozenset[Clause] | None:
-        """The given clauses that the proof has used; None if there is a counterexample."""
+        """Proves that no step breaks the target, and returns the given clauses that this has used.
+
+        Returns None if there is a counterexample.
+        """
         switches = {clause: self._assume(clause) for clause in given}
         if self._check(self._steps, [self._refute(target), *switches.values()]):
             return None
@@ -168,7 +172,7 @@ class InstanceQueries:
         return [literal for literal, value, kind in literals if value or kind == FACT]
 
     def name_action(self, target: Target) -> str | None:
-        """The action of that counterexample, if it has one."""
+        """Returns the name of the action in the latest counterexample, if that has one."""
         model = self._steps.model()
         induction = self.small.induction
         if isinstance(target, Clause):

@@ -1,8 +1,23 @@
-"""Atoms for the linear relations and congruences between quantities that the samples suggest.
+"""Guesses linear relations and congruences for the lemma search, from the sampled states.
 
-There are too many sums and offsets to try them all. So each quantity is measured in the sampled
-states, and a relation becomes an atom if it holds in all of them, or in all that satisfy one simple
-condition. An example is `free + len(holders) == permits`. The search decides what to do with it.
+A *quantity* is a number that a lemma may mention, such as `free`, `len(holders)` or `load[$0]`,
+where the *slot* `$0` is a variable of the lemma (quantities.py). There are too many sums and
+offsets of these to try them all. So each quantity is measured in the samples, and a relation
+becomes an *atom*, a building block of lemmas, if it holds in all of them, or in all that satisfy
+one simple condition. The search decides what to do with it, so a wrong guess does no harm.
+
+For each *scope*, a list of slot types, there is a table with a column for each quantity, and a row
+for each state and each choice of values for the slots. These relations are sought in it:
+
+    equation     free + len(holders) == permits   a column depends linearly on others
+    congruence   version % 2 == 0                 a sum varies, but its remainder does not
+    bound        next <= acked + 1                the largest value or difference
+    sum          a + b <= limit                   reached in some row, and exceeded in none
+    window       next <= base + size              likewise, where `size` is a parameter
+
+Factors, and the offsets of bounds, must be numbers that the spec has. A lemma may negate an atom,
+so `a <= b` is written as the atom `a > b`. Each relation has a cost, and the search prefers cheap
+ones.
 """
 
 from __future__ import annotations
@@ -43,6 +58,7 @@ MAX_CONGRUENT = 3  # terms in a congruence
 MAX_FORMS = 35  # choices of the same number of such terms
 CONGRUENT_ROWS = 200  # in which one is tested under a condition
 TOLERANCE = 1e-6
+# Stands for the value of a quantity where it has none, as for an index beyond a sequence.
 UNDEFINED = -199
 LENGTH = re.compile(r"len\((\S+)\)")
 BOUNDS_SLOT = re.compile(r" [<>] \$\d\)?$|^\$0 (<|==) 0$")  # such a condition selects no states
@@ -60,7 +76,10 @@ Mask = NDArray[np.bool_]
 
 
 def to_comparison(quantity: Pattern) -> Pattern:
-    """A condition whose left operand is the quantity, or UNDEFINED where its guard is false."""
+    """Wraps a quantity in the condition `quantity < 0`, so that it can be read like an atom.
+
+    Only the left operand is measured. It is UNDEFINED where the guard of the quantity is false.
+    """
     text = quantity.text
     if quantity.guard:
         text = f"({text} if {quantity.guard}true else {UNDEFINED})"
@@ -73,9 +92,10 @@ def find_relations(
     samples: Sequence[tuple[SmallInstance, Flags]],
     model: Model,
 ) -> list[Pattern]:
-    """The relations, those without a condition first.
+    """Returns the relations as patterns for new atoms, those that hold without a condition first.
 
     quantities: each with the atom of `to_comparison`.
+    atoms: the known atoms, of which the simplest serve as conditions.
     """
     literals = {0, 1, *list_literals(model)}  # these may be offsets and factors
     moduli = list_moduli(model)
@@ -161,7 +181,10 @@ class _Measurements:
 
 
 def _distinct_rows(values: Numbers) -> tuple[Numbers, Numbers]:
-    """The distinct rows in random order, and the index of each given row among them."""
+    """Returns the distinct rows in random order, and the index of each given row among them.
+
+    Rows are compared by a hash, which is a sum with random weights.
+    """
     weights = np.random.default_rng(0).integers(1 << 62, size=values.shape[1])
     _, first, row_of = np.unique(values @ weights, return_index=True, return_inverse=True)
     return values[first], row_of
@@ -179,7 +202,13 @@ def _distinct_masks(truth: Mask, row_of: Numbers, count: int) -> Iterator[Mask]:
 
 
 class _Relations:
-    """Finds relations between the columns of a table, which are quantities over the same slots."""
+    """Finds relations between the columns of a table, which are quantities over the same slots.
+
+    Only the last quantity may have a guard, and then every relation must mention it.
+
+    literals: the numbers that may be offsets and factors.
+    moduli: the divisors for congruences, each with whether it is tried first.
+    """
 
     def __init__(
         self,
@@ -214,7 +243,11 @@ class _Relations:
         yield from self._congruences(rows[:CONGRUENT_ROWS])
 
     def _is_of_use(self, columns: Sequence[int]) -> bool:
-        """Quantifiers are better at relating sets, and parameters need no lemma."""
+        """Is a relation between these columns worth an atom?
+
+        It needs a stored number, or a slot and no size: quantifiers are better at relating sets,
+        and parameters need no lemma.
+        """
         if self.quantities[-1].pattern.guard and len(self.quantities) - 1 not in columns:
             return False
         roles = {self.roles[i] for i in columns}
@@ -223,7 +256,12 @@ class _Relations:
     # equations: a coefficient for each column and a constant, whose sum is 0
 
     def _solve(self, rows: Numbers) -> dict[int, Numbers]:
-        """For each column that earlier ones determine, its equation. Stored numbers come last."""
+        """Returns an equation with integer factors for each column that earlier ones determine.
+
+        Each column is fitted by least squares to a basis, which starts with the constant 1. If an
+        error remains, the column joins the basis. Stored numbers come last, so that the equations
+        are solved for them.
+        """
         table = np.column_stack([rows, np.ones(len(rows))])
         gram = np.einsum("ij,ik->jk", table, table)  # `@` would start threads
         basis = [len(gram) - 1]
@@ -291,7 +329,12 @@ class _Relations:
     # inequalities
 
     def _bounds(self, rows: Numbers, gaps: Numbers, known: Numbers | None) -> Iterator[Pattern]:
-        """Yields the bounds of each quantity, and of differences where these do not imply them."""
+        """Yields the bounds of each quantity, and of differences where these do not imply them.
+
+        gaps: for any two columns, the most by which the first exceeds the second in these rows.
+        known: the same for all rows, if a condition has selected these. Only a tighter bound is
+        new.
+        """
         lows = rows.min(axis=0).tolist()
         highs = rows.max(axis=0).tolist()
         for i, (low, high) in enumerate(zip(lows, highs, strict=True)):
@@ -306,7 +349,7 @@ class _Relations:
             roles = {self.roles[i], self.roles[j]}
             is_new &= known is None or Role.TOTAL not in roles
             if gap in (0, -1):
-                is_new &= not roles <= {Role.STORED, Role.SLOT}  # likewise
+                is_new &= not roles <= {Role.STORED, Role.SLOT}  # the vocabulary has these
             else:
                 is_new &= roles.isdisjoint(SIZES)  # the small sizes cause such offsets
             if is_new and abs(gap) in self.literals and self._is_of_use([i, j]):

@@ -2,6 +2,9 @@
 
 The search lists all values of a number, so it cannot handle a counter that begins at 1000. What it
 finds in the copy is given the real numbers again, and is then proved of the real spec.
+
+Two copies are tried. One keeps the order of the numbers, and the other also their ratios. If the
+spec has 1, 400, 600 and 1000, the first has 1, 3, 5 and 7, and the second 1, 2, 3 and 5.
 """
 
 from __future__ import annotations
@@ -25,7 +28,13 @@ Copy = tuple[Instance, dict[int, int]]  # with the real number for each small on
 
 
 def list_copies(given: Instance, needs_high_limits: bool) -> Iterator[Copy]:
-    """Yields what to search, the quickest first. The instance comes last, if the solver can."""
+    """Yields the specs to search, the quickest first.
+
+    The real one comes last, unless there is a copy and its numbers are too large for the solver.
+
+    needs_high_limits: whether small parameters would disable an action. Then a copy is made even
+        if no number exceeds LARGE.
+    """
     model = given.model
     numbers = list_literals(model) | _list_ends_of_ranges(model)
     large = sorted(number for number in numbers if number > MAGNITUDE)
@@ -41,13 +50,14 @@ def list_copies(given: Instance, needs_high_limits: bool) -> Iterator[Copy]:
 
 
 def _keep_order(large: list[int], taken: int) -> dict[int, int]:
-    """Numbers above `taken` in the same order. Neighbours stay neighbours."""
+    """Maps the numbers to small ones above `taken` in the same order. Neighbours stay
+    neighbours."""
     gaps = (min(number - last, MAX_GAP) for last, number in pairwise([taken, *large]))
     return {number: taken + total for number, total in zip(large, accumulate(gaps), strict=True)}
 
 
 def _keep_ratios(large: list[int], taken: int) -> dict[int, int]:
-    """Numbers above `taken` with the same sums, as in 600 + 400 == 1000."""
+    """Maps the numbers to small ones above `taken` with the same sums, as in 600 + 400 == 1000."""
     unit = gcd(*large)
     factor = taken // (large[0] // unit) + 1
     return {number: number // unit * factor for number in large}

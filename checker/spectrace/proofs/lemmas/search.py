@@ -1,9 +1,17 @@
-"""Sets up the small instances, their samples and the atoms, and searches ever larger languages.
+"""Holds the state of a lemma search: its small instances, their sampled states, and the atoms.
 
-A language limits the cost, variables and literals of a clause. A candidate must hold in all sampled
-states, and `Backward` picks those that exclude counterexamples to induction. If no candidate does,
-the caller enlarges the language. If there are too many counterexamples, the search starts again
-with a focus on fewer atoms.
+A candidate lemma is a *clause*: a quantified disjunction of *atoms*, which are simple conditions
+(atoms.py). It must hold in all sampled reachable states, and `Backward` picks those that exclude
+counterexamples to induction. find.py drives this class, and tries the real proof with the result.
+
+A search begins cheaply, and is widened in three ways:
+
+- A *language* limits the cost, variables and literals of a clause. If no clause of it excludes some
+  counterexample, the caller moves to the next one, which also brings new kinds of atoms.
+- If there are too many counterexamples (`Swamped`), the search starts again with a *focus*: a
+  clause may then only mention what the failed step reads (focus.py).
+- If the clauses hold only by accident of the sizes, the caller adds instances. The first instance
+  remains the main one, which decides what atoms there are.
 """
 
 from __future__ import annotations
@@ -68,7 +76,7 @@ FOCUSED_EFFORT = 150
 # From this language on, thresholds of `len` are quorums. Most specs that count keep the counted set
 # in a variable, and need no such atoms.
 THRESHOLD_LEVEL = 1
-SHORT = 2  # literals
+SHORT = 2  # the most literals of a clause that `salvage` takes for short
 
 
 class Violated(Exception):
@@ -124,6 +132,7 @@ class ClauseSearch:
 
     @property
     def is_large(self) -> bool:
+        """Has the spec many terms, and its main instance large states?"""
         return (
             self.vocabulary.is_crowded
             and len(self.instances[0].small.template.pre.bits) > LARGE_BITS
@@ -134,7 +143,8 @@ class ClauseSearch:
         return self._focus is not None
 
     def add_instances(self, instances: Iterable[Instance], count: int | None = None) -> bool:
-        """Samples the new ones, or the first `count` of these. False if there is none.
+        """Encodes and samples the new instances, or the first `count`. Returns whether it added
+        any.
 
         Those that are too large or have no initial state are left out. Raises Violated.
         """
@@ -245,6 +255,8 @@ class ClauseSearch:
         return bool(added)
 
     def _read(self, patterns: list[Pattern]) -> list[Atom]:
+        """Returns the atoms of those patterns that type check, and that proof and samples can
+        use."""
         small = self.instances[0].small
         known = [pattern for pattern in patterns if small.domains.keys() >= set(pattern.slots)]
         atoms = self.keep_usable(type_check(self.vocabulary.model, known))
@@ -252,6 +264,11 @@ class ClauseSearch:
         return [atom for atom in atoms if small.can_evaluate(atom, states)]
 
     def _is_allowed(self, clause: Clause) -> bool:
+        """May the clause become a lemma?
+
+        A variable over the elements of a stored set must occur in a negated literal. All atoms are
+        false at an unused position of the set, and the clause has to be true there.
+        """
         premises = {v for _, variables, sign in clause.literals if not sign for v in variables}
         elements = {v for v, kind in enumerate(clause.types) if is_element(kind)}
         if clause in self._banned or not elements <= premises:  # it would count empty positions
@@ -307,7 +324,10 @@ class ClauseSearch:
         return True
 
     def enlarge_language(self) -> bool:
-        """Moves on to the next language; False if there is none."""
+        """Adds the relations with sizes and sums, or else moves on to the next language.
+
+        Returns False if neither is left.
+        """
         if not (self._lacks_aggregates and self._add_relations(with_aggregates=True)):
             if self.level + 1 == len(LANGUAGES):
                 return False
@@ -352,7 +372,11 @@ class ClauseSearch:
         return self._want(equations)
 
     def add_constants(self) -> bool:
-        """Adds the conditions on variables that never change, which instances know."""
+        """Adds the conditions on variables that never change to the clauses, once.
+
+        The proof for an instance assumes them anyway, so it would never ask for them. Returns False
+        if there is none to add.
+        """
         assert self._backward is not None
         constants, self._constants = self._constants, []
         if added := self._read(constants):
@@ -361,6 +385,8 @@ class ClauseSearch:
         return self._want(constants)
 
     def _want(self, patterns: Container[Pattern]) -> bool:
+        """Makes each of these patterns a clause of the result, even if no small instance needs
+        it."""
         assert self._backward is not None
         clauses = [
             Clause(atom.types, ((i, tuple(range(len(atom.types))), True),)).normalise()
@@ -414,7 +440,7 @@ class ClauseSearch:
 
 
 def _explore(small: SmallInstance, sample: Sample) -> Sample:
-    """The sample with rare states, which count as first ones. Raises Violated."""
+    """Extends a sample by rare states, each of which counts as its own parent. Raises Violated."""
     if len(sample.states) < MAX_STATES:  # the walks have found no more
         return sample
     states = np.concatenate([sample.states, small.walker.explore(sample.states)])

@@ -142,7 +142,8 @@ class SizeChooser:
 
     @property
     def needs_high_limits(self) -> bool:
-        """Do small limits disable an action? A counter that begins at 100 never moves below 2."""
+        """Do small limits disable an action? A counter that begins at 100 never gets below a limit
+        of 2."""
         small = {name: min(size, MOST_SIZE) for name, size in open_sizes(self.given).items()}
         return any(self._above_literals(small))
 
@@ -200,7 +201,11 @@ class SizeChooser:
     def _nearest(
         self, sizes: Sizes, fixed: str | None = None, elements: int = ELEMENTS
     ) -> Iterator[Instance]:
-        """Yields the nearest instance in which the assumptions hold, if there is one."""
+        """Yields the nearest instance in which the assumptions hold, if there is one.
+
+        fixed: a size that must not be adjusted.
+        elements: the capacity of sequences and other collections that have none.
+        """
         for changed in islice(self._adjustments(sizes, fixed), MAX_TRIES):
             with suppress(BindError, TypeMismatch, types.Infinite):
                 instance = bind(self.model, self.given.name, self.given.sizes | changed)
@@ -212,7 +217,7 @@ class SizeChooser:
         yield replace(instance, bound=None) if self.unbounded else instance
 
     def narrow(self, instance: Instance, elements: int = ELEMENTS) -> Instance:
-        """The instance with inferred capacities that suit the solver."""
+        """Returns the instance with small ranges and capacities wherever the spec gives none."""
         # Whether a set fits into a bit mask depends on the narrowed numbers in its elements.
         narrowed = self._narrow_once(instance, elements, {})
         stored = (t for var in narrowed.vars.values() for t in types.walk_type(var.type))
@@ -284,7 +289,7 @@ class SizeChooser:
 
 
 def _list_taken(instance: Instance) -> set[str]:
-    """The actions in some random walks."""
+    """Returns the names of the actions that some random walks of the instance take."""
     traces = sample_traces(with_unlimited_capacities(instance), Meter(WALK_UNITS))
     return {step.action for trace in traces for step in trace.steps}
 

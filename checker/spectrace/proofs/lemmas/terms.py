@@ -1,8 +1,10 @@
-"""The terms that a spec computes, which no list of its variables and their parts would have.
+"""Collects the terms that a spec computes, so that the lemma search can build conditions on them.
 
-`the(lease[k]).until`, `owner[next[m.node]]` and `max(votes)` are such terms. What an action or
-quantifier has bound becomes a slot, and a partial operator adds a guard. So the first gives
-`the(lease[$0])`, if `lease[$0] != none`.
+The search otherwise knows only the variables and their parts (vocabulary.py). It would miss terms
+such as `the(lease[k]).until`, `owner[next[m.node]]` and `max(votes)`. Each is written back as text.
+A name that an action or quantifier has bound becomes a *slot* (`$0`) for a variable of the lemma,
+and a partial operator adds a *guard*, the condition under which the term is defined. So the first
+example gives `the(lease[$0])` with the guard `lease[$0] != none`.
 
 Sums are terms too, which gives the weakest preconditions of comparisons. If a handler assigns
 `until[n] := m.at + term`, then a lemma about `now < until[n]` needs one about `now < $0 + term`.
@@ -46,7 +48,7 @@ class _NoText(Exception):
 
 
 def find_terms(model: Model) -> list[TermTemplate]:
-    """The shortest of the terms."""
+    """Returns the shortest of the terms that the actions and properties compute."""
     terms = dict.fromkeys(
         term for root in (*model.actions, *model.properties) for term in _find_in(root, model)
     )
@@ -81,6 +83,7 @@ def _adds_variables(e: ir.Expr) -> bool:
 
 
 def _is_computed(e: ir.Expr, model: Model) -> bool:
+    """Is the expression worth a term of its own, beyond the parts of variables?"""
     match e:
         case ir.Apply() if e.op in ORDERS:
             return any(map(_adds_variables, e.args))
@@ -88,6 +91,7 @@ def _is_computed(e: ir.Expr, model: Model) -> bool:
             is_plain = e.name not in model.quorums and not isinstance(e.type, types.Bool)
             return is_plain and bool(free_names(model.defs[e.name].body))
         case ir.Apply(op="index", args=(_, key)):
+            # The empty name means that the key reads the state.
             return "" in free_names(key)
         case ir.Apply(op="add" | "sub", type=types.Int()):
             # relations.py finds offsets of 1, and sums of several variables.

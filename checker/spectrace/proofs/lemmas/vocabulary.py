@@ -1,10 +1,25 @@
-"""Candidate atoms for lemmas: what can be said about each term, and about any two.
+"""Generates the conditions (atoms) from which the lemma search builds lemmas, by the spec's types.
 
-The terms are the parts of the variables, of what the spec computes (terms.py), and of a collection
-that a lemma quantifies over because it occurs inside a message or set.
+Everything here is text in the spec's language, with *slots* (`$0`, `$1`, …) for the variables of a
+lemma (patterns.py). First the *terms* are listed. They are the parts of the variables, of what the
+spec computes (terms.py), and of a collection that a lemma quantifies over because it occurs inside
+a message or set. Then each term is tested as its type suggests, and compared with the others:
 
-Atoms are total: one about a partial term, such as an item of a sequence, also says that the term is
-defined. Atoms that do not type check are discarded later (atoms.py).
+    variable                       terms                    some atoms
+    votes: map Node -> set[Node]   votes[$0]                $0 in votes[$1], votes[$0] == {}
+    owner: Node?                   owner                    owner == none, owner == $0
+    log: seq[Value]                log, len(log), log[$0]   log == [], len(log) > 1
+
+Further atoms say that a message was sent, or call a Boolean definition. Each operator adds to the
+*cost* of an atom, and only the cheapest atoms are kept.
+
+Atoms are total. A partial term has a *guard*, such as `$0 in indices(log)` for `log[$0]`, and an
+atom about it also says that the guard holds. Atoms that do not type check are discarded later
+(atoms.py).
+
+A spec is *crowded* if it has many numeric terms, or a *wide* set: one of records with too many
+values for a slot per field (elements.py). Then only numbers that flow into each other are compared
+(flow.py).
 """
 
 from __future__ import annotations
@@ -53,7 +68,10 @@ MAX_ENUM_KEYS = 4  # in a map over an enum with at most so many members, each is
 
 
 class Vocabulary:
-    """The atoms of one model."""
+    """The terms and atoms of one model, and the traits of the spec that steer the search.
+
+    byzantine: the processes that may be Byzantine. The set of those that are is a term too.
+    """
 
     def __init__(self, model: Model, byzantine: Iterable[str] = ()) -> None:
         self.model = model
@@ -89,6 +107,8 @@ class Vocabulary:
         kinds = [*map(type_text, filter(_is_int, numbers)), *[ANY_INT] * self._has_int_slots]
         self.number_types = [kind for kind in dict.fromkeys(kinds) if kind and self.counts]
         self._stacks = _list_stacks(model)
+        # The terms tell whether the spec is crowded, in which case they are listed again, with
+        # fewer kinds of positions.
         self._flow: Flow | None = None
         self._list_terms()
         self._wide = [t for t in self.terms if is_wide(t.type) and not (t.guard or t.cost)]
@@ -110,6 +130,7 @@ class Vocabulary:
         return self._flow is None or self._flow.relates(a, b)
 
     def can_quantify(self, pattern: Pattern) -> bool:
+        """Can a lemma quantify over all slots of the pattern?"""
         if not self.collections.keys() >= set(filter(is_collection, pattern.slots)):
             return False
         return self._has_int_slots or ANY_INT not in pattern.slots
@@ -196,7 +217,10 @@ class Vocabulary:
                 yield t
 
     def _items(self, t: TermTemplate, e: types.Type) -> Iterator[TermTemplate]:
-        """The item of a sequence at a slot. Offsets in messages may also count from 1."""
+        """Yields the items of a sequence that are terms: the one at a slot, and the top of a stack.
+
+        Offsets in messages may also count from 1, which gives the position `$0 - 1`.
+        """
         sets = [x.cell for x in self.model.vars.values() if isinstance(x.cell, types.Set)]
         sent = set(map(type_text, chain(self._sent, *map(_scalar_types, sets))))
         slot = f"${len(t.slots)}"
@@ -390,7 +414,11 @@ class Vocabulary:
                 yield join(b, " < ", a, 2)
 
     def _of_suffixes(self, log: TermTemplate) -> Iterator[Pattern]:
-        """What a sequence has from a counter on: another sequence, or an entry for some key."""
+        """Yields atoms about the end of a sequence, or its part from a stored position on.
+
+        They say that another sequence stands there, or that some entry there has a given key, or
+        that an entry is the last one with its key.
+        """
         assert isinstance(log.type, types.Seq)
         plain = [t for t in self.terms if not (t.guard or t.cost or _has_collection(t))]
         if log not in plain:
@@ -505,7 +533,7 @@ def _element_types(t: types.Type) -> Iterator[types.Type]:
 
 
 def _hides_integers(t: types.Type) -> bool:
-    """Has it an `int` in an option, or inside the elements of a collection?"""
+    """Has the type an `int` in an option, or inside the elements of a collection?"""
     return any(
         is_unbounded(inner) and (inner is not part.elem or isinstance(part, types.Option))
         for part in types.walk_type(t)
@@ -539,7 +567,10 @@ def _list_stacks(model: Model) -> set[types.Type]:
 
 
 def _rank(pattern: Pattern) -> tuple[int, bool]:
-    """A collection may have too many values to be a slot, so it displaces no atom of equal cost."""
+    """Sorts atoms by cost, and those with a slot for a collection last among equals.
+
+    A collection may have too many values to be a slot, so it should displace no other atom.
+    """
     return pattern.cost, _has_collection(pattern)
 
 

@@ -1,7 +1,14 @@
-"""Samples the reachable states of an instance by random walks, 64 in each machine word.
+"""Samples the reachable states of an instance by random walks, for the lemma search.
 
-The walks run on the terms of the finite encoding. So they need no compiler, and they can start in
-any state that the solver finds.
+A candidate lemma must hold in all samples, so the more varied they are, the fewer false candidates
+reach the solver. The walks run on the Boolean terms that the solver gets (proofs/smt/template.py).
+So they need no compiler, and they can start in any state that the solver finds.
+
+A state is an array of bits. A *rule* is an action with fixed values for its choices: a guard, and a
+term for each bit that it writes. Many walks advance together, each in one *lane*, which is a bit
+position in the machine words of a circuit (circuit.py). In a step, the circuit evaluates all rules
+in all lanes, and each lane takes a random one that is enabled and changes its state. A walk that is
+stuck, or finds nothing new for a while, starts again from a known state.
 """
 
 from __future__ import annotations
@@ -50,6 +57,8 @@ class Walker:
         self.random = np.random.default_rng(0)
         bits = template.pre.bits
         self._spans = [slice(span.start, span.stop) for span in template.pre.spans.values()]
+        # Rule r writes the terms `written[starts[r] : starts[r + 1]]` to the bits whose numbers are
+        # in the same slice of `positions`.
         guards: list[Bit] = []
         written: list[Bit] = []
         positions: list[int] = []
@@ -68,11 +77,13 @@ class Walker:
         self._starts = np.array(starts, np.int64)
 
     def sample(self, first: Flags, limit: int, steps: int = MAX_STEPS) -> Sample:
-        """The first states, and those that walks reach from them: about `limit` at most."""
+        """Returns the first states and those that walks reach from them, up to about `limit`."""
         seen = _Seen(first.shape[1])
         seen.add(first, np.arange(len(first)))
         roots = len(seen.rows)
         by_rule: dict[int, int] = {}  # the latest new state that each rule has led to
+        # For each lane: the number of its state, the seed that decides which actions it prefers,
+        # and the steps since it has found a new state.
         at = self.random.integers(roots, size=LANES)
         seeds = self._seeds(LANES)
         waited = np.zeros(LANES, np.int64)
@@ -95,10 +106,11 @@ class Walker:
         return Sample(seen.states(np.arange(len(seen.rows))), np.array(seen.parents, np.int64))
 
     def explore(self, known: Flags) -> Flags:
-        """States in which two variables have a rare pair of values, such as two leaders.
+        """Returns states in which two variables have a rare pair of values, such as two leaders.
 
-        Long walks seldom come there, since they use up the small numbers first. So each round has
-        short walks, from the first states that have shown the pairs, all being equally likely.
+        Long walks seldom get there, since they use up the small numbers first. So this runs rounds
+        of short walks. Each picks two variables, then any pair of values seen for them, however
+        rare, and starts in the first state that has shown that pair.
         """
         weights = self._seeds(known.shape[1])
 
@@ -139,6 +151,7 @@ class Walker:
         successors = states.copy()
         KERNELS.apply_rules(rules, self._starts, self._positions, written, successors)
         inside = self._inside.evaluate(successors)
+        # A lane that would leave the `bound` of the instance keeps its state.
         return successors & inside | states & ~inside, rules
 
 
@@ -152,7 +165,7 @@ class _Seen:
         self._numbers: dict[bytes, int] = {}
 
     def add(self, states: Flags, parents: Numbers) -> Numbers:
-        """The number of each state."""
+        """Records the new ones among the states, and returns the number of each state."""
         packed = np.packbits(np.ascontiguousarray(states), axis=1)
         data = packed.tobytes()
         width = packed.shape[1]

@@ -75,7 +75,7 @@ class _Writer:
         return f"forall {', '.join(heads + self.ranges)}. {body}"
 
     def _is_range(self, literal: Literal, names: Sequence[str]) -> bool:
-        """Is it a premise that the quantifier states already?"""
+        """Is the literal a premise that the quantifier states already?"""
         atom, variables, sign = literal
         meaning = self.atoms[atom].meaning
         if sign or not isinstance(meaning, Expression):
@@ -115,7 +115,11 @@ class _Writer:
         return self.atoms[literal[0]].compares_slots
 
     def _disjunction(self, literals: Sequence[Literal], names: Sequence[str]) -> str:
-        """Negated literals become premises, and so do comparisons beside other conclusions."""
+        """Writes a disjunction as an implication.
+
+        Negated literals become premises, and so do comparisons of two variables if there is another
+        conclusion.
+        """
         conclusions = [literal for literal in literals if literal[2]]
         conclusions = [x for x in conclusions if not self._is_comparison(x)] or conclusions[-1:]
         conclusions = conclusions or [literals[-1]]
@@ -159,7 +163,7 @@ class _Writer:
 
 
 def _declare(names: Sequence[str], types: Sequence[str]) -> str:
-    """`a, b: Node, v: Value`."""
+    """Writes the variables of a quantifier, grouped by type: `a, b: Node, v: Value`."""
     by_type: dict[str, list[str]] = {}
     for name, kind in zip(names, types, strict=True):
         by_type.setdefault(kind, []).append(name)

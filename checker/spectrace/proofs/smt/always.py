@@ -1,8 +1,9 @@
-"""Invariants that every instance has by construction.
+"""Invariants that every instance has by construction, as Boolean terms over a symbolic state.
 
 Variables that no action writes keep their initial value, a message is in the channel from its
-sender to its receiver, and no more processes have stopped than the faults allow. A spec cannot
-state these as lemmas, so they are part of every induction hypothesis.
+sender to its receiver, and no more processes have stopped than the faults allow. Induction starts
+from an arbitrary state, so it would otherwise report counterexamples that break these. A spec
+cannot state them as lemmas, so they are part of every induction hypothesis.
 """
 
 from __future__ import annotations
@@ -61,7 +62,10 @@ def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
 
 
 def _variable_of(s: object) -> str:
-    """The variable that an initial statement is about."""
+    """Returns the variable that an initial statement is about, or "".
+
+    The name for a chosen initial value begins with that of its variable and `#init`.
+    """
     if isinstance(s, ir.Assign):
         return s.var
     if isinstance(s, ir.Choose):

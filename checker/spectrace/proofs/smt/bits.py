@@ -95,7 +95,7 @@ def if_then_else(c: Bit, a: Bit, b: Bit) -> Bit:
 
 
 def exactly_one(bits: list[Bit]) -> Bit:
-    """Exactly one of these is true. A ladder encoding: as many terms as bits."""
+    """Is exactly one of the bits true? This ladder encoding is linear in their number."""
     seen: Bit = False
     no_clash: list[Bit] = []
     for b in bits:

@@ -3,6 +3,11 @@
 The queries come in the order of a breadth-first search, so the first violation is the one that a
 search reports. All steps but the last must change the state, as in every shortest counterexample.
 If no behaviour of this kind has more steps, all have been checked, and the properties hold.
+
+One incremental solver holds the path, and gets a copy of the transition relation (template.py) for
+each further step. A violation is asked for under an assumption literal, so that the question does
+not stay in the solver. Two things save work: paths that differ only by a renaming of identities are
+mostly excluded (order.py), and properties that turn out to be inductive are not checked further.
 """
 
 from __future__ import annotations
@@ -168,7 +173,7 @@ class Bmc:
         return n >= 0
 
     def _first(self, candidates: list[tuple[Bad, z3.BoolRef]], n: int) -> BmcFinding | None:
-        """The violation to report.
+        """Returns the candidate violation of the highest priority that can occur, or None.
 
         If there is none, their negations are asserted, which helps with the next level.
         """

@@ -1,8 +1,22 @@
-"""States as rows of Booleans: encodes symbolic values of any type as bits, and decodes them.
+"""Lays out a state as a *row* of Boolean solver variables, and converts between bits and values.
+
+Proofs for one instance are purely Boolean. Expressions work on the structured symbolic values of
+terms.py, so the bits before a step are read as such values, and the new values are written as bits:
+
+    bool                 one bit
+    number, enum, sort   a bit for each value (one-hot); one bit for two values, and none for one
+    option               a bit "present", then the payload
+    record, tuple, map   the parts, one after another
+    union                a one-hot tag, then each record
+    set of few values    a bit for each possible element
+    other set, bag, seq  as many *slots* as its capacity, each a bit "in use" and an item
+
+So `x: (0..2)?` has the bits `x?`, `x=0`, `x=1` and `x=2`. `CellReader._read`, `_names` and `_bits`
+all walk this layout, and must agree on it.
 
 Invariants: unused bits are false (the payload of none, items beyond the length of a sequence, empty
-slots); a row satisfies the `rules` exactly if it encodes a value. So equal rows are equal values,
-and equal values have equal rows up to the order of slots.
+slots), and a row satisfies the constraints in `rules` exactly if it encodes a value. So equal rows
+are equal values, and equal values have equal rows up to the order of slots.
 """
 
 from __future__ import annotations
@@ -36,7 +50,8 @@ from spectrace.proofs.smt.terms import (
 
 MAX_CASES = 512  # the most values of a type that is encoded one-hot: a number, an enum or a sort
 MAX_BITS = 1 << 14  # the most bits of a state
-# kinds of bits: independent, one case of a one-hot, or its case for a negative number
+# The kinds of bits, by which cti.py makes a counterexample small: an independent bit, one case of a
+# one-hot value, or such a case for a negative number.
 FACT = "fact"
 CASE = "case"
 NEGATIVE = "negative"
@@ -50,7 +65,8 @@ class CellReader:
     rules: list[Bit] = field(default_factory=list)
     # symmetry breaking: sorted slots give each set one encoding
     order: list[Bit] = field(default_factory=list)
-    # id of a decoded value → the value and its bits
+    # Each decoded value with its bits, by its id. A value that is only copied gets these bits
+    # again.
     origin: dict[int, tuple[Sym, list[Bit]]] = field(default_factory=dict)
     used: list[Bit] = field(default_factory=list)
 
@@ -133,6 +149,7 @@ def _at_least(xs: list[Bit], ys: list[Bit]) -> Bit:
 
 
 def _length(present: list[Bit]) -> OneHot:
+    """Returns the length of a sequence whose slots in use are a prefix: where that prefix ends."""
     edges = [True, *present, False]
     return OneHot({n: both(edges[n], negation(edges[n + 1])) for n in range(len(present) + 1)})
 
@@ -155,9 +172,9 @@ class Row:
         return list(_bits(t, v, True, self.origin))
 
     def changes(self, var: str, t: types.Type, v: Sym) -> Iterator[tuple[int, Bit]]:
-        """(position, new bit) for the bits of a variable that differ in another value.
+        """Yields (position, new bit) for the bits that change if a variable gets the value v.
 
-        Skips parts that are the same object.
+        Parts that are the same object as in the old value are skipped.
         """
         return _changes(t, self.state[var], v, self.spans[var], self)
 

@@ -5,6 +5,11 @@ has the fewest facts (elements of sets, options that are not none, true booleans
 earliest values of enums and numbers. The reference interpreter confirms that the last step or state
 shows the failure, and that the states in the induction hypothesis satisfy all lemmas and
 invariants.
+
+A CTI is a step that breaks a property, from a state that satisfies all properties but may be
+unreachable. The user has to read that state to see which lemma is missing, and the solver's first
+model is full of irrelevant values. So the model is shrunk by further queries, as long as time
+allows.
 """
 
 from __future__ import annotations
@@ -70,6 +75,8 @@ class Minimiser:
         return self.model, minimal
 
     def _sat(self, *more: z3.BoolRef) -> bool | None:
+        """Solves under more assumptions, and keeps the model. Returns None if there is no
+        answer."""
         left = self.end - perf_counter()
         if left <= 0:
             return None

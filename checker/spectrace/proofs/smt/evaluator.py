@@ -1,4 +1,9 @@
-"""Evaluates single states with the terms that proofs use, for comparison with another engine."""
+"""Evaluates single states with the terms that proofs use, for comparison with another engine.
+
+A bug in the Boolean encoding could prove something false. To expose one, this fixes all bits of a
+concrete state, and reads from the solver which properties hold there, which actions are enabled,
+and whether one has an evaluation error. The caller compares that with its own evaluation.
+"""
 
 from __future__ import annotations
 

@@ -1,8 +1,13 @@
-"""Evaluates total core expressions to symbolic values.
+"""Evaluates the expressions of a spec to symbolic values, for the Boolean encoding of one instance.
 
-Quantifiers are expanded over the possible elements of their domain, and constants are folded. The
-rules of operators are in the operator table. Where an expression is undefined, its value is
-arbitrary: spec/lower/lowering.py has put a Check before it.
+A symbolic value (terms.py) is a structure of Z3 Booleans. Listing a set gives its *possible*
+elements, each with a *guard*: the condition that it is really in the set. Quantifiers are expanded
+over these, and constants are folded. With two nodes, `forall n in s. p[n]` becomes `(n1 in s
+implies p[n1]) and (n2 in s implies p[n2])`.
+
+The rule of each operator is in the `smt` column of the operator table, and calls values.py. Where
+an expression is undefined, its value is arbitrary. That is safe because spec/lower/lowering.py has
+put a Check statement before it, whose failure is reported.
 """
 
 from __future__ import annotations
@@ -122,6 +127,8 @@ class FiniteExpressions(SymbolicOperations):
         return total
 
     def _extreme(self, e: ir.Fold, env: Env) -> Sym:
+        """Returns the `min`, `max` or `only` of a comprehension, by keeping the best element so
+        far."""
         t: types.Type = e.type
         best: Sym = arbitrary(t)
         nonempty: Bit = False
@@ -171,7 +178,8 @@ class SharedQuantifiers(FiniteExpressions):
 
 
 def _identify(v: Sym) -> tuple[bool, Value]:
-    """Whether it is a constant, and its plain value or else its id."""
+    """Returns a cache key for a value: (True, its plain value) if constant, else (False, its
+    id)."""
     try:
         return True, constant_value(v)
     except ValueError:

@@ -1,8 +1,12 @@
-"""Encodes the queries of a plan for one instance, as terms over a path of k + 1 states.
+"""Proves by k-induction that the properties hold in one instance, which is a spec with fixed sizes.
 
-All lemmas and invariants hold in the first k states, which differ from each other. A query is
-about the last of them, or the step from it. It is proved if no path satisfies it. One incremental
-solver answers all queries.
+plan.py lists the queries, such as "this action makes that lemma false". Here each becomes a Boolean
+term over a path of k + 1 states, and is proved if no path satisfies it. All lemmas and invariants
+hold in the first k states, which differ from each other. A query is about the last of them, or the
+step from it. One incremental solver answers all queries.
+
+The terms come from a `Template`: `t.at(x, i)` is the term x in state or step i of the path, and
+`t.inside` says that a state is within the `bound` of the instance.
 """
 
 from __future__ import annotations
@@ -61,14 +65,14 @@ class Induction:
     # conditions
 
     def bad(self, name: str) -> Bit:
-        """The property is false, or has an evaluation error."""
+        """Returns the condition that a property is false, or has an evaluation error."""
         return self._bad.get(name, False)
 
     def good(self, names: tuple[str, ...]) -> Bit:
         return all_of(negation(self.bad(n)) for n in names)
 
     def holds(self, name: str) -> z3.BoolRef:
-        """A lemma or invariant holds in the first state."""
+        """Returns the condition that a lemma or invariant holds in the first state."""
         return self.template.at(self.good((name,)), 0)
 
     def bare_condition(self, q: Query) -> z3.BoolRef:
@@ -120,7 +124,7 @@ class Induction:
 
     @cached_property
     def hypothesis(self) -> z3.BoolRef:
-        """The first k states are distinct, and satisfy the bound and all properties."""
+        """The induction hypothesis: k distinct states that satisfy the bound and all properties."""
         t = self.template
         good = both(t.inside, self.good((*self.plan.lemmas, *self.plan.invariants)))
         moved = [t.at(t.moves, i) for i in range(self.k - 1)]
@@ -141,7 +145,8 @@ class Induction:
 
     @cached_property
     def background(self) -> list[z3.BoolRef]:
-        """Every path consists of states and steps between them."""
+        """What all queries assume: that the path consists of valid states and steps between
+        them."""
         t = self.template
         relation = [term(b) for b in t.relation]
         steps = direct.connect(z3.Z3_mk_and, relation)

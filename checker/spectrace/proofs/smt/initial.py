@@ -18,9 +18,10 @@ from spectrace.proofs.smt.timeouts import check
 
 
 def check_initial_values(program: Program, timeout: float | None) -> bool:
-    """True if every initial value is defined, False if the solver does not know.
+    """Returns True if every initial value is defined, and False if the solver does not know.
 
-    Otherwise it raises the BindError of the reference interpreter, as `check` does."""
+    If one has an error, it raises the BindError of the reference interpreter, as `check` does.
+    """
     faults = initial_faults(program)
     if not faults:
         return True

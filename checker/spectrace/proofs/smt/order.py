@@ -1,7 +1,13 @@
-"""Symmetry breaking for paths: of those that differ by a permutation of identities, few remain.
+"""Symmetry breaking for bounded model checking: skips paths that differ only by renaming.
 
 Permuting the identities of a sort gives a path of the same length with the same violations. So it
 suffices to examine paths in which the identities of each sort are first chosen in ascending order.
+If clients take turns, `c1, c2, c1` is examined, and `c2, c3, c2` is not.
+
+Each state gets extra bits "at least n identities of this sort are in use". A step may only choose
+an identity that is in use or is the next one. Its choices are constants, because each *rule* of the
+transition relation is an action with fixed choices, and has a *selector* bit (template.py).
+
 Identities inside chosen sets and maps do not count, as they have no order. The identities of
 parameters cannot be permuted (spec/typed/symmetry.py), so they are in use from the start.
 """
@@ -46,7 +52,7 @@ class Order:
         return [z3.Bool(f"{at} {n} of {s} used") for s, n in self.counts]
 
     def start(self) -> list[z3.BoolRef]:
-        """In the first state, only the identities of parameters have been used."""
+        """Returns the constraints that at first only the identities of parameters are in use."""
         fixed = set(fixed_identities(self.template.program.instance).values())
         bits = zip(self.counts, self._row(0), strict=True)
         return [z3.Not(used) for (sort, n), used in bits if Id(sort, n - 1) not in fixed]
@@ -59,6 +65,11 @@ class Order:
 
     @cached_property
     def relation(self) -> z3.BoolRef:
+        """The constraint on one step.
+
+        A selected rule needs enough identities in use before the step. A count holds afterwards
+        only if it did before, or if the selected rule reaches it.
+        """
         needed_by: dict[tuple[str, int], list[Bit]] = {c: [] for c in self.counts}
         provided_by: dict[tuple[str, int], list[Bit]] = {c: [] for c in self.counts}
         for rule, selected in zip(self.template.rules, self.template.selectors, strict=True):

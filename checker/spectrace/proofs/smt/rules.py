@@ -1,8 +1,12 @@
-"""Translates actions into rules by symbolic execution.
+"""Translates the actions of one instance into guarded rules for the solver, by symbolic execution.
 
-Each combination of choices (parameters, the message, `choose`) gives a rule: a guard, and new
-values for the variables that it writes. The program must be total (spec/lower/lowering.py): a
-failing Check gives a fault, with the condition under which it is reached.
+Each combination of choices (parameters, the message, `choose`) gives a *rule*: a guard, and new
+values for the variables that it writes, all as terms over the state before the step. With three
+clients, an action `enter(c: Client)` has three rules. The branches of an `if` are merged into one
+rule where possible. template.py joins the rules into the transition relation.
+
+The program must be total (spec/lower/lowering.py): a Check statement precedes each operation that
+may be undefined. A failing Check gives a *fault*, with the condition under which it is reached.
 """
 
 from __future__ import annotations

@@ -1,8 +1,17 @@
-"""The terms of all queries about a program: states, steps, and violations of properties.
+"""The Boolean transition relation of one instance, with its initial states and its violations.
 
-They are built once, over the bits of a state before and after a step, and a selector for each rule;
-`at` renames them for a step of a path. Invariant: if no selector is true, the step changes
-nothing; so the relation never constrains the state before.
+Bounded model checking and induction need these terms for every step of a path. They are built once,
+as a template over three groups of solver variables, and `at(term, n)` renames these for step n:
+
+    pre         the bits of the state before the step (cells.py)
+    post        the bits of the state after it
+    selectors   a bit for each *rule*, which is an action with fixed choices (rules.py). It says
+                that the step takes this rule. The `ladder` bits allow at most one
+
+A *fault* is an evaluation error, such as an index out of range.
+
+Invariant: if no selector is true, the step changes nothing. So the relation never constrains the
+state before it, and asserting one more step does not hide a deadlock.
 """
 
 from __future__ import annotations
@@ -110,7 +119,8 @@ class Template:
 
     @cached_property
     def is_state(self) -> Bit:
-        """The `pre` bits encode a valid state that satisfies the invariants in always.py."""
+        """The condition that `pre` encodes a valid state that satisfies the invariants in
+        always.py."""
         return all_of([*self.pre.rules, *list_builtin_invariants(self.program, self.pre.state)])
 
     @cached_property
@@ -125,13 +135,13 @@ class Template:
 
     @cached_property
     def inside(self) -> Bit:
-        """The state `pre` is within the bound of the instance."""
+        """The condition that the state `pre` is within the bound of the instance."""
         bound = self.program.bound
         return True if bound is None else self._here.value(bound, {})
 
     @cached_property
     def enabled(self) -> Bit:
-        """Some action is enabled, or runs into a fault."""
+        """The condition that some action is enabled, or runs into a fault."""
         return any_of([*(rule.guard for rule in self.rules), *(f.guard for f in self.faults)])
 
     @cached_property
@@ -214,18 +224,18 @@ class Template:
 
     @cached_property
     def moves(self) -> Bit:
-        """Some rule is selected."""
+        """The condition that some rule is selected."""
         return any_of(self.selectors)
 
     def action(self, i: int) -> Bit:
-        """A rule of this action is selected."""
+        """Returns the condition that a rule of action i is selected."""
         return any_of(
             s for rule, s in zip(self.rules, self.selectors, strict=True) if rule.action == i
         )
 
     @cached_property
     def changes(self) -> Bit:
-        """The step leads to another state."""
+        """The condition that the step leads to another state."""
         return any_of(
             negation(same(a, b)) for a, b in zip(self.pre.bits, self.post.bits, strict=True)
         )

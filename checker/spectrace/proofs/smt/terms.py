@@ -1,8 +1,16 @@
-"""Symbolic values, and operations on them that do not depend on their type.
+"""Symbolic values for the Boolean encoding of one instance, and the operations that need no type.
 
-A Sym is a Bit or one of the classes here. Missing cases and elements are false bits: a constant
-one-hot has one case, and a set only its possible elements. At most one bit of a one-hot is true,
-and at most one tag of a `FiniteUnion`.
+A symbolic value (`Sym`) has the structure of a value of the spec, with Bits at its leaves. A Bit is
+a Python bool or a Boolean term of Z3. A *plain* value is an ordinary one, as the interpreter has
+it. For example, with a term c:
+
+    1 if c else 2      OneHot({1: c, 2: not c})
+    {1} if c else {}   Mask({1: c})
+    the constant 3     OneHot({3: True})
+
+Missing cases and elements are false bits, so constants stay small and are folded. At most one bit
+of a one-hot is true, and at most one tag of a `FiniteUnion`. A *guard* is the Bit under which an
+item is present or an alternative applies. values.py has the operations that depend on types.
 """
 
 from __future__ import annotations
@@ -111,7 +119,7 @@ Sym = Any  # a Bit, or one of the classes above
 
 
 def is_flat(t: types.Type) -> bool:
-    """Is this the type of a set held as a Mask?"""
+    """Is this the type of a set that is held as a Mask, with a bit for each possible element?"""
     try:
         return isinstance(t, types.Set) and (t.cap is None or types.card(t.elem) <= MASK_DOMAIN)
     except types.Infinite:  # an empty set without an element type
@@ -255,7 +263,7 @@ def _mux_slot(i: int, choices: list[tuple[Bit, Any]]) -> tuple[Bit, Any]:
 
 
 def equal(a: Any, b: Any) -> Bit:
-    """a == b"""
+    """Returns the condition that two symbolic values of the same type are equal."""
     match a:
         case OneHot():
             return _equal_cases(a.cases, b.cases)

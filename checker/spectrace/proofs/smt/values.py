@@ -1,8 +1,15 @@
-"""Operations on symbolic values, which the `smt` column of the operator table calls.
+"""The operators of the spec language on symbolic values, for the Boolean encoding of one instance.
 
-Numbers, enum members and identities are one-hot; other values consist of parts; constants are
-folded. The operator table does not depend on this representation. Operators are total: where one
-is undefined, its result is arbitrary, and is not used.
+The `smt` column of the operator table calls these methods, and so does not depend on how values are
+represented. That is defined in terms.py, with Bits (Python bools or Z3 Booleans) at the leaves:
+
+    OneHot     a number, enum member or identity: a bit for each value that it may have
+    Mask       a set over a small domain (a *flat* set): a bit for each possible element
+    SlotList   another set, or a bag: symbolic items, each with a *guard* that says it is present
+
+Other values consist of parts. Arithmetic goes by cases: `a + b` is 3 if a is 1 and b is 2, or a is
+2 and b is 1, and so on. Constants are folded. Operators are total: where one is undefined, its
+result is arbitrary, and is not used.
 """
 
 from __future__ import annotations
@@ -51,7 +58,11 @@ ARITH: dict[str, Callable[[int, int], int]] = {
 
 
 class _LazyMask(Mask):
-    """A few records. If they go into a set with slots, their thousands of cases are not needed."""
+    """A set of a few symbolic records or sequences, whose bits are computed only on demand.
+
+    A Mask needs a bit for each of the thousands of values that they may have. If the items only go
+    into a SlotList, that work is saved.
+    """
 
     items: list[tuple[Bit, Sym]]
 
@@ -127,6 +138,7 @@ class SymbolicOperations:
         if len(b.cases) == 1:
             ((n, is_n),) = b.cases.items()
             return both(is_n, any_of(x for k, x in a.cases.items() if position(k) < position(n)))
+        # One sweep instead of all pairs: `below` says that a has one of the values before k.
         below: Bit = False
         witnesses: list[Bit] = []
         for k in sorted({*a.cases, *b.cases}, key=position):
@@ -225,6 +237,7 @@ class SymbolicOperations:
 
     def seq_of(self, t: types.Seq, guarded: list[tuple[Bit, Sym]]) -> FiniteSequence:
         """The items whose guard is true, in this order."""
+        # An item lands at position n if it is kept, and n of those before it are.
         before = OneHot({0: True})
         slots = dict[int, list[tuple[Bit, Sym]]]()
         for g, x in guarded:
@@ -274,7 +287,7 @@ class SymbolicOperations:
     # conversions between types
 
     def fits(self, v: Any, t: types.Type) -> Bit:
-        """Is it a value of type t?"""
+        """Returns the condition that v is a value of type t, within its ranges and capacities."""
         match v, t:
             case _LazyMask(), types.Set() if not is_flat(t):
                 return self.fits(_to_slots(v.items), t)
@@ -421,7 +434,10 @@ def _known_members(t: types.Type) -> set[Value]:
 
 
 def _find_outside(s: Mask, t: types.Type) -> set[Value]:
-    """The possible elements that do not fit a type. Each rule asks this about the same ones."""
+    """Returns the possible elements that do not fit a type.
+
+    Those that fit are cached, since every action asks about the same ones.
+    """
     known = _known_members(t)
     new = set(s.bits) - known
     known.update(element for element in new if types.is_member(element, t))

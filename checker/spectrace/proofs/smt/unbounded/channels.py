@@ -1,7 +1,12 @@
-"""Receiving in order, for a model whose lemma file has the channel ghosts.
+"""Lets a proof for any size rely on the order of messages in FIFO channels.
 
-Invariant: the ghosts are used only where they mirror the channels
-(spec/language/composition/channel_ghosts.py).
+The encoding otherwise knows only the set of messages in transit. A lemma file can add *channel
+ghosts* (spec/language/composition/channel_ghosts.py). These are variables for the proof only: for
+each sender and receiver, a *log* of all messages sent, and the *head*, the position of the next one
+to be received. This module adds the fact that a handler receives `log[head]`.
+
+Invariant: that fact is used only where the ghosts mirror the channels, which is in a `fifo` network
+that loses, duplicates and forges nothing.
 """
 
 from __future__ import annotations
@@ -37,7 +42,7 @@ def keeps_order(model: Model, decl: InstanceDecl) -> bool:
 
 
 def receive_next(theory: Theory, receive: Receive, path: ActionPath) -> ActionPath:
-    """The path on which `self` receives the next message from the sender, who is bound already."""
+    """Extends a path through a handler: `self` receives the next message from the bound sender."""
     assert receive.sender is not None
     sender = path.env[receive.sender]
     receiver = path.env["self"]

@@ -149,7 +149,8 @@ class Concrete:
         return quorums
 
     def value(self, t: types.Type, v: Any) -> Value:
-        """A value of the interpreter, which has the type t of the model."""
+        """Translates a value of the interpreter, which has the type t of the model, to a symbolic
+        one."""
         theory = self.theory
         match t:
             case types.Bool():

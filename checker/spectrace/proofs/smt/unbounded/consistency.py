@@ -1,7 +1,16 @@
-"""Asks whether an encoding for any size allows given initial states and steps of a small instance.
+"""Audits a proof for any size: does its encoding allow the real steps of a small instance?
 
-It must allow all of them, since a proof says nothing about what its axioms exclude. The formulas
-are those of the proof's own queries, without the goals.
+A proof says nothing about what its axioms exclude, and contradictory axioms would prove anything.
+So for a step that the interpreter has taken, the solver is asked whether these hold together:
+
+- the axioms and the induction hypothesis, exactly as in the proof's own queries
+- the sizes of the instance, and the states before and after the step (concrete.py)
+- the conditions of some *path*, which is one way through the step's action
+
+An initial state is checked likewise. `sat` is the good answer, and `unsat` raises `Excluded`. A
+solver rarely finds a model of quantified axioms, so quantifiers are first replaced by their
+instances at a few values (solving/expansion.py). That only weakens the formulas, so it can miss a
+contradiction, but not invent one.
 """
 
 from __future__ import annotations
@@ -28,7 +37,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import Formula, symbols
 
 # The solver's work is limited instead of its time, so that every run checks the same steps.
 RESOURCES = 1_000_000  # for one question
-RESOURCES_PER_UNIT = 2  # of a meter
+RESOURCES_PER_UNIT = 2  # of the `Meter`, which counts the work of the whole audit
 FEW_INSTANCES = 16  # of each axiom and lemma, after the solver has given up on more
 MAX_TERMS = 5  # at which a quantifier over collections is instantiated
 
@@ -72,7 +81,12 @@ class ProofAxioms:
 
 
 class InstanceChecker:
-    """Checks reachable states and steps of one instance."""
+    """Checks that the encoding allows reachable states and steps of one instance.
+
+    numbers: the integers at which quantifiers are instantiated.
+    meter: the budget of work, which all checks draw on.
+    end: the deadline, by `perf_counter`.
+    """
 
     def __init__(
         self,
@@ -82,7 +96,6 @@ class InstanceChecker:
         meter: Meter,
         end: float | None,
     ) -> None:
-        """`numbers`: the integers at which quantifiers are instantiated."""
         self.axioms = axioms
         self.encoding = axioms.encoding
         self.instance = instance
@@ -113,9 +126,10 @@ class InstanceChecker:
         return solver
 
     def allows(self, trace: Trace) -> bool:
-        """Checks the last step, or else the initial state. False if the solver gives no answer.
+        """Checks the last step of a trace, or its initial state if it has no step.
 
-        Raises Excluded, TooLarge and WorkLimitExceeded.
+        Returns False if the solver gives no answer. Raises Excluded, TooLarge and
+        WorkLimitExceeded.
         """
         before = trace.states[-2] if trace.steps else trace.initial
         # If the proof is right, its induction hypothesis is true in every reachable state.
@@ -162,7 +176,7 @@ class InstanceChecker:
             return self._check()
 
     def _blame(self, state: State) -> str | None:
-        """What excludes a state, if anything does."""
+        """Returns in words which part of the encoding excludes a state, or None if none does."""
         if self._check() == z3.unsat:
             return "the axioms contradict each other at these sizes"
         with self._assuming(self._equals(state)):

@@ -1,4 +1,8 @@
-"""Translates `enabled A(x)` into the guard of the action, as an expression of the model."""
+"""Translates `enabled A(x)` into the guard of the action, as an expression of the model.
+
+This is for proofs for any size. Their encoding does not represent what else disables a process that
+may stop or be Byzantine, so `enabled` is refused for those.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,18 @@
-"""Encodes the queries of a plan for any size, as formulas of first-order logic.
+"""Builds the first-order formulas of a proof by induction for any size. induction.py solves them.
 
-Each query is split into cases, one for each path through its action. A case has the induction
-hypothesis over an arbitrary state, the conditions of the path, and the negated goal.
+A *query* (../plan.py) asks whether something can go wrong, as in "can this action make that lemma
+false?". It is split into *cases*, one for each path through the action's branches (steps.py). A
+case is a list of formulas that should be unsatisfiable:
+
+    [the lemmas and invariants in an arbitrary state, *the conditions of the path, not the goal]
+
+There are no symbols for the next state. The goal is evaluated in the state at the end of the path,
+which consists of terms over the first one. A `Formula` has a Z3 term for each polarity, and `.pos`
+is the one to assert.
+
+Maps are often encoded as relations (terms/state.py). Their *totality*, that every key has a value,
+puts an `exists` below a `forall`, on which the solver may not terminate. So `formulas` asserts it
+only for the constants of the case, and the full axioms are kept in `last_axioms`.
 
 Invariant: all axioms are true in every state at every size. So a query is proved if each of its
 cases is unsatisfiable with any of them; a model may be infinite, or violate one that was left out.
@@ -341,7 +352,10 @@ class Encoding:
         return keeps_order(self.model, self.decl)
 
     def formulas(self, case: list[Formula]) -> list[Any]:
-        """A case with Skolem constants and the axioms. Maps are total only at these constants."""
+        """Returns the Z3 terms for a case: its formulas with Skolem constants, and the axioms.
+
+        Maps are total only at the constants of the case.
+        """
         start = any(f is fault[-1] for f in case for fault in self.start_faults)
         asserted = [skolem(f.pos) for f in case]
         asserted[-1:] = [instantiate_alternations(f, constants(asserted)) for f in asserted[-1:]]
@@ -400,7 +414,8 @@ class Encoding:
     # the scope of the proof, for the report
 
     def scope(self) -> list[str]:
-        """What may have any size, and how numbers are encoded."""
+        """Returns the lines of the report that say what may have any size, and how numbers are
+        encoded."""
         lines = []
         if self.model.sorts:
             lines.append(f"any size of {', '.join(self.model.sorts)} (at least 1)")

@@ -1,9 +1,13 @@
-"""The quantifier alternation graph of a model.
+"""Builds the quantifier alternation graph of a spec, which explains why a proof may not terminate.
 
-An edge A → B stands for a formula "for every A there is a B", or a function from A to B. If the
-graph has no cycle, the formulas are in effectively propositional logic (EPR): finitely many
-elements matter, and every query is decidable. With a cycle the solver may create new elements
-forever. The totality of maps is asserted only if a query needs it.
+The nodes are sorts. An edge A → B stands for a formula "for every A there is a B", or a function
+from A to B. If the graph has no cycle, the formulas are in effectively propositional logic (EPR):
+finitely many elements matter, and every query is decidable. With a cycle the solver may create new
+elements forever, as when every node has a ballot and every ballot has an owner.
+
+The graph plays no part in a proof. proofs/epr_report.py shows its cycles to the user, with the
+cause of each edge and a way to remove it. The edges for the totality of maps (every key has a
+value) matter only to the queries that need it, since it is not asserted otherwise.
 """
 
 from __future__ import annotations

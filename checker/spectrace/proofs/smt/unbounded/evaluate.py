@@ -11,6 +11,10 @@ family of quorums is a sort of its own, and definitions are inlined unless they 
 
 Ranges of numbers are first tried as total orders. What needs arithmetic raises `NeedsIntegers`, and
 the encoding starts again with integers.
+
+Scalars are a `Term` of the solver, a `Numeral`, or a `Cut`: a number that is known only by
+predicates which compare it with any x. A maximum is a cut, since it exceeds x if some element does.
+`theory` holds the sorts and axioms of the encoding, and the operations on values.
 """
 
 from __future__ import annotations
@@ -248,7 +252,7 @@ class Evaluator(UnboundedOperators):
         return None
 
     def is_variant(self, t: types.Type, e: ir.Expr) -> bool:
-        """Is the value known to be of a union that has the record t? Then its fields fit."""
+        """Is e declared with a union that has the record t? Then its fields fit those of t."""
         union = self.declared_type(e)
         return isinstance(union, types.Union) and t in union.variants
 
@@ -278,7 +282,7 @@ class Evaluator(UnboundedOperators):
         if isinstance(elem, types.Unknown):  # the domain is empty
             return combine([])
 
-        # It ranges over what the elements are built from, as the solver cannot guess those.
+        # Quantify over what the elements are built from, as the solver cannot guess those.
         if isinstance(domain, ir.Apply) and isinstance(elem, types.Set):
             expand = TABLE[domain.op].expand
             domain = expand(domain) if expand else domain
@@ -524,6 +528,10 @@ class Evaluator(UnboundedOperators):
 
 
 def _with_box(scalar: Value) -> Value:
-    """Asserts that a sequence has a box, without which no formula could name its message."""
+    """Marks a sequence in `sent` so that the formula also asserts that it has a box.
+
+    A box is the solver's term for a whole collection (terms/boxes.py). Without one, no formula
+    could name the message.
+    """
     is_sequence = isinstance(scalar, Pick) and scalar.is_sequence
     return Pick(scalar.sort, scalar.at, is_box=True) if is_sequence else scalar

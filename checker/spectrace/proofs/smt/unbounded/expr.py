@@ -1,14 +1,15 @@
-"""The conditions under which expressions are defined, that is, free of evaluation errors.
+"""Builds the conditions under which expressions are free of evaluation errors, for any size.
 
-An expression that has no encoding for any size raises NotEncodable.
-
-For `log[i]` the condition is `0 <= i < len(log)`, and for `a // b` it is `b != 0`. It follows the
-order of evaluation: `a and b` is an `If`, so b need only be defined where a is true. The body of a
-quantifier must be defined for every element, though.
+evaluate.py gives an undefined expression an arbitrary value, so a proof must also show that these
+conditions hold. For `log[i]` the condition is `0 <= i < len(log)`, and for `a // b` it is `b != 0`.
+It follows the order of evaluation: `a and b` is an `If`, so b need only be defined where a is true.
+The body of a quantifier must be defined for every element, though.
 
 A value *fits* a type if it is within its ranges and capacities. That is required of arguments, keys
 of maps and fields of records. The test is left out where a declaration implies it, as for a
 variable of the same type.
+
+An expression that has no encoding for any size raises NotEncodable.
 """
 
 from __future__ import annotations
@@ -41,7 +42,8 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
     case_of,
 )
 
-# In an environment, this and a name give a value with its type: `forall i: T. m[i]` needs no test.
+# Under this prefix and a name, an environment has the name's value and the type that it ranges
+# over. So `forall i: T. m[i]` needs no test that i fits T.
 TYPE_OF = "type of "
 
 
@@ -226,5 +228,5 @@ class UnboundedExpressions(Evaluator):
         return self.within_sequence(sequence, positions[0])
 
     def within_sequence(self, sequence: SymbolicSequence, index: Value) -> Formula:
-        """0 <= index < len(sequence)"""
+        """Returns the condition `0 <= index < len(sequence)`."""
         return sequences.has_index(self.theory, sequence, index)

@@ -1,4 +1,10 @@
-"""Which paths can change a property? The others preserve it without a query."""
+"""Tells which paths through an action can change a property, so that a proof can skip the others.
+
+A path is one way through the branches of an action. If it changes no variable and no kind of
+message that an invariant reads, it preserves that invariant, and the solver is not asked. Symbolic
+execution makes a new object for whatever it writes, so "unchanged" is a test of identity. In doubt,
+as for `enabled`, the answer is that the property may change.
+"""
 
 from __future__ import annotations
 

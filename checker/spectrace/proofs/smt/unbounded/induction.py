@@ -1,12 +1,19 @@
-"""Answers the queries of an encoding for any size.
+"""Gets the solver to answer the queries of a proof by induction for any size.
 
-The logic is undecidable, so each case of a query gets several attempts, the cheapest first:
+A query, such as "can this action break that lemma?", has a *case* for each path through the action:
+a list of first-order formulas (encoding.py). It is proved if every case is unsatisfiable. The logic
+is undecidable, and success often depends on leaving things out. So each case gets several attempts,
+the cheapest first:
 
-1. with integers, matching on the lemmas that the hints name (matching.py);
-2. a short call of the solver, in which maps are total only at the constants of the case;
+1. with integers, E-matching (matching.py) on the lemmas that the *hints* name, which are comments
+   such as `# A uses B, C` in the spec;
+2. a short call of the solver, in which maps have a value only at the constants of the case;
 3. a small instance, which may refute the query or tell which lemmas it needs (small.py);
 4. matching on all lemmas, and a fair search for instances (solving/grounding.py);
 5. long calls of the solver with several random seeds, at last with all axioms.
+
+Every attempt uses only some of the hypotheses and axioms, so `unsat` from any of them is a proof. A
+model found without the `last_axioms`, such as that every key has a value, may be spurious.
 """
 
 from __future__ import annotations
@@ -69,7 +76,7 @@ class Unbounded(Encoding):
         return Answered(query, status, perf_counter() - started)
 
     def ask_quickly(self, query: Query) -> Answered:
-        """Makes only the first two attempts."""
+        """Answers a query with only the first two attempts at each case."""
         started = perf_counter()
         statuses = (self._try_quickly(query, case, QUICK_TIMEOUT) for case in self.cases(query))
         status = next((status for status in statuses if status != "proved"), "proved")
@@ -88,16 +95,18 @@ class Unbounded(Encoding):
         return "unknown" if may_lack_axioms else status_of(answer)
 
     def _follows(self, case: list[Formula], needed: Needed, timeout: float) -> bool:
+        """Is the case unsatisfiable with only the needed lemmas? False if that leaves none out."""
         fewer = self._without_other_lemmas(case, needed)
         return fewer != case and bool(self._check(self.formulas(fewer), timeout, 0) == z3.unsat)
 
     @property
     def is_large(self) -> bool:
-        """A proof that needs hints is too large for a small instance, and for optional queries."""
+        """Has the spec integers and hints? Then a small instance and optional queries cost too
+        much."""
         return self.numbers and bool(self.hints.by_target)
 
     def _status(self, query: Query, timeout: float | None) -> str:
-        """The first case that is not proved settles the query, so the later ones are not tried."""
+        """Returns "proved", or else the status of the first case that is not proved."""
         small = None if self.is_large or self.keeps_order else self.small
         is_refuted = cache(lambda: small is not None and small.refutes(query))
         needed = cache(lambda: None if small is None else small.needed(query))
@@ -228,7 +237,7 @@ class Unbounded(Encoding):
                 yield everything, "unsat" if is_proved else "unknown"
 
     def _is_unsat(self, formulas: list[Any]) -> bool:
-        """Does the solver prove it unsatisfiable in the remaining time?"""
+        """Does the solver prove the formulas unsatisfiable in the remaining time?"""
         with suppress(TimeLimitExceeded):
             return any(self._check(formulas, TIMEOUT, seed) == z3.unsat for seed in range(SEEDS))
         return False

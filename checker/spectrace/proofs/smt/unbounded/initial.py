@@ -1,4 +1,13 @@
-"""The condition under which the initial value of a variable is defined and fits its type."""
+"""Builds the condition that the initial value of a variable has no error, in a proof for any size.
+
+The value must be defined and fit the variable's type: `var x: 0..n = 1` needs `n >= 1`. That is
+proved for the start, and for the reset after a crash. A *cell* is the variable, or one process's
+copy of it.
+
+If the value is chosen from a set, all choices must fit. The general test would quantify over them,
+which is not possible for sets and maps. So the common forms are taken apart instead: all values of
+a type, a filter of these, a literal set, and all subsets of a set.
+"""
 
 from __future__ import annotations
 
@@ -11,10 +20,11 @@ from spectrace.proofs.smt.unbounded.terms.shapes import Env, Value
 def has_initial_value(
     here: UnboundedExpressions, var: VarDecl, env: Env, candidate: Value = None
 ) -> Formula:
-    """The formula for one cell of the variable. Its negation is satisfiable if there is an error.
+    """Returns the condition that the initial value of one cell is free of errors.
 
-    `candidate` is an arbitrary value of the cell, needed if the initial value is chosen. It takes
-    the place of a quantifier, which cannot range over sets and maps."""
+    candidate: an arbitrary value of the cell, needed if the initial value is chosen. It takes the
+        place of a quantifier, since the solver looks for a model of the negated condition.
+    """
     if not var.choice:
         return here.defined(var.init, env)
     return _choices_defined(here, var.init, var.cell, env, candidate)

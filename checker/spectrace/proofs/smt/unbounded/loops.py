@@ -1,7 +1,18 @@
-"""Symbolic execution of `for` over a set of any size.
+"""Symbolic execution of `for` over a set of unknown size, in a proof for any size.
 
-Each statement of the body runs once, for all elements at the same time. This is equivalent to one
-iteration per element, since the iterations commute.
+Such a loop cannot be unrolled. Instead each statement of the body runs once, for all elements at
+the same time. This is equivalent to one iteration per element, since the iterations commute. In a
+loop over the elements n of a set S:
+
+    acked[n] := true   the new map has true at k if k is in S, and else the old entry
+    seen += f(n)       x is in the new set if it was in the old one, or in f(n) for some n in S
+    send M(n)          a message is there if it was before, or if it is M(n) for some n in S
+
+In the first form the key tells which iteration writes the entry, so it needs no quantifier. A loop
+that adds to a number is refused. An evaluation error in any iteration is an error of the action.
+
+`path` is usually an `ActionPath`: the condition and state of the execution so far (paths.py). But
+`s.path`, and `path` in `_map_cells`, are the fields and keys on the left of an assignment.
 """
 
 from __future__ import annotations
@@ -181,7 +192,8 @@ class SymbolicLoops(Writer):
         return path.assign(s.var, _map_cells(path.state[s.var], t, s.path, new_cell, []))
 
     def _writers(self, loop: Iterations, keys: Keys, path: ActionPath) -> tuple[Iterations, Env]:
-        """The iterations that write the cell with these keys, and the loop variables among them."""
+        """Returns the iterations that write the cell with these keys, and the loop variables they
+        fix."""
         here = self._here(path)
         values: Env = {}
         others: Keys = []
@@ -266,7 +278,11 @@ def _map_cells(
     change: Callable[[Value, Keys], Value],
     keys: Keys,
 ) -> Value:
-    """`old`, of type t, with `change` applied to the cell at `path`, for all its indices."""
+    """Returns `old`, of type t, with `change` applied at `path`, for every value of its indices.
+
+    `change` gets the old content of a cell and the keys that lead to it, and has to decide itself
+    whether any iteration writes there.
+    """
     if not path:
         return change(old, keys)
     at = path[0]

@@ -1,8 +1,14 @@
-"""Proves cases by instantiating clauses with the terms that a query has (E-matching).
+"""Proves queries for any size by instantiating their quantifiers with terms they have (E-matching).
 
 Queries about sequences are in no decidable fragment, and the solver's search for a model rarely
-ends on them. Here it only matches triggers, to a limited depth. Its steps are limited instead of
-its time, so that the load of the machine does not matter. This never refutes a query.
+ends on them. So the formulas are turned into clauses with triggers (solving/clauses.py), and the
+solver only matches these, to a limited depth. Its steps are limited instead of its time, so that
+the load of the machine does not matter. This never refutes a query.
+
+The unit of work is a *case*: the list of formulas for one path through an action, which ends with
+the negated goal. The *hypotheses* in it are the lemmas and invariants. An `Attempt` says which of
+them to use, and with how much effort (solving/hints.py). All cases share the axioms and hypotheses,
+so these are translated only once.
 """
 
 from __future__ import annotations
@@ -84,7 +90,11 @@ class CaseMatcher:
         return [formula for formula in formulas if not z3.is_true(formula)]
 
     def _own_formulas(self, case: list[Formula]) -> list[Any]:
-        """A case with its axioms, without hypotheses and quantified checks, which rarely help."""
+        """Returns the formulas that are particular to a case, with their axioms.
+
+        It leaves out the hypotheses, which an attempt selects. It also leaves out quantified
+        conditions that there was no evaluation error so far, which rarely help.
+        """
 
         def is_useful(guard: Formula) -> bool:
             is_check = guard.neg.get_id() in self._checks and not is_ground(guard.pos)
@@ -104,7 +114,10 @@ def message_axioms(theory: Theory, net: Net) -> list[Any]:
 
 
 def _fields_fit(theory: Theory, net: Net, message: str) -> Formula:
-    """The messages in the network have their declared types, or sending them had failed."""
+    """Returns the axiom that the fields of these messages in the network fit their types.
+
+    That is true because sending any other message is an evaluation error.
+    """
     kind = MessageKind(theory, message)
 
     def is_malformed(values: list[Value]) -> Formula:

@@ -55,7 +55,7 @@ class UnboundedOperators:
     theory: Theory
 
     def once(self, function: object, args: Collection[Value], apply: Callable[[], Value]) -> Value:
-        """The result of `apply`, which is kept if the arguments are terms.
+        """Returns the result of `apply`, which is cached if all arguments are terms.
 
         function: the object that is applied to them, such as a map or a definition.
         """
@@ -179,7 +179,7 @@ class UnboundedOperators:
         )
 
     def _op_only(self, e: ir.Apply, s: Members) -> Value:
-        """The only element of a set, as a pick or cut."""
+        """Returns the only element of a set. It has no term, so it is given by predicates."""
         if not types.is_scalar(e.type) or isinstance(e.type, types.Bool):
             raise NotEncodable(f"the only element of a set of {types.show(e.type)}")
         sort = self.theory.sort(e.type)

@@ -1,4 +1,9 @@
-"""The steps of a model (actions and faults) and the paths through them, for any size."""
+"""The data of symbolic execution in a proof for any size: steps, and the paths through them.
+
+A *step* is an action of the spec, or a fault such as a crash or a lost message. steps.py runs each
+from an arbitrary state, and forks at branches. A *path* is one outcome: the conditions under which
+it is taken, and the state at its end, as terms over the first state.
+"""
 
 from __future__ import annotations
 

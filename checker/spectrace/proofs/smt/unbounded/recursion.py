@@ -1,8 +1,18 @@
-"""Encodes a recursive definition as a function for the result, and a relation "is defined".
+"""Encodes the recursive definitions of a spec, for a proof for any size.
 
-Axioms unfold both by one level. Termination follows by induction over an integer parameter: if
+Other definitions are inlined, which would not end here. So a recursive f gets an uninterpreted
+function for its result, and a relation "the call is defined". Axioms unfold both by one level:
+
+    defined(x)  iff      the body is defined at x
+    defined(x)  implies  f(x) == the body at x
+
+These do not show that a call terminates. That follows by induction over an integer parameter: if
 some call is undefined, there is an undefined call with the least value of it, and one with the
-greatest. No other facts are derived by induction.
+greatest, as far as its type has these bounds. If f(n) calls f(n - 1), the least one contradicts the
+first axiom. No other facts are derived by induction.
+
+The solver's functions take only scalars. So there is one for each combination of *alternatives*,
+the forms that the arguments can have, such as `none` or a value for an option (terms/sorts.py).
 """
 
 from __future__ import annotations

@@ -1,8 +1,15 @@
-"""Removes messages from the network when they are received, lost or discarded.
+"""Removes messages that are received, lost or discarded from the network of a proof for any size.
 
 The network is modelled as a set: the number and order of copies matter only to `in_flight`. So a
-receive from a bag or channel may or may not remove the last copy. After a step, a message remains
-if it was there or was sent, and some possible receiver does not discard it.
+receive from a bag or channel may or may not remove the last copy. A handler may also declare a
+`discard` condition. After a step, a message remains if it was there or was sent, and some possible
+receiver does not discard it.
+
+A `Net` is a function that gives the formula "there is a message like this" (terms/network.py). It
+takes a *pattern*, which has a wildcard or the form of the value for each field, and the terms of
+the fields that are given. Removal wraps that function. Whether a message is removed depends on all
+its fields, so wildcards are filled in: `sent M(a, _)` becomes "for some b, M(a, b) was there and is
+not removed".
 
 Invariant: a step removes the same messages as in an instance (spec/instantiate/discard.py).
 """
@@ -33,7 +40,7 @@ from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
 
 class MessageKind:
-    """The messages of one kind."""
+    """Builds formulas about the messages of one kind, from conditions on their fields."""
 
     def __init__(self, theory: Theory, message: str) -> None:
         self.theory = theory

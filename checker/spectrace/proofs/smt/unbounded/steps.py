@@ -1,8 +1,17 @@
-"""Symbolic execution of actions for any size: each path has a condition and a new state.
+"""Runs the actions and faults of a spec symbolically, for a proof for any size.
 
-Parameters, the message and choices are new constants. The number of crashes is not limited,
-stopped processes may continue, and bounds are ignored: this only adds steps, so proofs remain
-valid.
+Execution starts in an arbitrary state, and yields *paths*, each with a condition and a new state
+(paths.py). Parameters, the received message and choices are fresh constants of the solver. A path
+forks at an `if`, and for each *alternative* of such a value: an optional parameter is either `none`
+or a constant. Where an evaluation error is possible, a further path goes to `self.faults`, and the
+proof must show that none of those can be taken.
+
+The network is a set of messages. So receiving from a bag or channel forks too: another copy may
+remain, or this was the last one.
+
+The number of crashes is not limited, stopped processes may continue, and the `bound` is ignored.
+This only adds steps, so proofs remain valid. The base classes have assignments and `send`
+(writing.py), and `for` (loops.py).
 """
 
 from __future__ import annotations
@@ -201,7 +210,8 @@ class SymbolicExecutor(SymbolicLoops):
                 raise AssertionError(s)
 
     def _let(self, s: ir.LetStmt, path: ActionPath) -> ActionPath:
-        """A maximum or minimum of integers gets a constant, so that it is defined only once."""
+        """Binds a name. A maximum or minimum of integers gets a constant, to be defined only
+        once."""
         path = self._require_defined(path, s.value)
         value = self._here(path).value(s.value, path.env)
         if not (isinstance(value, Cut) and self.theory.numbers):

@@ -1,8 +1,9 @@
-"""Assignments and messages: the state and the network after a single write.
+"""Symbolic execution of an assignment or a `send`, in a proof for any size.
 
-A write adds no symbol for the solver, but wraps the old value. After `votes[n] = v`, the map is the
-function that gives v at n, and the old entry elsewhere. Likewise, the network is a function that
-says whether a matching message was sent, and `send` adds "or it is this one".
+A write adds no symbol for the solver, but wraps the old value. After `votes[n] := v`, the map is
+the function that gives v at n, and the old entry elsewhere. Likewise the network is a function that
+says whether a matching message was sent, and `send` adds "or it is this one". What to match is
+given as a *pattern*, with a wildcard or the form of the value for each field (terms/network.py).
 
 A *path* is one way through an action, with its condition and its state (paths.py). A write that can
 fail splits it: the case with the error goes to `faults`, and the other continues. In `_put` and its

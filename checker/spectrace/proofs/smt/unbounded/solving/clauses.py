@@ -1,4 +1,18 @@
-"""Turns formulas into universal clauses with triggers, which the solver instantiates by matching.
+"""Turns formulas into universal clauses with triggers, for proofs by E-matching (../matching.py).
+
+A *trigger* is a set of terms that mention all variables of a clause. The solver instantiates the
+clause wherever it has terms of that form, and nowhere else. Existential variables become Skolem
+functions, here called *witnesses*. For example:
+
+    formula   forall n. leader(n) implies exists b. voted(n, b)
+    clause    not leader(n) or voted(n, witness(n))
+    trigger   leader(n)
+
+A trigger cannot match arithmetic, and a variable may be no argument of any function. So the clauses
+are rewritten first: a variable that an equation defines is replaced, and an index `i + c` is
+shifted to be a variable. A variable that still occurs in no suitable term gets the trigger
+`marked(x)`. This *marker* is a predicate without meaning, which is asserted of the Skolem constants
+and of witnesses that are quorums, so that the variable is instantiated with just these.
 
 Invariant: every model of a formula extends to a model of its clauses, by choosing the Skolem
 functions and making the markers true everywhere. Triggers decide only which instances are tried.
@@ -74,9 +88,10 @@ def with_triggers(f: Any, asserted: bool = True) -> Any:
 
 
 def field_links(formulas: list[Any]) -> list[Any]:
-    """Axioms that make a term for each number in a record of a sequence, given another field.
+    """Returns axioms that create a term for each number in a record, once another field has one.
 
-    Two records may differ in any one field, while the triggers name a certain one.
+    This is for records in sequences: a term for `log[i].value` brings one for `log[i].term`. Two
+    records may differ in any one field, while the triggers name a certain one.
     """
     records: dict[str, dict[str, Any]] = {}
     for term in applications(formulas):
@@ -105,7 +120,7 @@ def is_ground(f: Any) -> bool:
 
 
 def _marker(term: Any) -> Any:
-    """The trigger for a variable that is no argument of a function. Witnesses are marked."""
+    """Returns `marked(term)`: the trigger for a variable that has no other, and what it matches."""
     return z3.Function(MARKED + term.sort().name(), term.sort(), z3.BoolSort())(term)
 
 
@@ -178,9 +193,10 @@ def _eliminate_equalities(clause: Clause) -> Clause:
 
 
 def _eliminate_idle(clause: Clause) -> Clause:
-    """Puts its lower bound for an integer variable of which the clause has only the range.
+    """Replaces an integer variable by its lower bound, if the clause only limits its range.
 
-    No trigger would match it. Such a variable belongs to another conjunct of the formula.
+    Such a variable is left over from another conjunct of the formula, and no trigger would match
+    it.
     """
     for x in filter(z3.is_int, clause.variables):
         limits = [
@@ -227,9 +243,11 @@ def _shift(clause: Clause) -> Iterator[Clause]:
 
 
 def _triggers(clause: Clause) -> list[list[Any]]:
-    """Small sets of terms that mention all variables.
+    """Returns the triggers of a clause: small sets of terms that mention all its variables.
 
-    Each has all premises that are relations: an instance is of no use until they can be true.
+    Each has all premises that are relations, as an instance is of no use until these can be true.
+    To them it adds a minimal choice of other terms for the remaining variables, and markers for
+    those that occur in no matchable term.
     """
     terms = _MatchableTerms(clause).found
     negated = [x.arg(0) for x in clause.literals if z3.is_not(x) and x.arg(0) in terms]
@@ -251,7 +269,8 @@ def _triggers(clause: Clause) -> list[list[Any]]:
             if not choice or not any(map(covers, combinations(choice, size - 1))):
                 choices.append(choice)
     triggers = [[*premises, *choice, *marks] for choice in choices[:MAX_TRIGGERS]]
-    # A relation that is concluded need not have a term before.
+    # If every choice needs a relation that the clause concludes, there may be no term for it yet.
+    # So one more trigger has markers in its place.
     if premises and choices and all(any(map(z3.is_bool, choice)) for choice in choices):
         triggers.append(
             [*premises, *(_marker(x) for x in clause.variables if x.get_id() not in given)]

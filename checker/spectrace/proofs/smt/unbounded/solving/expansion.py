@@ -1,7 +1,9 @@
 """Replaces universal quantifiers by their instances at the values of a small instance.
 
-A solver rarely finds a model of axioms that quantify over the integers, even if there is one. It
-does decide their instances at a few numbers.
+../consistency.py wants to know whether the axioms of a proof allow a real state. A solver rarely
+finds a model of axioms that quantify over the integers, even if there is one. It does decide their
+instances at a few numbers. So a formula is Skolemised, and `forall x. P(x)` becomes
+`P(0) and P(1) and …`.
 
 Invariant: the result follows from the formula and from the sizes of the sorts, up to Skolem
 functions. So if it is unsatisfiable, they contradict each other.
@@ -27,7 +29,8 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
 
 MAX_INSTANCES = 2500  # of nested quantifiers; each variable gets fewer values to stay below it
 
-# The work, in units of the interpreter.
+# What an expansion is charged to the `Meter`, a budget that counts in units of the interpreter's
+# work.
 UNITS_PER_FORMULA = 500
 UNITS_PER_VARIABLE = 200
 UNITS_PER_INSTANCE = 10
@@ -103,6 +106,8 @@ class Expander:
 
 
 def _width(variables: int, limit: int) -> int:
+    """Returns how many values each of so many variables may get, within a limit on the
+    instances."""
     return int(limit ** (1 / max(1, variables)))
 
 

@@ -1,8 +1,22 @@
 """Proves relational formulas unsatisfiable by adding the instances that a candidate model violates.
 
-The solver's own instantiation is quick or does not end, depending on its random seed, once a sort
-has an `exists` below a `forall`. This search is fair: it introduces a witness only when all
-universal formulas hold of the elements so far, and then for the oldest elements first.
+This is a fallback of proofs for any size. The solver's own instantiation is quick or does not end,
+depending on its random seed, once a sort has an `exists` below a `forall`. So here the solver gets
+no quantifiers. Each quantified subformula is replaced by a Boolean *switch*. That of an `exists`
+implies its body at fresh constants, the *witnesses*. That of a `forall` implies the instances that
+have been added so far, at first none. Then this is repeated:
+
+1. Solve. If the answer is `unsat`, so are the formulas.
+2. Read the model into a NumPy table for each relation, and evaluate in these every `forall` whose
+   switch is true.
+3. Add some instances that are false. If there are none, give up.
+
+The search is fair: it introduces a witness only when all universal formulas hold of the elements so
+far, and then for the oldest elements first. The *age* of a constant is the length of the chain of
+witnesses that has led to it, so the oldest have the lowest number.
+
+Formulas are the trees of normal_form.py, in which a term t >= 0 is a variable, and any other is the
+constant with the index `~t`.
 
 Invariant: the solver gets only instances of the formulas, with a fresh constant for each `exists`.
 So its `unsat` is sound, whichever instances are chosen. No model is ever reported.
@@ -50,7 +64,10 @@ class _TooManyElements(Exception):
 
 
 def is_unsatisfiable(formulas: Sequence[Any], seconds: float | None, end: float | None) -> bool:
-    """Do instances show it in `seconds` of processor time? Raises TimeLimitExceeded at `end`."""
+    """Do instances refute the formulas within `seconds` of processor time?
+
+    Raises TimeLimitExceeded at `end`.
+    """
     started = time.process_time()
     try:
         grounder = _Grounder(formulas)
@@ -96,7 +113,8 @@ class _Grounder:
         assume(self.solver, [term(self._ground(tree, ())) for tree in trees])
 
     def _ground(self, tree: Tree, values: Constants) -> Bit:
-        """A formula without quantifiers that the tree implies, given the right new symbols."""
+        """Returns the tree with constants for its variables, and with switches for its
+        quantifiers."""
         match tree:
             case Relation(relation, terms, sign):
                 atom = self._atom(relation, tuple(values[t] if t >= 0 else ~t for t in terms))

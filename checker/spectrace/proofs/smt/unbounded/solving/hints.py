@@ -1,8 +1,11 @@
-"""Which hypotheses matching tries for a query, and in which order.
+"""Chooses the lemmas with which a query for any size is tried by E-matching, and in which order.
 
-The comment `# A uses B, C` suggests hypotheses for the queries about A. `# A follows from B, C`
-also suggests that they imply A in one state. Invariant: an attempt has only hypotheses of its
-query, so a wrong hint costs nothing but time.
+Matching (../matching.py) has a limited number of steps, and each assumed lemma or invariant (a
+*hypothesis*) uses some up. So the author of a spec can give *hints*. The comment `# A uses B, C`
+suggests hypotheses for the queries about A. `# A follows from B, C` also suggests that they imply A
+in one state.
+
+Invariant: an attempt has only hypotheses of its query, so a wrong hint costs nothing but time.
 """
 
 from __future__ import annotations
@@ -62,7 +65,8 @@ class Hints:
         return tuple(name for name in self.lemmas if name in self._derived)
 
     def first_attempts(self, query: Query) -> list[Attempt]:
-        """The property alone; then each of its hints, or without one all lemmas."""
+        """Returns the cheap attempts: the property alone, then with each hint, or else all
+        lemmas."""
         alone = self._attempt(query, QUICK, [])
         if query.kind == p.POSSIBLE:
             return [alone]
@@ -72,7 +76,7 @@ class Hints:
         return [alone, *(self._attempt(query, e, hint) for e in (SHALLOW, *DEEP) for hint in hints)]
 
     def last_attempts(self, query: Query) -> list[Attempt]:
-        """All hypotheses."""
+        """Returns the costly attempts, which have all hypotheses."""
         efforts = () if query.kind == p.POSSIBLE else DEEP
         return [self._attempt(query, effort, self.names) for effort in efforts]
 

@@ -1,7 +1,11 @@
-"""Formulas over relations and constants as plain trees, with negations only at the leaves.
+"""Translates Z3 formulas over relations and constants into plain trees in negation normal form.
 
-A term is a number: a variable is the count of the variables that are bound outside it, and the
-constant with index i is `~i`.
+grounding.py instantiates the same formulas, and evaluates them in candidate models, many times.
+These trees give it few kinds of nodes, and numbers that it can use as indices into tables.
+
+A term is a number. A variable is the count of the variables that are bound outside it (its de
+Bruijn level), and the constant with index i is `~i`. So in `forall x. exists y. r(x, y, c)`, the
+terms of r are 0, 1 and `~0`, if c is the first constant.
 """
 
 from __future__ import annotations
@@ -59,7 +63,11 @@ class Signature:
         self._trees: dict[tuple[int, bool, int], Tree] = {}
 
     def translate(self, f: Any, sign: bool = True, depth: int = 0) -> Tree:
-        """A formula below `depth` variables. The caller keeps it alive. Raises NotRelational."""
+        """Returns the tree of a formula that is below `depth` variables, negated unless `sign` is
+        true.
+
+        The caller must keep the formula alive, as results are cached by id. Raises NotRelational.
+        """
         key = f.get_id(), sign, depth
         if key not in self._trees:
             self._trees[key] = self._translate(f, sign, depth)

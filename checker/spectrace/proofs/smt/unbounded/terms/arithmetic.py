@@ -1,9 +1,12 @@
-"""Multiplication, division and remainders.
+"""Multiplication, division and remainders in a proof for any size, kept linear if possible.
 
 They are exact if the factor or divisor is a constant. Otherwise a product is an uninterpreted
 function, whose definition is added only if a proof fails without it. The remainder by an unknown
 divisor d > 0 is exact for dividends x with -d <= x < 2d, as in `(n + 1) % nodes`; beyond that,
 axioms relate the remainders of x, x + 1 and x + d. This over-approximates, so proofs remain valid.
+
+The spec's `//` rounds down. Z3's division does so only for a positive divisor, so both operands are
+negated for a negative one.
 """
 
 from __future__ import annotations
@@ -57,7 +60,7 @@ IN_BOUNDS: dict[str, Callable[..., Any]] = {
 def apply(
     theory: ValueOperations, operator: Callable[[Any, Any], Any], a: Value, b: Value
 ) -> Value:
-    """`multiply` or `divide`, for values."""
+    """Applies `multiply` or `divide` to two symbolic values."""
     if isinstance(a, Numeral) and isinstance(b, Numeral):
         return Numeral(operator(a.n, b.n))
     if isinstance(b, Numeral):

@@ -1,7 +1,8 @@
-"""The types of the collections that are elements of a sort.
+"""Normalises the types of collections that a proof for any size has to treat as single terms.
 
-A set, map or sequence in a message, in a set or under a quantifier is a *box*: an element of a sort
-of its own, whose contents are functions of it.
+A set is usually a relation, but first-order logic cannot quantify over relations, or pass one as an
+argument. So a set, map or sequence in a message, in a set or under a quantifier is a *box*: an
+element of a sort of its own, whose contents are functions of it.
 
 Invariant: every value that an expression can have is the content of a box, also one that does not
 fit its type. Otherwise a quantifier over boxes could miss an evaluation error. So the types of
@@ -29,5 +30,6 @@ def without_limits(t: types.Type, numbers: bool) -> types.Type:
 
 
 def without_name(t: types.Type) -> types.Type:
-    """The type itself, or for a range the same one whatever it is called."""
+    """Returns a range without its name, so that equal ranges compare equal. Other types are
+    unchanged."""
     return types.Int(t.lo, t.hi) if isinstance(t, types.Int) else t

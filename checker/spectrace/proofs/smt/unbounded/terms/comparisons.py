@@ -1,8 +1,18 @@
-"""Equality, order and membership of symbolic values, and quantifiers over all values of a type.
+"""Equality, order and membership of symbolic values, and quantifiers, in a proof for any size.
 
-Values are compared by structure: two sets are equal if every value is in both or in neither. A
-`Formula` has one form for each polarity. Where a comparison of scalars needs a quantifier, the
-forms are chosen so that it is universal in both.
+Values (shapes.py) are compared by structure: two sets are equal if every value is in both or in
+neither. A scalar v need not be a `Term` of the solver. It may be known only by predicates:
+
+    Cut    `ge(x)` and `gt(x)` say that v >= x and v > x
+    Pick   `at(x)` says that v == x
+
+Comparing two of these needs a quantifier, and an `exists` below a `forall` can keep the solver from
+terminating. So a `Formula` has one form for where it is asserted (`pos`) and one for where it is
+negated (`neg`), and these are chosen so that the solver sees a universal quantifier in both. For
+two picks, `a == b` is "every x is both or neither" if asserted, and "some x is both" if negated.
+
+A collection may also have a *box*: a term that stands for it as a whole (boxes.py). `NeedsIntegers`
+makes the encoding start again with integers in place of abstract total orders.
 """
 
 from __future__ import annotations
@@ -91,7 +101,7 @@ class Comparisons(Sorts):
         return v.gt(x) if isinstance(v, Cut) else self.lt(x, v.term)
 
     def equal(self, a: Value, b: Value) -> Formula:
-        """a == b"""
+        """Returns the condition that two values are equal."""
         match a, b:
             case Formula(), Formula():
                 return equivalent(a, b)
@@ -157,7 +167,7 @@ class Comparisons(Sorts):
         return _equal_boxes(a, b, same_items)
 
     def before(self, i: Any, s: SymbolicSequence) -> Formula:
-        """i < len(s)"""
+        """Returns the condition `i < len(s)`."""
         return self.gt(self.to_sort(s.length, z3.IntSort()), i)
 
     def inside(self, i: Any, s: SymbolicSequence) -> Formula:

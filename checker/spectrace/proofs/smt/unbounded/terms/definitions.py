@@ -1,11 +1,16 @@
-"""Uninterpreted functions that are defined by axioms.
+"""Keeps the uninterpreted functions that a proof for any size defines by axioms.
 
-They give the positions in a filtered or sorted sequence, and the results of recursive definitions.
+They stand for what no first-order term can express: the positions in a filtered or sorted sequence,
+and the results of recursive definitions. The functions of one construct form a group, whose names
+share a prefix. Axioms slow the solver down, so a query gets only those of the groups it mentions.
+
+A construct may be below a quantifier, as when each node n filters `log[n]`. Its functions then take
+n as a further argument, and the axioms hold for all n. While a formula is built, bound variables
+are fresh constants, which have `!` and a number in their names. Every such constant in the formula
+is taken for an enclosing variable, so evaluating an expression must leave no other one free.
 
 Invariant: such functions exist in every state, for all values of the enclosing bound variables. So
-the axioms exclude no state, and a query needs only the axioms of the functions that it mentions.
-Every fresh constant in a formula is taken for such a variable, so evaluating an expression must
-leave no other one free.
+the axioms exclude no state.
 """
 
 from __future__ import annotations
@@ -76,7 +81,7 @@ class Definitions:
         return self._by_key[key]
 
     def family(self, kind: str, formula: Any, *xs: Any) -> FunctionFamily:
-        """The functions for a formula about xs.
+        """Returns the functions for a construct of some kind, which is given by a formula about xs.
 
         Formulas that differ only in the names of variables share them.
         """

@@ -1,8 +1,16 @@
-"""Formulas with one encoding for each polarity: positive (asserted) and negative (negated).
+"""The formulas of a proof for any size, which have one Z3 term for each polarity.
 
-"x is the highest ballot of a" can be written with either quantifier. Both are equivalent in every
-state, but the solver does better if asserted formulas are universal. Invariant: in every state of
-the protocol, at all sizes, `pos` and `neg` are equivalent.
+A position is positive if the formula there is asserted, and negative if it is negated. If the
+ballot of a node is a relation, "P holds of the ballot" can be written with either quantifier:
+
+    pos   forall x. x is the ballot implies P(x)
+    neg   exists x. x is the ballot and P(x)
+
+The solver does better with universal quantifiers, and the negation of the second form is one too.
+The connectives here build both terms, with `negation` exchanging them, and fold constants. The end
+of the file has helpers for plain Z3 terms, such as Skolemisation.
+
+Invariant: in every state of the protocol, at all sizes, `pos` and `neg` are equivalent.
 """
 
 from __future__ import annotations

@@ -1,7 +1,8 @@
-"""Names of symbols in the solver.
+"""The names of the solver's sorts and symbols in a proof for any size, and how messages show them.
 
-A name starts with its kind and a space. Names in specs, and predefined names of Z3 and SMT-LIB,
-have no spaces: so there are no clashes, also in files for other solvers.
+Z3 identifies symbols by name, so a clash would merge two of them. A name starts with its kind and a
+space, as in `sort Node` or `param n`. Names in specs, and predefined names of Z3 and SMT-LIB, have
+no spaces: so there are no clashes, also in files for other solvers.
 """
 
 from __future__ import annotations
@@ -44,7 +45,10 @@ def ordered(t: types.Int, taken: Container[str]) -> str:
 
 
 def undefined(sort: str) -> str:
-    """The value of a partial operation outside its domain. Only fresh constants have a `!`."""
+    """Names the value of a partial operation outside its domain.
+
+    The name has no `!`, which would make it pass for a fresh constant.
+    """
     return "undefined " + sort.replace("!", " ")
 
 
@@ -87,7 +91,7 @@ def summands(n: int) -> str:
 
 
 def threshold(n: int) -> str:
-    """A family of quorums that stands for a comparison."""
+    """Names a family of quorums that stands for a comparison of a set's size."""
     return f"large set {n}"
 
 

@@ -1,9 +1,14 @@
-"""Sequences of any length: a length, and a function from integer positions to items.
+"""Sequences in a proof for any size: a length, and a function from integer positions to items.
 
-Items at positions outside a sequence are arbitrary. Sequences in messages, in sets and under
-quantifiers are elements of a sort, with functions for the length and the items. No axiom says that
-two such elements with equal items are equal; instead, an asserted equality compares the elements
-themselves, and a negated one their items.
+An operation declares no symbol, but composes these Python functions. Item i of `a + b` is
+`a[i] if i < len(a) else b[i - len(a)]`. Items at positions outside a sequence are arbitrary, which
+is harmless because every index is proved to be in range. A position may be a `Cut`, a number that
+is known only by comparisons (shapes.py), so lookups go through `theory.with_term`.
+
+Sequences in messages, in sets and under quantifiers are elements of a sort, with functions for the
+length and the items. No axiom says that two such elements with equal items are equal; instead, an
+asserted equality compares the elements themselves, and a negated one their items.
+
 Invariant: if the sort consists of all finite sequences, all formulas here are true.
 """
 
@@ -102,7 +107,7 @@ def concat(
 def part(
     theory: ValueOperations, elem: types.Type, s: SymbolicSequence, start: Value, stop: Value
 ) -> SymbolicSequence:
-    """s[start:stop]"""
+    """Returns the slice `s[start:stop]`."""
     if is_numeral(start, 0):
         return SymbolicSequence(elem, stop, s.items)
 
@@ -113,7 +118,7 @@ def part(
 
 
 def sliceable(theory: ValueOperations, s: SymbolicSequence, a: Value, b: Value) -> Formula:
-    """0 <= a <= b <= len(s)"""
+    """Returns the condition that `s[a:b]` is defined: `0 <= a <= b <= len(s)`."""
 
     def at_most(x: Value, y: Value) -> Formula:
         return negation(theory.less(NUMBER, y, x))
@@ -122,7 +127,7 @@ def sliceable(theory: ValueOperations, s: SymbolicSequence, a: Value, b: Value) 
 
 
 def has_index(theory: ValueOperations, s: SymbolicSequence, index: Value) -> Formula:
-    """0 <= index < len(s)"""
+    """Returns the condition `0 <= index < len(s)`."""
     index = position(theory, index)
     if isinstance(index, Cut):
         return both(index.ge(z3.IntVal(0)), theory.less(NUMBER, index, s.length))

@@ -1,7 +1,15 @@
-"""Translates a model's types to solver sorts without fixing their sizes.
+"""Translates the types of a spec to solver sorts without fixed sizes, for a proof for any size.
 
-A range of numbers (an ordered type) becomes a sort with a total order, or the integers if the
-spec needs arithmetic.
+A sort of the spec is uninterpreted. A range of numbers (an *ordered type*) becomes an uninterpreted
+sort with a total order, which keeps many queries decidable. If the spec needs arithmetic,
+`NeedsIntegers` is raised, and the encoding starts again with integers for all ranges.
+
+Compound types get no sort. Their values are split into scalars, once for each *alternative*, or
+form that they can take. A `(Node, Ballot)?` has two: `none` without scalars, and a pair with two. A
+quantifier over the type becomes one for each alternative. A collection counts as one scalar, its
+*box* (boxes.py).
+
+`Sorts` is the first of a chain of classes. The methods at its end are completed by subclasses.
 """
 
 from __future__ import annotations

@@ -1,8 +1,18 @@
-"""The symbols of an arbitrary state: functions and relations for the parts of each variable.
+"""Declares the solver's symbols for an arbitrary state, for induction at any size.
 
-A map to an ordered type is two relations, "x <= m[k]" and "x < m[k]"; a map to another sort is one,
-"x is m[k]". Totality (m[k] exists) is asserted only for the terms of a query, and for all k only
-as a last resort. With integers no logic is decidable anyway, so all maps are functions.
+A variable is taken apart by its type. The keys of the maps around a part, and the positions in the
+sequences around it, become the arguments of its symbols:
+
+    map Node -> bool        a relation up(n)
+    map Node -> set[Node]   a relation votes(n, m)
+    map Node -> Node        a relation "x is next[n]", called a *pick*
+    map Node -> 0..k        two relations "x <= ballot[n]" and "x < ballot[n]", called a *cut*
+    seq[Node]               a length, and a function from positions to items
+
+Picks and cuts avoid functions between sorts, with which the solver could create new elements for
+ever (../epr.py). Their axioms allow at most one value for a key. *Totality*, that there is one, is
+asserted only for the terms of a query, and for all keys only as a last resort; `lookups` lists the
+relations that need it. With integers no logic is decidable anyway, so all maps are functions.
 """
 
 from __future__ import annotations
@@ -230,6 +240,8 @@ class Symbols:
         x = fresh_const(sort)
         y = fresh_const(sort)
         below = theory.lt(y, x).pos
+        # For the value v: v > x implies v >= x, and v >= x > y implies v > y. If v is x, it exceeds
+        # every other y that it reaches. And v is at least the least element.
         self.axioms += [
             z3.ForAll([*key_terms, x], z3.Implies(gt(*key_terms, x), ge(*key_terms, x))),
             z3.ForAll(

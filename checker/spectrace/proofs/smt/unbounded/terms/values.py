@@ -1,9 +1,18 @@
-"""Conditional values, and functions of symbolic values.
+"""Conditionals, sums and function application for the symbolic values of a proof for any size.
 
-Without integers, the value v of a map at a key is not a function term if its sort has no fixed
-size. If the sort is ordered, v is a *cut*: the relations "x <= v" and "x < v". Otherwise it is a
-*pick*: the relation "x == v". So such maps add no edges from their keys to their values to the
-quantifier graph.
+These are hard only because a scalar v need not be a term of the solver. Without integers, the value
+of a map at a key is given by relations, since a function between sorts could make the solver create
+elements for ever (the quantifier graph of ../epr.py). If its sort is ordered, v is a *cut*: the
+relations "x <= v" and "x < v". Otherwise it is a *pick*: the relation "x == v".
+
+So `up[next[n]]` has no term to pass to `up`. `with_term` makes it "up(x) for every x that is
+next[n]" where it is asserted, and "for some such x" where it is negated. Both are the same in a
+real state, which has exactly one such x. Likewise, `a if c else b` (`merge`) is pushed into the
+parts of the values, down to formulas.
+
+`decompose` splits a value into the scalars that a relation can take as arguments, once for each
+*alternative* of its type, such as `none` or a value for an option. A collection is one scalar, its
+*box*: a term that stands for it as a whole (boxes.py).
 """
 
 from __future__ import annotations
@@ -110,7 +119,7 @@ class ValueOperations(Comparisons):
         return self.with_terms([self.to_sort(v, z3.IntSort()) for v in scalars], body)
 
     def merge(self, c: Formula, a: Value, b: Value) -> Value:
-        """a if c else b"""
+        """Returns the value `a if c else b`."""
         if is_true(c) or a is b:
             return a
         if is_false(c):
@@ -212,6 +221,7 @@ class ValueOperations(Comparisons):
                 result = body(x)
                 universal = every([x], implies(is_value, result))
                 existential = some([x], both(is_value, result))
+                # No axiom says that a box with these contents exists, so the formula has to say it.
                 if isinstance(scalar, Pick) and scalar.is_box:
                     return Formula(
                         both(universal, existential).pos, either(universal, existential).neg
