@@ -341,8 +341,7 @@ def _replace_prefix(name: str, replacements: dict[str, str]) -> str:
 
 
 def get_exporter_name(name: str) -> object:
-    """Serves as `__getattr__` of `spectrace.report.tla`, for the names that it had as the
-    exporter."""
+    """Looks up a name that `spectrace.report.tla` had while it was the exporter."""
     if name not in ("RESERVED", "ExportError", "Exporter", "export", "identifier", "identity_name"):
         raise AttributeError(f"module 'spectrace.report.tla' has no attribute {name!r}")
     from importlib import import_module

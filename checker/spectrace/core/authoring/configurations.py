@@ -129,8 +129,7 @@ class ConfigDraft:
         ]
 
     def _choose_behaviour(self) -> dict[str, str]:
-        """Returns the entries SPECIFICATION, or INIT and NEXT, with the names of their
-        definitions."""
+        """Returns the definitions to name as SPECIFICATION, or as INIT and NEXT."""
 
         def choose(names: list[str], usual: str) -> str | None:
             similar = [name for name in names if usual.lower() in name.lower()]
@@ -281,8 +280,7 @@ class ConfigDraft:
     # ── text ──
 
     def _list_properties(self) -> Iterator[str]:
-        """Yields the INVARIANT, PROPERTY and CONSTRAINT lines, with the doubtful ones commented
-        out."""
+        """Yields the lines for properties and constraints; doubtful ones are commented out."""
         definitions = {name: syntax.original_of(x) for name, x in self._definitions.items()}
         named = {getattr(node, "name", "") for x in definitions.values() for node in _list_parts(x)}
         for name in self._candidates:

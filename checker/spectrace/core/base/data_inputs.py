@@ -31,8 +31,7 @@ def note_data(hashes: dict[str, str], name: str) -> None:
 
 
 def note_file(path: str | Path) -> None:
-    """Records a file for the enclosing `record_data` blocks, without adding it to a model's
-    hashes."""
+    """Records a file that belongs to no model, for the enclosing `record_data` blocks."""
     note_data({}, f"{FILE}{os.path.abspath(path)}")
 
 

@@ -1,7 +1,7 @@
-"""Keeps Python's compiler quiet about code that spectrace has generated.
+"""Keeps Python's compiler quiet about code that spectrace has generated or checked.
 
-Specs and the expressions of log bindings are compiled to Python. The user never sees that code, so
-a warning about it would only confuse.
+Specs and the expressions in the bindings of logs are compiled to Python. The compiler's warnings
+about that code would otherwise appear in the output of a command.
 """
 
 from __future__ import annotations

@@ -72,8 +72,7 @@ def probe_input(path: str | Path) -> bool:
 
 
 def note_output(path: Path) -> None:
-    """Tells `check --follow` of a file that the spec is about to write, so that it starts no
-    check."""
+    """Tells `check --follow` that the spec will write a file, which is then no user's edit."""
     for observe in OUTPUT_OBSERVERS:
         observe(path)
 

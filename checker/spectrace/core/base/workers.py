@@ -146,8 +146,7 @@ class _Worker:
             self.pipe.send(item)
 
     def receive(self, end: float) -> list[tuple[Any, Any]]:
-        """Returns `[(item, result)]` if the item is finished or given up, else `[]`. It never
-        waits."""
+        """Returns `[(item, result)]` if the item is finished or given up, else `[]`."""
         now = perf_counter()
         seconds = now - self._since
         try:

@@ -160,8 +160,7 @@ class BackgroundWalks:
                 self._receive(wait_for_item(self._messages, self.end))
 
     def _grant_share(self, progress: Progress) -> None:
-        """Raises the allowance to the walks' share of the time so far, if the search needs
-        walks."""
+        """Raises the allowance to the walks' share of the time, if the search needs walks."""
         seconds = perf_counter() - self._started
         # Compiling does not count, or a first run would start walks that later ones do not need.
         if min(progress.seconds, time.process_time() - self._cpu_started) < START_SECONDS:

@@ -143,8 +143,7 @@ def junit(cases: Sequence[Case], strict: bool = False) -> str:
 
 
 def _apply_strictness(case: Case) -> Case:
-    """Turns a passing case into an error if it has left something unchecked that is not
-    intended."""
+    """Turns a pass into an error if it has unintentionally left something unchecked."""
     if case.status in OUTCOMES or not case.unintended:
         return case
     return replace(case, status="unknown", problems=format_groups(case.unintended))

@@ -97,8 +97,7 @@ class CheckedModel(ABC, Generic[C]):
 
     @abstractmethod
     def flags(self) -> list[str]:
-        """Returns the command-line arguments that select this model for a search by machine
-        code."""
+        """Returns the arguments of `check` that select this model and the compiled engine."""
 
     # ── search ──
 

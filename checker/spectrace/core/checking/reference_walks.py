@@ -114,8 +114,7 @@ class RandomWalks:
                 self.check_state(path)
 
     def _choose_step(self, path: Path) -> Step | None:
-        """Returns a random step from the last state, or None if the walk ends. Checks for
-        deadlock."""
+        """Returns a random next step, or None if the walk ends. Raises at a deadlock."""
         machine = self.machine
         weights = self._weights
         if self.sampler:

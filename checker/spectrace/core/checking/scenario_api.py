@@ -254,8 +254,7 @@ def scenario(
 
 
 def _list_dropped(steps: str | Sequence[str], kept: str) -> list[str]:
-    """Returns the lines of a pasted trace that `join_steps` has dropped, but may be meant as
-    steps."""
+    """Returns the lines that `join_steps` has dropped, but that may be meant as steps."""
     paragraphs = re.split(r"\n\s*\n", steps if isinstance(steps, str) else "\n".join(steps))
     blocks = [paragraph.split("\n") for paragraph in paragraphs]
     lines = [line for block in blocks if any(map(NUMBERED.fullmatch, block)) for line in block]

@@ -120,8 +120,7 @@ class StateSpace:
         ]
 
     def _describe(self, source: Key, number: int, target: Key) -> LabelledStep:
-        """Builds the step with this number for the user, and caches it if its text is always the
-        same."""
+        """Builds a step for the user, and caches it if its text is the same in all states."""
         table = self._table
         before = table.state(source)
         step = table.make_step(number, table.state(target))

@@ -91,8 +91,7 @@ class Engine(Protocol):
         """The flags among `wanted` that are set in at least one of the rows."""
 
     def predict(self, path: Path) -> int | None:
-        """Returns the flags that the reference gives the last state; None if they need not
-        agree."""
+        """Returns the reference's flags for the last state; None if they need not agree."""
 
     def is_equivalent(self, path: Path, stored: Path) -> bool:
         """By the reference, may the search store the second state in place of the first?"""

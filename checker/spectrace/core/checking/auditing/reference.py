@@ -32,8 +32,7 @@ class ReferenceSearch:
     """Reaches states breadth first and along random walks. Its methods raise `Refuted`."""
 
     def __init__(self, model: AuditedModel, meter: Meter, max_depth: int | None = None) -> None:
-        """Prepares a search. With `max_depth`, the verdict is only about traces up to that
-        length."""
+        """Prepares a search. With `max_depth`, the verdict covers no longer traces."""
         self.model = model
         self.machine = model.machine
         self.meter = meter

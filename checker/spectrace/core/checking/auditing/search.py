@@ -242,8 +242,7 @@ class SearchAudit(ReferenceSearch):
         return None
 
     def _record(self, path: Path) -> Rows:
-        """Returns the row of the last state, and notes it, so that `_require_stored` looks it
-        up."""
+        """Returns the row of the last state, and notes it for `_require_stored`."""
         key = self.key(path)
         if key not in self._recorded:
             row = self._encode(path)
@@ -259,8 +258,7 @@ class SearchAudit(ReferenceSearch):
         self._require_witnesses("in the state that the search gives as its witness")
 
     def _check_canonical(self, _until: float) -> None:
-        """Checks that each sampled state is the canonical representative of those merged with
-        it."""
+        """Checks that each sampled state is stored in its canonical form."""
         if not self.store.kernel.merges:
             return
         self.meter.spend(UNITS_PER_ROW * len(self._sample) // 2)
@@ -495,8 +493,7 @@ class SearchAudit(ReferenceSearch):
         return row
 
     def _try_encode(self, path: Path) -> Rows | None:
-        """Returns the row of a state that the search need not have met, or None if it fits no
-        row."""
+        """Encodes a state that the search need not have met; None if it fits no row."""
         with suppress(Refuted):
             return self._encode(path)
         return None

@@ -1,4 +1,16 @@
-"""Evaluates the assumptions that take long with machine code."""
+"""Checks the ASSUME statements of a TLA+ model, with machine code for those that take long.
+
+An assumption may be a large computation, such as a quantifier over all subsets, for which the
+*reference evaluator* (the plain Python that defines TLA+) is too slow. So that gets only about as
+much work as compiling would cost. If it does not finish, the assumption becomes a model with one
+state, which the ordinary native search checks:
+
+    Init == holds = (the assumption)      Next == FALSE      INVARIANT holds = TRUE
+
+An evaluation can have *effects*: it may print, draw random numbers, or write *registers*
+(`TLCSet`). Since an assumption may be evaluated several times here, the effects of an attempt that
+is given up are undone. Assumptions with other effects are left to the reference evaluator.
+"""
 
 from __future__ import annotations
 
@@ -28,14 +40,17 @@ def check_assumptions(opened: OpenModel, limits: Limits, may_compile: bool) -> N
 
 
 def _may_compile(effect: Term) -> bool:
-    """Can it be repeated, and does it mean the same in an assumption as in an initial state?"""
+    """Can an effect be repeated, and does it mean the same in an assumption as in `Init`?"""
     if effect.data in ("TLC!TLCGet", "TLC!TLCSet"):
         return effect.operands[0].kind is Kind.NUMBER
     return name_effect(effect) in {"Print", "PrintT", "AssertEq", *DRAWS}
 
 
 def _decide(evaluator: Evaluator, limits: Limits, assumption: Formula) -> bool | None:
-    """Is it true? If None, this has had no effect, and the reference evaluator must decide."""
+    """Returns whether an assumption is true, or None if the reference evaluator must decide.
+
+    With None, the attempt has left no effect behind.
+    """
     if not all(map(_may_compile, list_effects([assumption.term]))):
         return None
     context = evaluator.context
@@ -68,7 +83,10 @@ def _decide(evaluator: Evaluator, limits: Limits, assumption: Formula) -> bool |
 def _decide_natively(
     evaluator: Evaluator, limits: Limits, assumption: Formula, registers: dict[Value, Value]
 ) -> bool | None:
-    """Makes its value the only state of a model, so that limits and Ctrl-C work."""
+    """Evaluates an assumption in machine code, and returns None if that does not decide it.
+
+    Its value is made the only state of a model, so that limits and Ctrl-C work as in a search.
+    """
     from spectrace.core.engines.native.tla.run import NotCompilable, TlaExploration
 
     given = evaluator.model

@@ -1,8 +1,9 @@
 """The native search of a TLA+ model, as the audit sees it.
 
-A `holds` has no trace to replay, so the *audit* lets the reference evaluator try to refute it
-(../auditing/search.py). `TlaEngine` gives it the stored states and the machine code of the search.
-../auditing/interface.py says what each method does, and what a *flag* is.
+A `holds` has no trace to replay, so the *audit* lets the reference evaluator (the plain Python that
+defines TLA+) try to refute it (../auditing/search.py). `TlaEngine` gives it the stored states, as
+*rows* of ids of values, and the machine code of the search. ../auditing/interface.py says what each
+method does. A *flag* is a bit by which machine code reports a property in a state.
 
 The search has cached the values of terms in *memos*, where a wrong entry would only be confirmed.
 So the machine code now runs in a new context, without memos, or with empty ones where that would be
@@ -153,9 +154,11 @@ class TlaEngine:
         return Path(state, depth=depth, from_start=False)
 
     def _charge_size(self, state: State) -> None:
-        """An archive means that states are large, and the audit keeps its own as whole values.
+        """Charges the meter for a state's size, if the search has moved large values to an archive.
 
-        The next work ends the audit, so that a finding can still get its state.
+        There they share their memory, but the audit keeps its states as whole values. The charge
+        raises nothing: only the next work ends the audit, so that a finding can still get its
+        state.
         """
         if self._machine.archive:
             self._meter.spent += sum(map(_count_items, state.values())) // ITEMS_PER_UNIT

@@ -7,6 +7,9 @@ search would see only the first of these states.
 
 Two kinds of asymmetry lose nothing, and are not reported: an initial predicate that prefers one
 value, and a `CHOOSE` among values that the state does not tell apart, such as unused ids.
+
+`check` runs this after a `holds`, on as many states as a budget of work allows. A difference does
+not change the verdict. It becomes an entry in the result's list of what was not checked.
 """
 
 from __future__ import annotations
@@ -46,7 +49,10 @@ class SymmetryAudit:
         self._screen = screen
 
     def run(self, states: Iterable[tuple[State, int]], end: float | None) -> list[NotChecked]:
-        """An entry for the first difference, if any. Each state comes with its level."""
+        """Returns an entry for the first difference between a state and its permutation, if any.
+
+        Each state comes with its level, which is what `TLCGet("level")` gives there.
+        """
         with (
             suppress(WorkLimitExceeded, TimeLimitExceeded),
             rehearse(self._evaluator),
@@ -62,7 +68,7 @@ class SymmetryAudit:
     def _pair_with_permutations(
         self, states: Iterable[tuple[State, int]]
     ) -> Iterator[tuple[State, int, Permutation]]:
-        """All pairs. Every state gets one permutation before any gets a second."""
+        """Yields all pairs. Every state gets one permutation before any gets a second."""
         group = self._canonicalizer.permutations
         group = Random(0).sample(group, len(group))
         for turn in range(len(group)):
@@ -91,7 +97,10 @@ class SymmetryAudit:
     def _compare_steps(
         self, state: State, image: State, level: int, permutation: Permutation
     ) -> Difference | None:
-        """The successors of the image are permuted back, so that both start from `state`."""
+        """Compares the steps from a state with those from `image`, its permutation.
+
+        The successors of the image are permuted back, so that both lists start from `state`.
+        """
         inverse = {new: old for old, new in permutation.items()}
         own = self._list_successors(state, level)
         others = self._list_successors(image, level)

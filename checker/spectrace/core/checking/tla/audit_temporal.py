@@ -1,6 +1,20 @@
-"""Decides in plain Python whether a graph has a behaviour that satisfies a temporal formula.
+"""Decides in plain Python whether a state graph has a fair behaviour that violates a formula.
 
-It shares the tableau with the native search for fair cycles, and nothing else.
+This is a second opinion on a `holds` for the temporal properties of a TLA+ model (temporal.py). It
+shares the tableau (base/temporal/tableau.py) with the native search for fair cycles, and nothing
+else.
+
+A counterexample is a *stem*, a path from an initial state, followed by a cycle. The tableau is an
+automaton for the negated formula and the fairness. It reads the stem, and gives each of its nodes
+some *endings*, which are conditions on the cycle:
+
+    stay     a condition that is true throughout the cycle
+    visits   conditions that are each true somewhere in it
+    pairs    strong fairness conditions: each is taken somewhere, or enabled nowhere
+
+`_find_stems` explores the product of graph and tableau. `_has_cycle` looks for a strongly connected
+component of the edges that satisfy `stay`, which has all `visits`. If the component enables a pair
+that it never takes, the enabling states are removed, and the rest is searched again.
 """
 
 from __future__ import annotations
@@ -58,7 +72,7 @@ class BehaviourSearch:
                     self._truth(atom, edge)
 
     def _find_stems(self, tableau: Tableau) -> set[tuple[int, int]]:
-        """The nodes of the tableau and the states in which a stem can end."""
+        """Returns the reachable pairs (node of the tableau, state), in which a stem can end."""
 
         def read(atoms: Sequence[Atom], edge: Edge) -> Letter:
             return frozenset(atom for atom in atoms if self._truth(atom, edge))

@@ -1,4 +1,7 @@
-"""What a search or random walks have found in a TLA+ model."""
+"""What a search or random walks have found in a TLA+ model.
+
+Each phase of a check adds to it, and `TlaModel.report` (model.py) turns it into the user's result.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,7 @@ from spectrace.core.tla.replay import Failure
 
 @dataclass
 class TlaConclusion(Conclusion):
-    """`result` has the counts, and the verdict unless there is a failure."""
+    """The findings so far. `result` has the counts, and the verdict unless there is a `failure`."""
 
     failure: Failure | None = None
     threads: int = 1
@@ -21,7 +24,7 @@ class TlaConclusion(Conclusion):
     fairness: tuple[str, ...] = ()
     """Why a lasso meets each fairness condition."""
     deepest: Deepest = ()
-    """The last states of a complete search, if the model may be a trace spec."""
+    """The last states of a complete search, if the model may be one that follows a log."""
     untaken: list[NotChecked] | None = None
     """The parts of `Next` that never happen, if they have been looked for."""
     unfair: tuple[NotChecked, ...] = ()

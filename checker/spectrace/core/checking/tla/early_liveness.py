@@ -1,7 +1,13 @@
-"""Looks for lassos in a part of the graph of a TLA+ model: its first states, or random walks.
+"""Looks for violations of liveness in a part of a TLA+ model's graph: its first states, or walks.
 
-Fairness is a formula over ENABLED, which is evaluated on the spec and not on the edges. So a lasso
-in a part of the graph is one of the whole graph. Finding none says nothing.
+A counterexample to liveness is a *lasso*, a path into a fair cycle. temporal.py looks for one in
+the complete graph. `PartialCheck` does the same on the first states of a long search
+(../early_liveness.py), or on the graph that the steps of some random walks form. `WalkLiveness`
+pauses a simulation now and then to pass it a batch of walks, within a share of the time.
+
+Fairness is a formula over ENABLED, which is evaluated on the spec and not on the edges. So a
+missing edge cannot make a cycle look fair, and a lasso in a part of the graph is one of the whole
+graph. Finding none says nothing.
 """
 
 from __future__ import annotations
@@ -40,9 +46,11 @@ TakeWalk = Callable[[], Behaviour | None]  # returns a further walk, if any
 
 
 class PartialCheck(TemporalCheck):
-    """Its searches raise TimeLimitExceeded, MemoryLimitExceeded and KeyboardInterrupt.
+    """A check of the temporal properties on a part of the graph.
 
-    Unless it `reports_errors`, those in properties are left to the check of the whole graph.
+    Evaluation errors in properties are left to the check of the whole graph, unless
+    `reports_errors` is set. Its searches raise TimeLimitExceeded, MemoryLimitExceeded and
+    KeyboardInterrupt.
     """
 
     accepted_stops = ("states", "depth", "exit")
@@ -67,7 +75,7 @@ class PartialCheck(TemporalCheck):
             self.is_possible = True
 
     def search_first_states(self, may_compile: bool) -> TlaConclusion | None:
-        """A lasso within the limits on states and depth."""
+        """Searches within the limits on states and depth, and returns a lasso there, if any."""
 
         def search() -> TemporalOutcome:
             if may_compile:
@@ -80,7 +88,7 @@ class PartialCheck(TemporalCheck):
         return self._conclude(search) if self.is_possible and self.rule.has_fixed_graph else None
 
     def search_walks(self, walks: Sequence[Behaviour]) -> TlaConclusion | None:
-        """A lasso that takes only steps of these walks."""
+        """Returns a lasso that takes only steps of these walks, if there is one."""
         graph = ReferenceGraph(_join_walks([walk.states for walk in walks]), self.translator)
         return self._conclude(lambda: self._find_lasso(graph))
 
@@ -117,7 +125,7 @@ class PartialCheck(TemporalCheck):
 
 
 def _join_walks(walks: Sequence[Sequence[State]]) -> TlaSearchResult:
-    """The graph of their steps."""
+    """Returns the graph of the steps of these walks, in which equal states are one node."""
     initial = dict.fromkeys(states[0] for states in walks)
     visited = list(initial | dict.fromkeys(state for states in walks for state in states))
     numbers = {state: number for number, state in enumerate(visited)}
@@ -202,7 +210,10 @@ class WalkLiveness:
             self.is_interrupted = True
 
     def _take_batch(self, take: TakeWalk) -> list[Behaviour]:
-        """The first batches are small, since the evaluator may be slow on this model."""
+        """Takes the next walks to check, up to about BATCH_STATES states.
+
+        The first batches are small, since the evaluator may be slow on this model.
+        """
         walks: list[Behaviour] = []
         states = 0
         while states < BATCH_STATES and len(walks) <= 3 * self._checked and (taken := take()):

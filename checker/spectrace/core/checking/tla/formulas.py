@@ -7,6 +7,8 @@ formulas are expanded, so `\A n \in {1, 2} : <>done[n]` becomes `<>a0 /\ <>a1`.
 Invariant: the atom under a `<>` that is an action is false on stuttering steps, so the state graph
 need not have those. `[][A]_v` is therefore translated as `~<>(~[A]_v)`, and an action whose form
 does not show this is refused.
+
+temporal.py uses this for the fairness conditions and the temporal properties of a configuration.
 """
 
 from __future__ import annotations
@@ -43,7 +45,7 @@ class Translator:
         self.state_terms: list[Term] = []
         """The term of each state atom. It has no free bound names."""
         self.action_terms: list[Term] = []
-        """The same for the action atoms."""
+        """The term of each action atom."""
         self.descriptions: dict[Fair, str] = {}
         """Each WF and SF as it is written, with the values of the quantifiers around it."""
         self._atoms: dict[Term, Atom] = {}
@@ -117,7 +119,10 @@ class Translator:
     def _choose(
         self, condition: Term, then: Term, otherwise: Term, location: Location, bindings: Bindings
     ) -> Formula:
-        """IF. A constant condition may guard a branch that has no value."""
+        """Translates IF or `=>`.
+
+        With a constant condition only one branch is translated, since the other may have no value.
+        """
         test = self.translate(condition, location, bindings)
         if test in (formulas.TRUE, formulas.FALSE):
             return self.translate(then if test == formulas.TRUE else otherwise, location, bindings)

@@ -1,4 +1,13 @@
-"""The state graph of a TLA+ model from either search, for checking temporal formulas."""
+"""The state graph of a TLA+ model, in the form that the search for fair cycles needs (temporal.py).
+
+States are numbers. The edges of state n are `targets[ends[n] : ends[n + 1]]`. The cycle search asks
+the graph for the values of *atoms*, the numbered state predicates and actions of a temporal formula
+(formulas.py), on whole arrays of states or edges.
+
+The search by machine code builds such a graph itself. `ReferenceGraph` builds one from a search by
+the reference evaluator, which is plain Python. `PartialGraph` wraps either, and handles atoms whose
+evaluation fails in some states.
+"""
 
 from __future__ import annotations
 
@@ -80,11 +89,17 @@ class PartialGraph:
         self.targets = graph.targets
         self.initial = graph.initial
         self.state = graph.state
-        # Two further atoms say that a state atom is false, and that it is true, without an error.
+        # For the state atom n, the atom `_first_total + 2 * n` says that it is false without an
+        # error, and the next one that it is true without an error.
         self._first_total = len(translator.state_terms)
 
     def strengthen(self, formula: Formula, is_positive: bool = True) -> Formula:
-        """A formula that implies this one, whatever values its undefined state atoms had."""
+        """Returns a formula that implies this one, whatever values its undefined state atoms had.
+
+        An atom in a positive position becomes "it is true, without an error". One under a negation
+        becomes "it is not false without an error". So an undefined atom always counts against the
+        formula, and if the new formula holds, the errors do not matter.
+        """
         match formula:
             case Atom(number, is_action=False):
                 has_value = Atom(self._first_total + 2 * number + is_positive)

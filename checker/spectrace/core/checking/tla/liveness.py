@@ -78,9 +78,11 @@ def check_liveness(
 def confirm_liveness(
     evaluator: Evaluator, searched: TlaSearchResult | None, is_alone: bool = False
 ) -> bool:
-    """Whether plain Python finds that the temporal properties hold. Raises Refuted.
+    """Returns whether plain Python finds that the temporal properties hold. Raises Refuted.
 
     A VIEW changes their meaning, so they are not compared then.
+
+    is_alone: no other check of these properties has run.
     """
     if not evaluator.model.temporal_properties or evaluator.model.view:
         return False

@@ -1,6 +1,11 @@
-"""The `ModelLoader` of TLA+.
+r"""Loads a TLA+ module with its configuration, for `check`, `simulate`, `test` and other commands.
 
-A model should hold, unless a comment in its configuration expects something else.
+It implements `ModelLoader` (../interface.py). Loading for a search or for walks includes the check
+of the module's assumptions.
+
+For `spectrace test`, each configuration of a module is one test. It should hold, unless a comment
+in it expects something else, such as `\* expect violates Safe`. The comment `\* slow` marks it as
+slow.
 """
 
 from __future__ import annotations
@@ -123,7 +128,11 @@ class TlaLoader(ModelLoader):
 
 
 def _adapt_to_released(opened: OpenModel, folder: Path) -> None:
-    """Earlier releases recorded no data, and gave every string of the environment a rank."""
+    """Prepares a model for resuming a search that an earlier release has saved.
+
+    Those releases did not record which data the spec had read, which needs a warning. They also
+    gave every string of the environment a rank in the order of values, which must be repeated.
+    """
     from spectrace.core.engines.native.tla.saving import read_released_texts
 
     texts = read_released_texts(folder)

@@ -1,4 +1,12 @@
-"""A TLA+ module with its configuration as a `CheckedModel`."""
+"""A TLA+ module with its configuration as a `CheckedModel`, which `check` and `simulate` use.
+
+../interface.py says what each method is for. They pass the work on to search.py (reduction.py for
+`--reduce`), early_liveness.py, walks.py and swarm.py.
+
+`opened` has the model and its *evaluator*, the plain Python that defines what TLA+ means. An
+evaluator has state: above all the *registers*, which `TLCSet` writes and `TLCGet` reads. So a copy
+from before the search, `_pristine`, serves for whatever has to start afresh.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +42,9 @@ HINT_SECONDS = 10.0  # of a search, after which it looks for a symmetry to sugge
 
 
 class TlaModel(CheckedModel[TlaConclusion]):
-    """Its assumptions hold. It is searched or walked only once, since that sets its registers.
+    """A model whose assumptions hold. It is searched or walked only once, as that sets registers.
+
+    watched: the expressions whose values are shown along traces.
 
     dropped: the properties that `opened` lacks because they are known to fail.
     """
@@ -73,7 +83,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
         return PeriodicCheck(self.opened.evaluator).accompany(run, options)
 
     def _search_with_hint(self, options: SearchOptions, end: float | None) -> TlaConclusion:
-        """Once the search is long, says how to shorten it: at that moment, and in the report."""
+        """Searches, and suggests a symmetry once that takes long: then, and in the report."""
         hint: str | None = None
         errors: dict[str, str] = {}
 
@@ -224,7 +234,10 @@ class TlaModel(CheckedModel[TlaConclusion]):
         return SwarmFailure(walks.result.swarm, states) if states else None
 
     def confirm_walk(self, content: Sequence[State]) -> Discovery | None:
-        """The replay may fail: the files may have changed since the search read them."""
+        """Replays the states of a walk's failure; returns None if they show none here.
+
+        That can happen if the files have changed since the search read them.
+        """
         model = self.opened.model
         evaluator = Evaluator(model)  # that of the search is in use
         try:

@@ -1,12 +1,13 @@
 """Searches a TLA+ model with machine code, and has the reference evaluator confirm the answer.
 
-Machine code may find a path that ends in a failure. The reference evaluator replays that path, and
-decides which property fails, and how. A search without a failure is followed by the check of the
-temporal properties, by the audit (audit.py), and by the search for unused parts (vacuity.py).
+Machine code may find a path that ends in a failure. The reference evaluator, which is the plain
+Python that defines TLA+, replays that path, and decides which property fails, and how. A search
+without a failure is followed by the check of the temporal properties, by the *audit*, in which the
+evaluator tries to refute it (audit.py), and by the search for unused parts (vacuity.py).
 
 If the replay does not fail, the two disagree, which is a bug in spectrace. But a model that depends
-on registers or chance is not *repeatable*, and need not fail again. For that one, NotCompilable
-makes the caller search again with the reference evaluator.
+on chance or on registers (`TLCSet`, `TLCGet`) is not *repeatable*, and need not fail again. For
+that one, NotCompilable makes the caller search again with the reference evaluator.
 """
 
 from __future__ import annotations
@@ -51,7 +52,7 @@ class NativeModelSearch:
         self.evaluator = inspector.evaluator
         self.options = options
         self.end = end
-        self.needs_paging = False  # if memory has ended it; known after `run`
+        self.needs_paging = False  # would a second search with its memory in files help?
         self.overflowed: SearchFolder | None = None
         """The folder of a search on disk in which the steps of one state have filled the memory."""
 
@@ -104,6 +105,7 @@ class NativeModelSearch:
         return conclusion
 
     def _record(self, outcome: TlaOutcome, exploration: TlaExploration) -> TlaConclusion:
+        """Converts the counts of the search to a conclusion, and to the statistics of `TLCGet`."""
         search = outcome.search
         fired: Counter[str] = Counter()
         for action, times in zip(self.model.actions, outcome.fired, strict=True):
@@ -157,7 +159,7 @@ class NativeModelSearch:
         if outcome.kind:
             with conclusion.catch_limits():  # no limit hides what has been found
                 conclusion.failure = self._replay(outcome, exploration.is_sequential)
-        if conclusion.holds and exploration.model is not self.model:  # it lacks the trackers
+        if conclusion.holds and exploration.model is not self.model:  # see possibilities.py
             with conclusion.catch_limits():
                 track_witnesses(self.evaluator, exploration, conclusion.threads)
         if conclusion.holds and may_follow_log(self.model):

@@ -1,13 +1,16 @@
 r"""Plain random walks through a TLA+ model by machine code, as TLC's simulation takes them.
 
 *Plain* walks each begin in an initial state, unlike those of a swarm (swarm.py). They are not
-stored: to show or confirm one, it is repeated from its number, and the reference evaluator follows
-it (sampling.py, which also defines an *instance* of an action).
+stored: to show or confirm one, it is repeated from its number, and the reference evaluator, which
+is plain Python, follows it (sampling.py). Each step tries *instances* in random order until one is
+enabled. An instance is an action with values for the quantifiers around it, such as `Send(n1)`.
 
 A walk usually chooses among all initial states, and among all successors of an instance. For
-`x \in [1..20 -> 1..20]` these are too many to list. Then the model is compiled again to *draw*: its
-choices are tried in random order, up to the first that succeeds. `draws_start` does so for the
+`x \in [1..20 -> 1..20]` these are too many to list. Then the model is compiled again to *draw*:
+its choices are tried in random order, up to the first that succeeds. `draws_start` does so for the
 initial predicate, and `draws_values` for the steps. The result warns if either was forced.
+
+The *registers* of `TLCSet` and `TLCGet` belong to a thread, which keeps them in its *bank*.
 """
 
 from __future__ import annotations
@@ -71,7 +74,7 @@ class PlainWalks:
         self._options = options
         self._end = end
         self._liveness = liveness
-        self._taken = 0  # walks, for that
+        self._taken = 0  # the walks that were passed to `liveness`
         self._machine = TlaMachine(self._evaluator.copy(quiet=True))
         self._replay = Replay(self._machine, options)
         self._first_registers = dict(self._evaluator.context.registers)
@@ -109,6 +112,10 @@ class PlainWalks:
                     raise ReplayError("it cannot be repeated")
 
     def _simulate(self) -> bool:
+        """Compiles and walks, and does so again with drawing if there is too much to list.
+
+        Returns False if the listing of the initial states has failed.
+        """
         draws_start = self._has_huge_start()
         draws_values = self._options.mode == "generate"
         while True:
@@ -159,6 +166,7 @@ class PlainWalks:
             raise NotCompilable("the actions cannot be listed") from None
         may_restart = not (draws_values or self._inspector.writes_files())
         settings = {
+            # Machine code takes the seed as a signed 64-bit number.
             fields.SEED: (options.seed + 2**63) % 2**64 - 2**63,
             fields.WEIGHTS: scale_weights([options.weights.get(name, 1.0) for name in groups]),
             fields.MAX_DEPTH: min(options.depth, UNLIMITED),
@@ -217,7 +225,10 @@ class PlainWalks:
 
     @with_deep_stack
     def replay(self, number: int, confirms: bool = False) -> Path:
-        """A walk with the steps of the reference. `confirms` includes a listed start."""
+        """Repeats the walk with this number, and returns it with the reference evaluator's steps.
+
+        With `confirms`, an initial state that machine code has listed is confirmed too.
+        """
         simulator = self._simulator
         assert simulator
         with rehearse(self._evaluator):
@@ -246,7 +257,10 @@ class PlainWalks:
 
     @with_deep_stack
     def take_unchecked(self) -> Behaviour | None:
-        """The next walk whose liveness was not checked. The check replays it, if it can."""
+        """Returns the next walk whose liveness was not checked, if there is one.
+
+        It has only the states. The check replays a lasso in it, if it can.
+        """
         simulator = self._simulator
         if not simulator or self._taken >= min(
             self.count, simulator.finished + simulator.has_exited

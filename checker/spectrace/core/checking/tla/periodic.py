@@ -1,4 +1,9 @@
-"""Evaluates the `_PERIODIC` formula of a configuration now and then, as TLC does."""
+"""Evaluates the `_PERIODIC` formula of a TLC configuration now and then, as TLC does.
+
+With it, a spec can watch its own search or simulation, whose statistics it reads by `TLCGet`. If
+the formula is FALSE, the check fails as for a false assumption. If it evaluates
+`TLCSet("exit", TRUE)`, the search ends.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +23,7 @@ INTERVAL_SECONDS = 60.0
 
 
 class PeriodicCheck:
-    """Its methods raise AssumptionFails if the formula is false."""
+    """Evaluates the formula when it is due. Its methods raise AssumptionFails if it is false."""
 
     def __init__(self, evaluator: Evaluator) -> None:
         self._evaluator = evaluator

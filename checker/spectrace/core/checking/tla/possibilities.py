@@ -1,13 +1,16 @@
 """Decides `_POSSIBLE` after a native search, from one witness for each predicate.
 
-`_POSSIBLE Elected` in a configuration makes the check fail unless `Elected` is true in some state
-or step, which is its *witness*.
+`_POSSIBLE Elected` in a TLC configuration makes the check fail unless `Elected` is true in some
+state or step, which is its *witness*.
 
-A model counts how often each predicate is true, by a constraint `P => _Track("P")`: its *tracker*.
-Counting needs Python, one thread, and all states in memory. So unless the spec reads the counts,
-machine code searches with `P => TRUE`, which finds the errors in P, and then looks for a witness
-among the stored states.
-The reference evaluator runs the trackers there, so no predicate passes on the word of machine code.
+A loaded model counts how often each predicate is true, by a constraint `P => _Track("P")`: its
+*tracker*. A postcondition then reads the count. Counting needs Python, one thread, and all states
+in memory. So unless the spec itself reads the counts, machine code searches with `P => TRUE`, which
+still finds the evaluation errors in P (`drop_trackers`). Afterwards it looks for a witness among
+the stored states (`track_witnesses`).
+
+The reference evaluator, which is plain Python, runs the trackers on these witnesses. So no
+predicate passes on the word of machine code.
 """
 
 from __future__ import annotations
@@ -26,7 +29,7 @@ HARMLESS_EFFECTS = ("TLC!Print", "TLC!PrintT")
 
 
 def drop_trackers(model: Model) -> Model:
-    """The model for machine code. It keeps its trackers if a witness cannot replace them."""
+    """Returns the model for machine code: without its trackers, if witnesses can replace them."""
     trackers = _list_trackers(model)
     if not trackers:
         return model
@@ -100,7 +103,7 @@ def _needs_steps(model: Model) -> bool:
 
 
 def _enable(predicate: Term, searched: Model, evaluator: Evaluator) -> Term:
-    """The condition that some step from a state makes the tracker of a predicate count."""
+    """Returns the state predicate "some step from here makes this predicate's tracker count"."""
     plain = EffectRule(searched).plain
     assert plain.next
     primes = dict(zip(evaluator.unprimed, evaluator.primed))

@@ -1,4 +1,15 @@
-"""Finds the prefix of a behaviour that makes a temporal formula true, whatever follows it."""
+r"""Finds the prefix of a behaviour that makes a temporal formula true, whatever follows it.
+
+A temporal property may really be one of safety, whose violation needs no cycle. `[](p => []~q)` is
+violated by `<>(p /\ <>q)`. If p is true at position 1 and q at position 3, the first three steps
+show that. temporal.py records such a prefix with a lasso, and `spectrace tlc` shows it
+instead of the lasso, since TLC finds such a violation during its search.
+
+The formula is put into negation normal form. For each subformula and each position, `decide`
+computes how far the behaviour must be known for the subformula to be true there: the maximum over
+a conjunction, and the minimum over a disjunction, or over the later positions for `<>`. No prefix
+is taken to show `[]` or fairness, so a prefix that exists may be missed.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +31,7 @@ from spectrace.core.base.temporal.normal_form import normalize
 
 
 def measure_nesting(formula: Formula) -> int:
-    """The depth of `[]` and `<>`. Each level can need one more round of a cycle."""
+    """Returns the depth of `[]` and `<>`. Each level can need one more round of a cycle."""
     inner = max(map(measure_nesting, operands_of(formula)), default=0)
     return inner + isinstance(formula, Always | Eventually)
 
@@ -28,7 +39,9 @@ def measure_nesting(formula: Formula) -> int:
 def find_decisive_prefix(
     formula: Formula, length: int, truth: Callable[[Atom, int], bool | None]
 ) -> int | None:
-    """The steps of the shortest such prefix of `length` states, if the formula's form shows one.
+    """Returns the number of steps after which the formula is certain to be true, or None.
+
+    length: the number of states of the behaviour.
 
     truth: the value of an atom at a position, or None if it has none.
     """

@@ -1,4 +1,9 @@
-"""The states of a reference search, for evaluating the atoms of temporal formulas in them."""
+"""Gives the checks of temporal properties the states that a TLA+ search in Python has recorded.
+
+These checks evaluate their conditions after the search. But a condition may read `TLCGet("level")`
+or `TLCGet("queue")`, which describe the search at the moment of that state. So fetching a state
+also sets these two in the evaluator.
+"""
 
 from __future__ import annotations
 
@@ -17,13 +22,14 @@ class RecordedStates:
         self._sorted_parents = sorted(searched.parents)
 
     def state(self, number: int) -> State:
-        """The state with this number.
+        """Returns the state with this number, and prepares the evaluator for it.
 
-        The evaluator's level and queue become what they are when TLC has just expanded it.
-
-        Trace specs ask for the length of the queue in a temporal property.
+        The evaluator's level and queue become what they are when TLC has just expanded it. Specs
+        that validate a log ask for the length of the queue in a temporal property.
         """
         evaluator = self.translator.evaluator
         evaluator.level = self._levels[number]
+        # The queue has the states whose parents have been expanded, but which have not been
+        # themselves.
         evaluator.statistics.queue = bisect_right(self._sorted_parents, number) - number - 1
         return self._states[number]

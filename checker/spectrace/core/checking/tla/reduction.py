@@ -1,7 +1,16 @@
-"""`check --reduce` for TLA+: searches with the symmetric sets, and again with fewer if one fails.
+"""`check --reduce` for TLA+: searches with a symmetry that spectrace has found by itself.
+
+core/tla/reduction/ finds the sets of model values, such as `Node = {n1, n2, n3}`, in which the text
+of the model is symmetric. Some conditions cannot be decided from the text, such as that a CHOOSE
+among nodes has only one candidate. So the model is searched with *guards* inserted, which raise an
+evaluation error where such a condition is false.
+
+An error may therefore be a guard's or the user's. It is the user's if the model without guards has
+it at the same point. Otherwise the sets that are to blame are given up, and the search starts again
+with fewer, and in the end with none.
 
 The search stores the first state that it finds of each orbit, and not a canonical form. So its
-counterexamples are behaviours of the model as it is written. See tla/reduction/ for the analysis.
+counterexamples are behaviours of the model as it is written.
 """
 
 from __future__ import annotations
@@ -27,7 +36,7 @@ NO_SETS = "no set of model values is left to permute"
 
 
 class ReducedSearch:
-    """Like `ModelSearch`. Its conclusion refers to the model without guards."""
+    """A `ModelSearch` with `--reduce`. Its conclusion refers to the model without guards."""
 
     def __init__(self, opened: OpenModel, options: SearchOptions, end: float | None) -> None:
         self._opened = opened
@@ -90,7 +99,7 @@ class ReducedSearch:
         return conclusion
 
     def _reproduce_error(self, failure: Failure, error: EvaluationError) -> Failure | None:
-        """The failure with this error at the same point without the guards, if there is one."""
+        """Returns the same error at the same point of the model without guards, or else None."""
         states = failure.behaviour.states if failure.behaviour else []
         for prefix in (states, states[:-1]):  # it is in the last state, or in the step to it
             with suppress(ReplayError), rehearse(self._opened.evaluator):
@@ -101,7 +110,7 @@ class ReducedSearch:
         return None
 
     def _restore_terms(self, failure: Failure, guarded: Model) -> Failure:
-        """A violation or deadlock with the user's formula and actions, which the report shows."""
+        """Returns a violation or deadlock with the user's unguarded formula and actions."""
         assert failure.behaviour
         try:
             with rehearse(self._opened.evaluator):

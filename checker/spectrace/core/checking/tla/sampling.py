@@ -1,14 +1,16 @@
 r"""Takes the steps of a TLA+ simulation with the reference evaluator, or confirms them.
 
+The reference evaluator is the plain Python that defines what TLA+ means.
+
 A simulation does not list all successors. It tries *instances* in random order until one has a
 step. An instance is an action with values for the quantifiers around it, such as `Send(n1)` for
 `\E n \in Node : Send(n)` (tla/semantics/sampling.py). `StepSampler` walks in this way.
 
 `Replay` confirms a walk of machine code, which comes as *moves*. A move has the state that was
 reached, and the instances that were tried for it, each with the state of the random generator. A
-model is *repeatable* if it depends on neither chance nor registers. Then it suffices that the last
-instance leads to the state. Otherwise all are evaluated again, since even a disabled one may have
-written a register.
+model is *repeatable* if it depends on neither chance nor registers (`TLCSet`, `TLCGet`). Then it
+suffices that the last instance leads to the state. Otherwise all are evaluated again, since even a
+disabled one may have written a register.
 """
 
 from __future__ import annotations
@@ -42,7 +44,11 @@ MAX_TRIES = 2_000  # to confirm one step, each with other random numbers
 
 
 class StepSampler:
-    """A `Sampler` for random walks. `mode` is that of `WalkOptions`."""
+    """Yields the steps from a state in random order, as a `Sampler` of ../reference_walks.py.
+
+    `mode` is that of `WalkOptions`. With `draws_values`, the choices within an instance are tried
+    in random order too, and each step is a group of its own.
+    """
 
     def __init__(self, machine: TlaMachine, mode: str, draws_values: bool) -> None:
         self._machine = machine
@@ -52,6 +58,7 @@ class StepSampler:
         self.solver = InstanceSolver(self._evaluator)
 
     def __call__(self, path: Path, weights: Mapping[str, float]) -> Iterator[Iterable[Step]]:
+        # Sorting by exponential variates puts each action first in proportion to its weight.
         def draw_rank(name: str) -> float:
             weight = weights.get(name, 1.0)
             return self._evaluator.context.random.expovariate(weight) if weight else float("inf")
@@ -110,7 +117,10 @@ class Replay:
         self._context.random = SplitMix(self._generator)
 
     def follow(self, path: Path | None, move: Move) -> Path:
-        """The path with one more state; without a path, an initial one."""
+        """Returns the path extended by the move's state; without a path, one with an initial state.
+
+        A move without a state ends in a failure, which is raised.
+        """
         registers = dict(self._context.registers)
         # Instances without a step matter only for their effects, and for a deadlock.
         attempts = move.attempts[-1:] if self._is_repeatable and move.state else move.attempts
@@ -140,6 +150,7 @@ class Replay:
         self.follow(None, listing)
 
     def _attempt(self, path: Path | None, instance: Instance, wanted: State | None) -> Path | None:
+        """Checks the steps of one instance, and returns the path to `wanted`, if any."""
         if path is None:
             return self._attempt_start(instance, wanted)
         found = None

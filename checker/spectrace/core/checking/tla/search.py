@@ -1,7 +1,16 @@
 """Searches a TLA+ model: chooses the engine, and then checks what needs the whole search.
 
-The reference evaluator searches first, for a moment, which ends small models before anything is
-compiled. Then machine code starts again. A model that cannot be compiled returns to the reference.
+There are two engines. The *reference evaluator* is plain Python: it starts at once, but is slow.
+Machine code is fast, but has to be compiled. So the reference searches first, for a *trial* of
+about as long as compiling would take, which ends small models. Then machine code starts again from
+the beginning (native.py). A model that cannot be compiled returns to the reference. If memory runs
+out, the search may be repeated with its arrays in files (../paging.py).
+
+A search that is given up must leave no trace. So the output of the trial is held back, and the
+*registers*, which `TLCSet` writes, are restored before each new start.
+
+`complete_search` comes last, for either engine. It checks the postconditions, and records what the
+verdict does not cover.
 """
 
 from __future__ import annotations
@@ -62,9 +71,10 @@ MEASURING_SECONDS = 0.005  # between two readings of the memory
 
 
 class CpuMeter(Meter):
-    """Ends a search as soon as its known states would take more than some CPU time.
+    """Ends a trial search as soon as its known states would take more than some CPU time.
 
-    Units of work differ too much in their cost for that. Large states end it by their memory.
+    An ordinary `Meter` counts units of work, which differ too much in their cost for that. This one
+    also ends a search whose states take too much memory.
     """
 
     def __init__(self, seconds: float, statistics: Statistics) -> None:
@@ -86,6 +96,7 @@ class CpuMeter(Meter):
                 raise WorkLimitExceeded
 
     def _estimate_rest(self, seconds: float) -> float:
+        """Estimates the seconds for the states to come, from the speed after the first few."""
         waiting = self._statistics.queue
         expanded = self._statistics.distinct - waiting
         if not expanded:  # expanding a state takes longer than finding an initial one
@@ -196,10 +207,11 @@ class ModelSearch:
 
     @property
     def _may_write(self) -> bool:
-        """A search that is abandoned must leave nothing behind."""
+        """Can the spec write files? That cannot be undone, so its search runs only once."""
         return self.opened.options.allow_writes and self.inspector.writes_files()
 
     def _describe(self) -> dict[str, object]:
+        """Returns the settings that must be the same to resume a saved search."""
         from spectrace.core.checking.saving import join_settings
 
         options = self.opened.options
@@ -245,7 +257,10 @@ class ModelSearch:
     def _search_with_reference(
         self, end: float | None, meter: Meter | None = None
     ) -> TlaConclusion:
-        """`end` and `meter` limit only the search, and not the check of temporal properties."""
+        """Searches with the reference evaluator, and then checks the temporal properties.
+
+        `end` and `meter` limit only the search.
+        """
         limits = self.options.limits
         settings = reference.TlaSearchOptions(
             max_states=limits.max_states,

@@ -1,7 +1,10 @@
 """Swarm walks through a TLA+ model, and the minimisation of counterexamples.
 
-engines/native/swarm/ has the method. A `Hunt` takes the walks in *runs*, which share nothing, and a
-*space* is the compiled model together with its heap of values.
+A *swarm* is a set of random walks that vary their weights and restart from states with new
+coverage. `simulate --swarm` uses it, and so does `check` beside a long search.
+engines/native/swarm/ has the method. A `Hunt` takes the walks in *runs*, which share nothing. A
+*space* is the compiled model together with its heap of values, and a state is a *row* of ids of
+values in that heap.
 
 That heap only grows, and walks keep finding new values. So when it is full, the space is replaced
 by a new one, and the hunt continues with its first unfinished run. If not one run has finished in a
@@ -60,7 +63,7 @@ class ModelSwarm:
         self.result = Result(Verdict.UNKNOWN, exhaustive=False)
         """The statistics of the walks."""
         self._liveness = liveness
-        self._taken = 0  # walks, for that
+        self._taken = 0  # the walks that were passed to `liveness`
         self._remark = ""
         self.memory = options.limits.max_memory or min(
             HEAP_BYTES * pace.threads, available_memory() // 2
@@ -71,9 +74,12 @@ class ModelSwarm:
 
     @with_deep_stack
     def run(self, on_draft: Callable[[list[State]], None] | None = None) -> list[State] | None:
-        """The states up to a failure, as for `Inspector.find_failure`; None if there is none.
+        """Walks, and returns the states up to a failure, or None if there is none.
 
-        on_draft: gets them before they are fully minimised.
+        `Inspector.find_failure` can tell from them what fails. They are empty if the initial
+        predicate does.
+
+        on_draft: gets the states before they are fully minimised.
 
         Raises NotCompilable, TimeLimitExceeded, MemoryLimitExceeded.
         """
@@ -96,7 +102,7 @@ class ModelSwarm:
 
     @with_deep_stack
     def shorten(self, states: list[State], fails_in_step: bool) -> list[State]:
-        """In place of `run`: minimises the counterexample of other walks."""
+        """Minimises a counterexample that other walks have found. Call it in place of `run`."""
         with rehearse(self.evaluator):
             self._compile()
             if self._space.has_initial_failure:

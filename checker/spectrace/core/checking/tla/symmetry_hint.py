@@ -41,7 +41,7 @@ Sample = list[tuple[State, int]]
 
 
 def suggest_symmetry(model: Model, end: float | None) -> str:
-    """The hint, or "" if there is none. It shares nothing with the search, which is running."""
+    """Returns the hint, or "" if there is none. It shares nothing with the running search."""
     inspector = _make_inspector(replace(model, data_hashes={}))
     if model.temporal_properties or not inspector.is_repeatable() or inspector.writes_files():
         return ""

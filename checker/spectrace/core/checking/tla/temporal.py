@@ -162,7 +162,7 @@ class StepChooser:
         self._random = random.Random(0)
 
     def choose(self, steps: list[Step], stored: State) -> Step:
-        """Unless it is random, it prefers a step to the state that the search has stored."""
+        """Picks a step: at random if `is_random`, else preferably one to the stored state."""
         self.had_choice |= len({step.state for step in steps}) > 1
         if self.is_random:
             return self._random.choice(steps)
@@ -236,6 +236,7 @@ class TemporalCheck:
         return self._check_all(self._build_reference_graph(searched), fairness, properties)
 
     def confirm(self, searched: TlaSearchResult | None, is_alone: bool) -> bool:
+        """Checks the properties in plain Python; see `confirm_temporal`."""
         fairness, properties = self._translate_all()
         if searched is None or self.has_symmetry:
             searched = search(self.evaluator, TlaSearchOptions(keep_graph=True))
@@ -410,7 +411,11 @@ class TemporalCheck:
     def _confirm(
         self, graph: PartialGraph, lasso: Lasso, fairness: Formula, formula: Formula
     ) -> TemporalOutcome:
-        """Replays a lasso. It has only states, and with a VIEW several steps may connect them."""
+        """Replays a lasso, and returns it as a violation. Raises ReplayError if it is none.
+
+        The lasso has only states. With a VIEW several steps may connect them, so random choices
+        among these are tried if the first replay fails.
+        """
         chooser = StepChooser()
         for _ in range(MAX_REPLAYS):
             with suppress(ReplayError):
@@ -494,7 +499,7 @@ class _JudgedLasso:
     def __init__(
         self, translator: Translator, behaviour: Behaviour, enter: Callable[[int], object]
     ) -> None:
-        """`enter` prepares `TLCGet` for the state at a position."""
+        """Takes a behaviour with a loop. `enter` prepares `TLCGet` for the state at a position."""
         assert behaviour.loop is not None
         self.enter = enter
         self.translator = translator

@@ -1,8 +1,21 @@
-"""After a search that passes, lists the branches of `Next` and the premises that it has not used.
+r"""After a TLA+ search that passes, lists the parts of the spec that it has never used.
+
+A `holds` says little if a branch of `Next` is never taken, or if the invariant `P => Q` holds only
+because P is never true. The result lists such a *part* as not checked. There are four kinds
+(core/tla/vacuity/parts.py):
+
+    Branches     the disjuncts of `Next`, and its actions after THEN, ELSE and the like
+    Premises     the formulas after `=>`, `~>`, `\A` and `<>` in a property
+    Spellings    a property's comparisons with a string that `Init` and `Next` do not mention
+    Subscripts   the v of each `[][A]_v` in a property, which may never change
+
+The *route* to a part is a formula that is true when the part is used. It is turned into a state
+predicate, and a stored state that satisfies this is a *witness*. A *sweep* looks for the witnesses
+of several predicates, in a sample of the states or in all.
 
 Parts are examined from the outside in, so nothing within an unused part is evaluated or listed.
-The counts of the search decide for whole actions. For other parts, the reference evaluator looks
-for a witness in a few states, and only the rest is compiled. See tla/vacuity/ for the terms.
+The counts of the search decide for whole actions. For other parts, the reference evaluator, which
+is plain Python, looks for a witness in a few states, and only the rest is compiled.
 """
 
 from __future__ import annotations
@@ -46,13 +59,13 @@ SAMPLE = 24  # states for the reference evaluator
 SAMPLE_UNITS = 2_000  # of work for one predicate, which is about what compiling it costs
 
 Sweep = Callable[[Collection[Term], bool], set[Term]]
-"""Gives those of some predicates that are false in all stored states; or, if told so, in some."""
+"""Returns the predicates that have no witness. With True, it looks only at a sample of states."""
 
 
 def check_vacuity(
     evaluator: Evaluator, states: Sequence[State], conclusion: TlaConclusion, end: float | None
 ) -> None:
-    """Adds entries to the conclusion of a reference search."""
+    """Adds the unused parts to the conclusion of a search by the reference evaluator."""
     shuffled = Random(0).sample(states, len(states))
 
     def sweep(predicates: Collection[Term], is_sample: bool) -> set[Term]:
@@ -64,7 +77,7 @@ def check_vacuity(
 
 
 def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusion) -> None:
-    """Adds entries to the conclusion of a search by machine code."""
+    """Adds the unused parts to the conclusion of a search by machine code."""
     from spectrace.core.engines.native.tla.heap import NotCompilable
     from spectrace.core.engines.native.tla.witnesses import find_witnesses
 
@@ -95,7 +108,7 @@ def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusio
 
 @contextmanager
 def _keeping_verdict(conclusion: TlaConclusion, *obstacles: type[Exception]) -> Iterator[None]:
-    """Only Ctrl-C in the block changes the verdict."""
+    """Keeps a limit or a bug in the block from changing the verdict. Only Ctrl-C does that."""
     limits: tuple[type[BaseException], ...]
     limits = (TimeLimitExceeded, MemoryLimitExceeded, MemoryError, *obstacles)
     with conclusion.catch_limits(), recording_bugs(conclusion.result.internal_errors, "warnings"):
@@ -106,7 +119,10 @@ def _keeping_verdict(conclusion: TlaConclusion, *obstacles: type[Exception]) -> 
 
 
 def _has_witness(evaluator: Evaluator, predicate: Term, states: Iterable[State]) -> bool:
-    """An error counts as one, since the predicate is then not known to be false."""
+    """Is the predicate true in one of the states?
+
+    An evaluation error counts as true, since the predicate is then not known to be false.
+    """
     try:
         return any(evaluator.holds(predicate, state) for state in states)
     except EvaluationError:
@@ -150,9 +166,10 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
 def _examine(
     formulas: Sequence[Parts], predicates: _Predicates, sweep: Sweep
 ) -> dict[Parts, dict[Part, bool]]:
-    """For the parts of each formula that are not within unused ones, whether they are used.
+    """Returns, for each formula, whether each of its parts is used; none within unused ones.
 
-    Those without a witness in a sample wait, so that they can share one pass over all states.
+    A used part adds the parts directly inside it to the work. Parts without a witness in a sample
+    wait, so that they can share one pass over all states.
     """
     is_used: dict[Part, bool] = {}
     owners = {part: parts for parts in formulas for part in parts.list_outermost([parts.root])}
@@ -207,7 +224,10 @@ class _Predicates:
         return self._conditions.make_predicate(route)
 
     def _may_hold_initially(self, route: Term) -> bool:
-        """The first initial state usually decides, while testing `Init` in all states is slow."""
+        """Is the route true in an initial state? If that takes too long to tell, it counts as true.
+
+        The first initial state usually decides, while testing `Init` in all stored states is slow.
+        """
         predicate = self._conditions.make_predicate(route)
         if self._model.init and not self._model.init.has_effects:
             with suppress(WorkLimitExceeded), Meter(INITIAL_UNITS).running():

@@ -1,13 +1,14 @@
-"""Random walks through a TLA+ model: by machine code, or else by the reference evaluator.
+"""The random walks of `simulate` through a TLA+ model: by machine code, or else in Python.
 
-There are three ways to walk:
+The way to walk depends on the model's *effects*: operators that print, draw random values, use
+files, or read and write registers (`TLCGet`, `TLCSet`). There are three ways:
 
 - A swarm (swarm.py) restarts walks in earlier states, and so needs a *pure* model: one whose steps
   can be repeated and rearranged, since they depend on neither chance nor registers, and have no
   effects but harmless ones such as `Print`.
 - Plain walks in machine code (native_walks.py) allow effects. But they are repeated to be shown, so
   they cannot read what may have changed by then, such as the clock.
-- The reference evaluator takes the walks of any model, slowly.
+- The reference evaluator, which is plain Python, takes the walks of any model, slowly.
 
 A failure that machine code finds is reported only after the reference evaluator has replayed it.
 Only the counterexamples of a pure model are shortened.
