@@ -15,6 +15,7 @@ from typing import Any
 from spectrace.core.base import spec_files
 from spectrace.core.base.errors import UsageError
 
+# Patterns for the declarations in a spec whose names can be a step, or the value of a flag.
 SCENARIO = r"(?:impossible +)?scenario +(\w+)"
 NAMES = {
     "--instance": r"instance +(\w+)",
@@ -24,9 +25,9 @@ NAMES = {
 
 
 def find_candidates(words: list[str], commands: Iterable[str], command: Any) -> list[str]:
-    """The completions of the last word.
+    """Returns the completions of the last of `words`, which are those after `spectrace`.
 
-    `command`: looks up a command by its name, and returns None if there is none.
+    `command`: looks up a typer command by its name, and returns None if there is none.
     """
     *before, word = words or [""]
     if not before:
@@ -48,7 +49,7 @@ class _CommandLine:
         self.flags = {name: p for p in command.params for name in p.opts if name.startswith("-")}
         self.arguments = [p for p in command.params if not p.opts[0].startswith("-")]
         self.pending_flag: Any = None  # the flag whose value comes next
-        self.given: list[tuple[Any, str]] = []
+        self.given: list[tuple[Any, str]] = []  # each value so far, after its flag or argument
         for word in words:
             if word != "=":  # bash passes the `=` of `--flag=value` as a word
                 self._take(word)
@@ -95,7 +96,7 @@ def _is_spec(parameter: Any) -> bool:
 
 
 def _list_specs(word: str) -> Iterator[str]:
-    """Shipped protocols, folders, and files that are named like specs."""
+    """Yields the shipped protocols, and the folders and specs in the folder that `word` names."""
     yield from spec_files.shipped_specs()
     folder = os.path.dirname(word)
     with suppress(OSError):

@@ -1,4 +1,9 @@
-"""`spectrace check`: explores every reachable state of an instance."""
+"""`spectrace check`: explores every reachable state of an instance (a spec with fixed sizes).
+
+This file has only the command line. The work is done by the library function `check`
+(checking/api.py). `derive_flags` makes a flag of each of its parameters that is declared here or in
+flags.py, and passes their values as `keywords`.
+"""
 
 from __future__ import annotations
 

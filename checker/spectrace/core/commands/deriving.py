@@ -1,4 +1,17 @@
-"""Derives the command line of a command from the signature of its library function."""
+"""Derives the command line of a command from the signature of its library function.
+
+Most commands wrap a public function of the Python library: `spectrace check --max-states 1000`
+calls `check(spec, max_states=1000)`. To keep the two alike, a command does not list its flags. A
+`Flag` (flags.py) gives the spelling, help and parser for a parameter of some name, and the function
+says which parameters there are and what their defaults are:
+
+    @derive_flags(check, FLAGS)
+    def command(printer: Printer, follow: bool, **keywords: Any) -> int: ...
+
+Here `keywords` gets the values for `check`, `follow` is a flag of the command alone, and `printer`
+bundles the flags that decide how the result is shown. The decorated function has the attribute
+`flags`, from which plain_words.py and parser.py read the command line.
+"""
 
 from __future__ import annotations
 
@@ -26,6 +39,7 @@ def derive_flags(
     known = SHARED | own
 
     def decorate(command: Command) -> Command:
+        # `named`: the parameters that the command itself lists, with their defaults.
         named = Parameters(command).defaults
         printing = [name for name in Printer._fields if name == "json" or name in own]
         has_printer = named.pop("printer", None) is not None
@@ -52,7 +66,11 @@ def derive_flags(
 
 
 def _resolve_default(flag: Flag, default: Any) -> Flag:
-    """The flag with its default on the command line, given that of its parameter."""
+    """Returns the flag with its default on the command line. `default` is that of its parameter.
+
+    Only a plain number or string is taken over. Otherwise the flag defaults to None, so that the
+    library function applies its own default.
+    """
     if flag.default is not INHERITED:
         return flag
     if not flag.metavar:
@@ -62,7 +80,7 @@ def _resolve_default(flag: Flag, default: Any) -> Flag:
 
 
 def _convert(flag: Flag, given: Any) -> Any:
-    """The value of the parameter; None if the flag was not given."""
+    """Converts what was given for a flag to its parameter's value; None if nothing was given."""
     if flag.is_negated:
         return not given
     # `--time-limit "$LIMIT"` with an empty variable sets no limit.

@@ -48,6 +48,7 @@ def _has_browser() -> bool:
 
 
 def _parse_choices(text: str) -> list[int]:
+    """Parses the value of `--at`, such as "0.3.1", into the numbers of the successive choices."""
     if not re.fullmatch(r"\d{1,9}(\.\d{1,9})*", text):
         raise UsageError(
             f"--at {text}: expected numbers separated by dots", "`explore` prints them: 0.3.1"
@@ -135,7 +136,7 @@ def command(
 
 
 def _read_line(prompt: str) -> str:
-    """A line that the user types."""
+    """Reads a line from the user. The prompt is shown only on a terminal."""
     if sys.stdin.isatty():
         with suppress(ImportError):  # the console of Windows edits lines itself
             import readline  # noqa: F401  # enables line editing in `input`

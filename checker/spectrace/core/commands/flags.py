@@ -13,6 +13,7 @@ from typing import Any, Literal, NamedTuple
 from spectrace.core.base.arguments import MAX_THREADS
 from spectrace.core.spec.language.settings import parse_definitions, parse_duration, parse_memory
 
+# As a `Flag.default`, this means: use the default of the function's parameter.
 INHERITED: Any = object()
 
 
@@ -20,18 +21,18 @@ class Flag(NamedTuple):
     """A flag or an argument of a command."""
 
     usage: str
-    """Its spellings and the name of its value: "--instance -i NAME". An argument has only that."""
+    """The spellings and the name of the value: "--instance -i NAME", or for an argument "SPEC"."""
     help: str
     keyword: str = ""
-    """The parameter that it sets, if that is not named like it. `--no-x` sets `x` to False."""
+    """The parameter to set, if its name differs from the flag's. `--no-x` sets `x` to False."""
     kind: Any = None
     """The type on the command line. By default int if there is a `least`, and otherwise str."""
-    least: int | None = None
+    least: int | None = None  # with `most`, the range of an integer value
     most: int | None = None
     parse: Callable[[Any], object] | None = None
     """Converts what was given to the value of the parameter. Raises UsageError."""
     default: Any = INHERITED
-    """By default that of the parameter. With None, the parameter is left out unless it is given."""
+    """The value if the flag is absent. With None, the parameter is then left out of the call."""
 
     @property
     def spellings(self) -> list[str]:
@@ -62,7 +63,9 @@ def split_commas(text: str) -> list[str]:
 
 
 OTHER_FLAGS = "Other options"
-GROUPS = {  # the headings of `--help`; a command's own flag goes where one of its name is
+# The shared flags, under their headings in `--help`. A flag that a command declares itself appears
+# under the heading of the shared flag for the same parameter, or else under OTHER_FLAGS.
+GROUPS = {
     "Common options": [
         Flag("--instance -i NAME", "The instance to use (default: the first)."),
         Flag(
@@ -126,5 +129,5 @@ REPORT_FLAGS = [SHARED["html"], SHARED["brief"], SHARED["verbose"]]
 
 
 def reword(parameter: str, text: str, **changes: Any) -> Flag:
-    """A shared flag with the help of one command, and any other changed fields."""
+    """Returns the shared flag for `parameter`, with another help text and changed fields."""
     return SHARED[parameter]._replace(help=text, **changes)

@@ -3,6 +3,12 @@
 This process only imports code and polls files. Each check runs in a fork of it, and so starts at
 once, returns its memory, and leaves nothing behind that could affect the next. The fork reports the
 files that it reads through a socket, and gives up when that is closed.
+
+The fork sends three kinds of messages:
+
+    (path, Version)   it has read this file, which must be watched
+    a string          it writes the file with this path, so a change there is not a save
+    a list            it had to import these modules; this process then imports them too
 """
 
 from __future__ import annotations
@@ -35,7 +41,8 @@ ABSENT_SECONDS = 0.5  # or for this long if the file is missing or empty
 CLEANUP_SECONDS = 3.0  # for a cancelled check to remove its temporary files
 COMPARED_BYTES = 1 << 18  # of each file at each poll; data files can be huge
 
-# What a check needs after an edit, though the first one may find everything in the cache.
+# Modules that are imported in advance. A check needs them after an edit, even if the first check
+# finds everything in the cache.
 SPEC_COMPILER = (
     "spectrace.core.spec.language.load",
     "spectrace.core.spec.instantiate.bind",
@@ -44,12 +51,13 @@ SPEC_COMPILER = (
     "spectrace.core.engines.native.run",
 )
 
-# Checks within the given context, in which it can be cancelled, and prints the result after it.
+# A function that runs the check inside the given context manager, where it can be cancelled, and
+# prints the result after leaving it.
 Check = Callable[[AbstractContextManager[None]], object]
 
 
 class Version(NamedTuple):
-    """Of a file. Its time alone is too coarse to tell quick saves apart."""
+    """The state of a file. Its timestamp alone is too coarse to tell quick saves apart."""
 
     changed: int = 0
     content: bytes = b""
@@ -91,7 +99,7 @@ def follow(spec: str, check: Check, print_error: Callable[[BaseException], objec
 
 
 class _Fork:
-    """One check, as the resident process sees it."""
+    """One check in a forked process, as the polling process sees it."""
 
     def __init__(
         self, check: Check, print_error: Callable[[BaseException], object], spec: str
@@ -112,7 +120,7 @@ class _Fork:
         theirs.close()
 
     def receive(self) -> None:
-        """Waits for a moment, or handles the next message."""
+        """Handles the next message of the fork, or waits POLL_SECONDS if there is none."""
         if not self.is_running:
             time.sleep(POLL_SECONDS)
         elif self._connection.poll(POLL_SECONDS):
@@ -131,14 +139,14 @@ class _Fork:
                 self._versions.setdefault(*message)
 
     def find_saved(self) -> Path | None:
-        """A file that is no longer as the check has read it, and that the check does not write."""
+        """Returns a file that has changed since the check read it, and is not its output."""
         changed = [path for path, old in self._versions.items() if _read_version(path) != old]
         while self.is_running and self._connection.poll():
             self.receive()  # it may say that the check has written one of them
         return next((path for path in changed if os.path.realpath(path) not in self._outputs), None)
 
     def forward(self, signals: list[int]) -> None:
-        """Sends those of the signals that are new."""
+        """Interrupts the fork once for each entry of `signals` that has not been forwarded yet."""
         for _ in signals[self._forwarded :]:
             forks.interrupt(self._pid)
             self._forwarded += 1
@@ -155,7 +163,7 @@ class _Fork:
 def _run_in_fork(
     check: Check, print_error: Callable[[BaseException], object], connection: Connection
 ) -> NoReturn:
-    """Exits with 0, unless stdout cannot be written."""
+    """Runs the check and ends the forked process: with 0, unless stdout cannot be written."""
     sending = threading.Lock()  # any thread of a search may read a file
 
     def send(message: object) -> None:
@@ -186,7 +194,7 @@ def _run_in_fork(
 
 @contextmanager
 def _cancel_at_close(connection: Connection) -> Iterator[None]:
-    """If the other end is closed during the block, interrupts it and exits in silence."""
+    """Interrupts the block and exits silently if the other end of the connection is closed."""
     decision = threading.Lock()  # taken once: to cancel, or to print the result
 
     def wait() -> None:
@@ -215,7 +223,7 @@ def _read_version(path: Path) -> Version:
 
 
 def _wait_until_written(path: Path) -> None:
-    """Editors empty a file or move it away before they write it."""
+    """Waits until a saved file is complete. Editors first empty it or move it away."""
     end = time.monotonic() + ABSENT_SECONDS
     while time.monotonic() < end:
         version = _read_version(path)

@@ -13,7 +13,7 @@ TITLES = {flag.parameter: title for title, flags in GROUPS.items() for flag in f
 
 
 class GroupedCommand(TyperCommand):
-    """Shows many flags in groups."""
+    """A typer command whose help groups the flags under headings, if there are many."""
 
     def format_options(self, ctx: Any, formatter: Any) -> None:
         params = self.get_params(ctx)

@@ -1,4 +1,12 @@
-"""The command line in typer: help, completion, and the words that `plain_words.py` leaves."""
+"""Builds the command line in typer, for `--help`, shell completion and usage errors.
+
+Typer is slow to load, so cli.py first tries plain_words.py, which reads an ordinary command line
+without it. Only the unusual or wrong ones come here.
+
+A command is a module with a function `command`, which carries its `Flag` declarations
+(deriving.py). Typer wants annotated parameters instead, so `_make_command` gives the function such
+a signature. A command's module is imported only when that command is used.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +40,11 @@ DESCRIPTION = (
 
 
 class Parser:
-    """sections: the commands under each heading of the help."""
+    """The typer application with all commands.
+
+    commands: the summary of each command, by its name.
+    sections: the commands under each heading of the help.
+    """
 
     def __init__(
         self,
@@ -115,6 +127,7 @@ def top(
 
 
 def _make_command(name: str, module: ModuleType) -> Any:
+    """Builds a module's typer command. Its `arrange_words`, if any, first rewrites the words."""
     arrange = getattr(module, "arrange_words", list)
 
     class Command(GroupedCommand):
@@ -160,6 +173,11 @@ def _with_fast_conversion(command: Any, types: dict[str, Any]) -> Any:
 
 
 def _make_converter(param: Any, hint: Any) -> Callable[[Any, Any], Any]:
+    """Returns a replacement for `param.process_value`, the method that converts a given value.
+
+    It handles strings, integers in range, lists of strings and defaults itself. All else goes to
+    the original method, which also reports the errors.
+    """
     convert = param.process_value
     many = param.multiple or param.nargs != 1
     kind, option = get_args(hint)[:2] if get_origin(hint) is Annotated else (hint, None)
@@ -187,6 +205,7 @@ def _make_converter(param: Any, hint: Any) -> Callable[[Any, Any], Any]:
 
 
 def _is_allowed(text: str, option: Any) -> bool:
+    """Is the text an integer within the `min` and `max` of this typer option?"""
     return is_within(text, getattr(option, "min", None), getattr(option, "max", None))
 
 
@@ -204,7 +223,6 @@ def _check_repeated_flags(command: Any, argv: list[str]) -> None:
 
 
 def _to_usage_error(error: Any) -> UsageError:
-    """Converts an error of typer to a UsageError."""
     text = str(error.format_message()).split("\n")[0].rstrip(".")
     context = getattr(error, "ctx", None)
     return UsageError(

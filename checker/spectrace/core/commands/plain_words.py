@@ -1,6 +1,10 @@
 """Reads an ordinary command line without typer, which takes longer to load than a small check.
 
 Whatever is unusual or wrong is left to typer, so help and error messages have one source.
+
+cli.py calls `read_words` with the `Flag` declarations of a command (flags.py), and falls back on
+parser.py at `UnusualWords`. For example, `check raft -i small --json` is read here. `--help`, an
+unknown flag, a number out of range and a single-valued flag that is given twice are not.
 """
 
 from __future__ import annotations
@@ -21,7 +25,7 @@ class UnusualWords(Exception):
 
 
 def read_words(flags: Mapping[str, Flag], words: Sequence[str]) -> dict[str, Any]:
-    """The value of each parameter, as typer gives it. Raises UnusualWords."""
+    """Returns the value of each parameter, just as typer would give it. Raises UnusualWords."""
     given, arguments = _split_words(flags, words)
     for name, flag in flags.items():
         if arguments and not flag.spellings:
@@ -52,7 +56,7 @@ def _split_words(
             if name is None or (not flags[name].metavar and (equals or text)):
                 raise UnusualWords
             if flags[name].metavar and not (equals or text):
-                text = next(rest, "-")
+                text = next(rest, "-")  # a missing value is rejected below
             if text.startswith(("-", "=")):
                 raise UnusualWords
             given.setdefault(name, []).append(text)
@@ -85,7 +89,7 @@ def _read_value(flag: Flag, kind: Any, text: str) -> Any:
 
 
 def is_within(text: str, least: int | None, most: int | None) -> bool:
-    """Is it a plain number in this range?"""
+    """Is the text a plain decimal number from `least` to `most`? A limit of None is no limit."""
     if not (text.isascii() and text.isdigit() and len(text) <= MAX_DIGITS):
         return False
     return (least is None or least <= int(text)) and (most is None or int(text) <= most)

@@ -1,4 +1,9 @@
-"""Prints the result of a command in the form that its flags ask for."""
+"""Prints the result of a command in the form that its flags ask for.
+
+Commands such as `check` and `simulate` get their flags `--json`, `--brief`, `--verbose` and
+`--html` as one `Printer`. It also relays what a spec prints during the search, as with `Print` in
+TLA+. Output is *aside* if it goes to stderr, because stdout is reserved for JSON or for a file.
+"""
 
 from __future__ import annotations
 
@@ -21,8 +26,8 @@ from spectrace.core.report.output import (
 )
 from spectrace.core.report.text import ProgressLine
 
-PROMPT_LINES = 100  # of a spec's output in each second, which are printed at once
-BATCH_LINES = 1_000
+PROMPT_LINES = 100  # this many lines of a spec's output per second are printed without delay
+BATCH_LINES = 1_000  # further lines are written in batches of this size
 
 
 class _Relay:
@@ -66,7 +71,7 @@ class Printer(NamedTuple):
     html: Path | None = None
 
     def check_streams(self) -> None:
-        """Raises UsageError for `--html -` with --json, which should not wait for the result."""
+        """Raises UsageError if `--html -` and `--json` both want stdout, before any work."""
         is_stdout(self.html, self.json)
 
     @contextmanager
@@ -83,7 +88,10 @@ class Printer(NamedTuple):
         function: Callable[[ProgressLine], CommandResult],
         context: AbstractContextManager[None] | None = None,
     ) -> int:
-        """Calls a function in the context, with a progress line, and then does as `print`."""
+        """Calls `function` with a progress line, inside `context`, and prints its result.
+
+        Returns the exit code.
+        """
         progress = ProgressLine()
         progress.first_run()
         with context or nullcontext():

@@ -1,4 +1,9 @@
-"""What tells the steps from one state apart."""
+"""The label of a transition: which action was taken, with which choices and messages.
+
+Drivers (tests in which a spec drives real code) and `state_space` hold millions of transitions.
+They store each as the number of its label, since `Prepare(r1)` has the same label in whichever
+state it is taken (models/step_table.py). Machine code reports labels through native/labelling.py.
+"""
 
 from __future__ import annotations
 
@@ -19,8 +24,8 @@ class StepLabel(NamedTuple):
     sent: tuple[Rec, ...]
     """The messages that it sends. Only those of one fifo channel are in the order of sending."""
     beyond: bool
-    """Does it lead outside the bound?"""
+    """Does it lead outside the bound, the state constraint of the instance?"""
     branches: tuple[bool, ...] | None = None
     """For each arm of each `if` of the action, whether it runs; None if the engine cannot tell."""
     outcome: int = 0
-    """Counts the steps from one state that agree in all else, which only TLA+ has."""
+    """A serial number for steps from one state that agree in all other fields, as only in TLA+."""

@@ -5,9 +5,13 @@ forever (spec/semantics/lasso.py). An engine gives it as numbers of states. Seve
 from one state to the next, so the replay takes one that meets the fairness conditions that the
 engine has noted there.
 
-Invariant: a lasso is reported only after the reference interpreter has confirmed that its steps
-exist, that its cycle is closed and fair, and that the property is false of it. A counterexample to
-`recoverable` has no cycle: it ends in a state with no way back. A second search would be needed to
+Invariant: a lasso is reported only after the reference interpreter, the plain evaluator that
+defines the language, has confirmed that its steps exist, that its cycle is closed and fair, and
+that the property is false of it. Otherwise `Disagreement` is raised, which means a bug in an
+engine.
+
+A `recoverable` property says that some condition can be reached from every reachable state. Its
+counterexample has no cycle: it ends in a state with no way back. A second search would be needed to
 confirm that, so the interpreter only tries briefly to find a way.
 """
 
@@ -117,6 +121,8 @@ def replay_lasso(instance: Instance, lasso: Lasso, state: Callable[[int], State]
     last = steps[-1].state if steps else start
     steps += replay_path(instance, last, [(state(n), conditions) for n, conditions in lasso.cycle])
     loop = len(states)
+    # The lasso counts from the start of the cycle and the trace from its own, with its steps
+    # numbered from 1. See `Trace.fair`.
     fair = tuple((p, why, loop + n + (why == "taken")) for p, (why, n) in lasso.fair.items())
     return Trace(start, tuple(steps), loop=loop, fair=fair)
 
@@ -143,7 +149,11 @@ def replay_path(
 
 
 def conclude_liveness(result: Result) -> Result:
-    """The result without a liveness violation: unknown if one may lie beyond the bound."""
+    """Returns the result for a check that found no liveness violation.
+
+    It is `unknown` if the bound (the state constraint of the instance) has left out a step or an
+    initial state, since a violation may lie there.
+    """
     if not (result.cut or result.excluded):
         return result
     return mark_unfinished(result, StopCause.BOUND)

@@ -1,4 +1,10 @@
-"""The order in which the properties of the whole state graph are checked after a search."""
+"""The order in which the properties of the whole state graph are checked after a search.
+
+The search itself decides invariants and deadlocks. Three checks need the finished graph: that the
+spec refines its abstract specs, that its temporal properties hold, and that it keeps the fairness
+conditions of the abstract specs. The Python engine and the native engine each have their own
+functions for these, and both call them through this module, so that they report the same failure.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +18,7 @@ Check = Callable[[Result], Result]
 
 
 def nothing_failed(result: Result) -> bool:
-    """Did everything hold within the bound? Then the remaining properties are checked, too."""
+    """Does the result say `holds`, or `unknown` only because of the instance's state constraint?"""
     if result.verdict is Verdict.UNKNOWN:
         return result.stopped_by == StopCause.BOUND
     return result.verdict is Verdict.HOLDS

@@ -1,4 +1,9 @@
-"""What `check --profile` finds: where the time of a search goes, and what makes its states."""
+"""What `check --profile` finds: where the time of a search goes, and what makes its states.
+
+This module has the records and the arithmetic that both languages share. The measurements are in
+native/profiling.py and native/tla/profiling.py. After the search, they time each *part* of the
+spec (an action, a property, or the symmetry reduction) alone, on a sample of the stored states.
+"""
 
 from __future__ import annotations
 
@@ -66,7 +71,10 @@ class ActionCounts:
 
 
 def share_time(parts: Iterable[tuple[str, str, float]]) -> tuple[TimeShare, ...]:
-    """Adds up the parts that have one kind and name. Each has its seconds for one stored state."""
+    """Turns (kind, name, seconds per stored state) triples into shares of the total, slowest first.
+
+    Parts with the same kind and name are added up.
+    """
     costs: dict[tuple[str, str], float] = defaultdict(float)
     for kind, name, seconds in parts:
         costs[kind, name] += seconds
@@ -76,7 +84,10 @@ def share_time(parts: Iterable[tuple[str, str, float]]) -> tuple[TimeShare, ...]
 
 
 def time_rows(run: Callable[[int], float], rows: int) -> float:
-    """The seconds for one row. `run` gives the seconds for the first so many."""
+    """Measures the seconds that a part takes for one state, of a sample of `rows` packed states.
+
+    `run(n)` runs the part on the first n of them, and returns the seconds that it took.
+    """
     if not rows:
         return 0.0
     overhead = min(run(0) for _ in range(3))  # of the call, which counts in a small sample

@@ -1,4 +1,11 @@
-"""Turns counterexamples to refinements into traces, replayed by the reference interpreter."""
+"""What the engines share for refinement: when it is checked, and how a failure is reported.
+
+A spec that `refines` an abstract spec maps each of its states to an abstract state. Initial states
+must map to initial states, and each step to an abstract step or to no change. An engine finds the
+state where that fails (native/refinement.py, python/graph_checks.py). This module completes the
+counterexample with the offending step, and has the reference interpreter confirm it. If the
+interpreter does not, `Disagreement` is raised, which means a bug in the engine.
+"""
 
 from __future__ import annotations
 
@@ -21,10 +28,10 @@ from spectrace.core.spec.typed.ir import ErrorKind
 
 
 def refinements_to_check(instance: Instance, result: Result) -> tuple[BoundRefinement, ...]:
-    """The refinements to check after a search.
+    """Returns the refinements to check after a search with this result.
 
-    All, if it holds or hit the limit on states or depth. After a violation or deadlock, only those
-    that the instance asks for by name.
+    These are all of them if the search holds, or hit the limit on states or depth. After a
+    violation or deadlock, they are only those that the instance names with `asks`.
     """
     if result.verdict is Verdict.HOLDS or result.stopped_by in (StopCause.STATES, StopCause.DEPTH):
         return instance.refinements
@@ -37,10 +44,7 @@ def refinements_to_check(instance: Instance, result: Result) -> tuple[BoundRefin
 
 
 def comes_first(trace: Trace, result: Result) -> bool:
-    """Is this refinement violation reported instead of the search's own result?
-
-    Yes, unless its trace is longer.
-    """
+    """Is this counterexample to a refinement no longer than the search's own? Then it wins."""
     return result.trace is None or len(trace) <= len(result.trace)
 
 

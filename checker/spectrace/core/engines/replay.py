@@ -1,6 +1,12 @@
 """Replays the traces, violations and errors that an engine found with the reference interpreter.
 
-Raises `Disagreement` if the reference interpreter does not confirm them.
+The engines that search are compiled and optimised, and find little more than a list of states. The
+reference interpreter (spec/semantics/) is the plain evaluator that defines the language. Replaying
+with it recovers the action, choices and messages of each step, and keeps a bug in an engine from
+being reported as a bug in the spec: what it does not confirm raises `Disagreement`.
+
+An *outcome* is one way in which an action can run in a state. It has the next state, or else an
+evaluation error (its `fault`). The *bound* is the state constraint of the instance.
 """
 
 from __future__ import annotations
@@ -78,7 +84,10 @@ def _replay_step(instance: Instance, before: State, after: State, action: int | 
 def replay_trace(
     instance: Instance, states: Sequence[State], actions: Sequence[int | None] = ()
 ) -> Trace:
-    """The behaviour through these states. Raises Disagreement."""
+    """Returns the trace through these states, from an initial one. Raises Disagreement.
+
+    actions: the index of the action of each step, where it is known.
+    """
     if not any(s == states[0] for s in initial_states(instance)):
         raise Disagreement(f"the instance does not start in {format_state(states[0])}")
     return replay_steps(instance, states, actions)
@@ -145,6 +154,6 @@ def find_errors(
 
 
 def is_deadlock(instance: Instance, state: State) -> bool:
-    """Has the state no step, without being terminal?"""
+    """Is the state a deadlock: no step is enabled, and the spec does not declare it terminal?"""
     enabled = any(True for _ in outcomes(instance, state))
     return not enabled and not evaluate(instance.terminal, {}, EvaluationScope(instance, state))

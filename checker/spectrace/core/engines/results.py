@@ -1,4 +1,13 @@
-"""Results of the engines: verdicts, counts and traces."""
+"""Results of the engines: verdicts, counts and traces.
+
+Every engine returns a `Result`, and the library hands it to its users. It is plain data. The text
+and JSON that a command prints are made from it on demand, by its `reporter`.
+
+Some terms in the fields: the *bound* is the state constraint of an instance, and a *view* an
+expression by which states are identified, as in TLC. A `reachable` property demands that some state
+satisfies it, its *witness*. The *audit* is a second look at a `holds` by the reference interpreter.
+*Swarm* walks are random walks that hunt for deep bugs. A `spec_fault` is an evaluation error.
+"""
 
 from __future__ import annotations
 
@@ -365,10 +374,11 @@ class LocatedError(NamedTuple):
 
 @dataclass(frozen=True)
 class Finding:
-    """An error that a search found.
+    """An error that a search found, as a candidate for the one that is reported.
 
     The one with the smallest `key` is reported: the fewest steps, then invariants before step
-    properties, faults and deadlocks, each in declared order.
+    properties, faults and deadlocks, each in declared order. `rank` is a value of RANKS, `index`
+    orders the findings of one rank, and `state` is the state as the engine knows it.
     """
 
     steps: int

@@ -1,11 +1,19 @@
-"""The entries for a check that could not have failed, in both languages."""
+"""Words the remarks on a check that could not have failed, for `.spec` files and TLA+ alike.
+
+`A implies B` holds vacuously if A is never true, and so does a `forall` over a set that is always
+empty. The verdict is then `holds`, but probably not for the reason that the author had in mind. So
+the report lists the property among the things that were not checked. Each such *entry* is a
+`NotChecked`: a kind, a subject, a reason and a remedy.
+
+This module only builds the entries. native/vacuous.py and checking/tla/vacuity.py find the cases.
+"""
 
 from __future__ import annotations
 
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.engines.results import Result
 
-INITIAL_UNITS = 200_000  # of work, for a condition on the initial states
+INITIAL_UNITS = 200_000  # the budget of work for evaluating a condition on the initial states
 NO_PROPERTY = NotChecked(
     Unchecked.PROPERTY,
     "property",
@@ -57,7 +65,7 @@ def describe_vacuous(
 def describe_reached(
     name: str, place: str | None, result: Result, goal: str, *, is_whole: bool, is_initial: bool
 ) -> NotChecked:
-    """The entry for a goal of a temporal property that never has to be waited for."""
+    """Returns the entry for a temporal property whose goal never has to be waited for."""
     when = "in every initial state" if is_initial else "whenever it is due"
     finding = f"{goal} is already true {when} {'' if is_initial else describe_scope(result)}"
     reason = f"holds vacuously{'' if is_whole else ' in part'}: {finding.strip()}"
@@ -71,7 +79,7 @@ def describe_constant(name: str, place: str | None) -> NotChecked:
 
 
 def describe_scope(result: Result) -> str:
-    """What kept the search from some states; empty if nothing did."""
+    """Returns a phrase like "within the bound" if the search left out states; else it is empty."""
     if result.exhaustive:
         return ""
     if result.viewed:

@@ -1,7 +1,14 @@
 """Carries the finished levels of a search over to an instance with larger capacities.
 
-No value has outgrown its capacity in a step that led to these levels, or in a property of their
-states. So the instance with larger capacities has the same first levels (spec/typed/capacities.py).
+States are packed into rows of words, so a size that the spec leaves open, such as the length of a
+sequence, gets a provisional *capacity*. If a value outgrows it, the search is repeated with a
+larger one (sizing/widening.py). That would waste a long search. Instead, its finished breadth-first
+levels are repacked into the wider rows, by a function that codegen/relayout.py generates, and the
+new search continues after them.
+
+This is sound because no value has outgrown its capacity in a step that led to these levels, or in a
+property of their states. So the instance with larger capacities has the same first levels
+(spec/typed/capacities.py).
 """
 
 from __future__ import annotations
@@ -26,7 +33,7 @@ OPTIMISE_FROM_STATES = 1 << 21  # from this many states on, it pays to optimise 
 
 @dataclass
 class PreviousSearch:
-    """The finished levels of a search, and what their rows and counters mean."""
+    """The finished levels of a search, in memory or on disk, with its program and layout."""
 
     levels: FinishedLevels | SearchFolder
     program: Program
@@ -69,12 +76,17 @@ class PreviousSearch:
         return ConvertedLevels(levels, counters, *code)
 
     def _renumber(self, witnesses: dict[int, Any], program: Program) -> dict[int, Any]:
-        """Fault predicates depend on the capacities, and so do the numbers of the others."""
+        """Returns the witnesses of `reachable` properties, keyed by their bits in `program`.
+
+        The predicates that detect evaluation errors depend on the capacities, so the bits of all
+        others may shift.
+        """
         bits = {(p.kind, p.name): bit for bit, p in enumerate(merge_properties(program).predicates)}
         old = merge_properties(self.program).predicates
         return {bits[old[bit].kind, old[bit].name]: witness for bit, witness in witnesses.items()}
 
     def _compile(self, layout: StateLayout, states: int) -> tuple[int, object]:
+        """Compiles the conversion. Returns its address, and the engine that owns the code."""
         effort = Effort.NONE if states < OPTIMISE_FROM_STATES else Effort.FULL
         engine, _ = build_module(generate_relayout_ir(self.layout, layout), effort)
         return engine.get_function_address("convert"), engine

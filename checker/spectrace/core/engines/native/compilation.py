@@ -1,6 +1,17 @@
 """Compiles an instance to machine code, or finds that in the cache, and describes it to the search.
 
+An *instance* is a spec with fixed sizes. It goes through these stages, each on demand:
+
+    program    the instance, lowered to total expressions and explicit checks (spec/lower/)
+    LLVM IR    its functions for successors, properties and symmetry (codegen/)
+    compiled   the machine code (jit/)
+    Kernel     the addresses of these functions, which is all that the search knows of the spec
+
 A check whose machine code is cached imports neither the lowering passes nor the code generator.
+
+`--reduce` merges equivalent states (../reduction/). A reduction that is not *exact* also drops
+stuttering steps, so a state may look like a deadlock, or a violation of a step property may be
+missed. The extra functions `terminal` and `idle` let run.py look for such states afterwards.
 """
 
 from __future__ import annotations
@@ -65,6 +76,7 @@ class NativeInstance(SearchRunner):
         self.deadlock = deadlock
         self.shortcuts = shortcuts
         self.forgetting = forgetting
+        # If so, the search does not report deadlocks itself, because dropped steps could fake one.
         self.inexact_deadlocks = deadlock and forgetting is not None and not forgetting.exact
         self.symmetry = symmetry and any(n > 1 for n in instance.sorts.values())
         self.compile_seconds = 0.0
@@ -87,7 +99,10 @@ class NativeInstance(SearchRunner):
 
     @cached_property
     def antecedents(self) -> list[tuple[str, Antecedent]]:
-        """Such as A in `A implies B`, each with the name of its property."""
+        """The premises of the properties, such as A in `A implies B`, with the properties' names.
+
+        A premise that is never true gets a warning after the search (vacuous.py).
+        """
         if self._cached:
             return self._cached.antecedents
         return list(vacuous.find_antecedents(self.instance))

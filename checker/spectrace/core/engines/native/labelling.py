@@ -1,13 +1,23 @@
 """Extends the actions of an instance, so that each successor says which step led to it.
 
-The machine code of a spec writes only states. Here every action also assigns its number, its
-parameters, choices and branches to extra variables, and sends each message a second time, into an
-extra network. All of these are zero before a step.
+The machine code of a spec writes only states. That suffices for a search, but drivers and
+`state_space` need the *label* of every transition: its action, choices and messages (../labels.py).
+Instead of changing the code generator, this module rewrites the spec, and successors.py compiles
+the result. Every action also assigns its number, its parameters, choices and branches to extra
+variables, and sends each message a second time, into an extra network. All of these are zero before
+a step, so afterwards they hold exactly its label. An action with a parameter `r` gets this ending:
+
+    "label action" := the number of the action
+    "label 0" := r
+    "label within bound" := the state constraint of the instance
+
+An *arm* is a branch of an `if` or the body of a `for`. Each sets a flag when it runs, which also
+tells whether the choices in it were made.
 
 Few of these bit patterns differ, so each is decoded once.
 
-A state that outgrows the capacities is expanded by the Python engine, which avoids converting the
-states that are already known.
+A state that outgrows the capacities (the provisional sizes of packed values) is expanded by the
+Python engine, which avoids converting the states that are already known.
 """
 
 from __future__ import annotations
@@ -38,13 +48,15 @@ class _ActionVariables:
     received: list[str] = field(default_factory=list)
     """The variables of the received message's fields, and then of its sender."""
     arms: list[str] = field(default_factory=list)
+    """The flag of each arm."""
     networks: dict[str, None] = field(default_factory=dict)
+    """The extra networks into which it sends, as an ordered set."""
     used: Counter[types.Type] = field(default_factory=Counter)
     """How many variables of each type it has."""
 
 
 class LabelledInstance:
-    """`instance` is the extended instance, without bound and properties."""
+    """Builds the extended `instance`, without bound and properties, and decodes its labels."""
 
     def __init__(self, original: Instance) -> None:
         self.original = original
@@ -76,7 +88,7 @@ class LabelledInstance:
         self.variables[name] = hidden_var(name, t, None, "label")
 
     def _allocate(self, record: _ActionVariables, t: types.Type) -> str:
-        """A variable that the action does not use yet. Other actions may."""
+        """Returns an extra variable that this action does not use yet. Other actions may."""
         key = (t, record.used[t])
         record.used[t] += 1
         if key not in self._shared:
@@ -154,6 +166,7 @@ class LabelledInstance:
 
 
 def _list_messages(network: Value) -> Iterator[Rec]:
+    """Yields the messages in a network: a map of fifo channels, a bag or a set."""
     if isinstance(network, Map):
         channels: Mapping[Value, tuple[Rec, ...]]
         for channels in network.values():

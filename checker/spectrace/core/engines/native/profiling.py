@@ -1,7 +1,13 @@
-"""The profile of a finished search.
+"""Measures the profile of a finished native search, for `check --profile` (../profiles.py).
 
 The search itself is not instrumented, so it runs at full speed. Afterwards each action and each
-property is timed alone, on a sample of the stored states.
+property is timed alone, on a sample of the stored states (*rows* of packed words).
+codegen/timing.py compiles a loop for each of these parts.
+
+All times are scaled to one stored state. An action runs once for each, a step property once for
+each transition, and the symmetry reduction once for each step that changes the state. Properties
+and symmetry are timed on successors of the sample, paired with their sources, because the search
+skips a predicate whose variables the step has not changed.
 """
 
 from __future__ import annotations
@@ -38,7 +44,7 @@ from spectrace.core.system.clocks import perf_counter
 
 
 def measure_profile(exploration: Exploration, result: Result) -> Profile | None:
-    """The profile of a search whose states are still stored. None without any, or after Ctrl-C."""
+    """Profiles a search whose states are still stored. Returns None without any, or at Ctrl-C."""
     if exploration.search is None or not result.distinct_states:
         return None
     layout = exploration.compiled.layout
@@ -82,7 +88,7 @@ class _Timer:
             addresses = np.array([get_kernels("search/canon").address("canonical"), plan.address])
             yield "symmetry", "symmetry", moves * self._time("time_symmetry", successors, addresses)
             successors = np.array([plan(row) for row in successors], np.uint64)
-        if not len(successors):  # any rows that differ in all variables
+        if not len(successors):  # make up sources that differ in all bits, so nothing is skipped
             successors = self.states
             sources = ~self.states
         for i, predicate in enumerate(self.program.predicates):
@@ -90,8 +96,9 @@ class _Timer:
             yield "property", predicate.name, seconds * _share_of_states(predicate.name, result)
 
     def _sample_steps(self) -> tuple[Rows, Rows, float]:
-        """The sources and the successors of steps that change the state, and how many of such
-        steps a state has.
+        """Samples steps that change the state.
+
+        Returns their sources, their successors, and the average number of such steps from a state.
         """
         expand = wrap_function(self._engine.get_function_address("expand"), 5)
         cap = first_cap(self.words)

@@ -1,4 +1,10 @@
-"""Derives programs and layouts for the functions that are needed besides those of the search."""
+"""Derives programs and layouts for the functions that are needed besides those of the search.
+
+A `Program` is a spec lowered for compilation, and a `StateLayout` says where each variable lies in
+a *row*, the words of a packed state. Later checks compile small programs of their own to run on the
+stored rows. For example, refinement.py needs one whose only action computes the abstract state, and
+a row with room for that behind the concrete one.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +24,6 @@ def strip_program(program: Program, layout: StateLayout, **parts: Any) -> Progra
 
 
 def join_layouts(first: StateLayout, second: StateLayout) -> StateLayout:
-    """The layout of a row that consists of two others."""
+    """Returns the layout of a row that has the words of `first`, followed by those of `second`."""
     moved = {name: Slot(first.words + s.word, s.shift) for name, s in second.slots.items()}
     return StateLayout(first.words + second.words, first.slots | moved, first.types | second.types)

@@ -1,11 +1,17 @@
-"""Random walks in machine code (kernels/walks/random_steps.py), for instances too large to explore.
+"""Random walks in machine code, for `simulate` on instances that are too large to explore.
+
+The loop is a precompiled *kernel* (kernels/walks/random_steps.py), which calls the compiled
+functions of the spec on *rows*, states packed into words. Its arguments and counters are one array
+of words, `q`, whose indices are the constants `k.*`.
 
 Invariant: a walk depends only on the seed and its number. So no states are stored. To show a walk,
-it is run again and replayed by the reference interpreter.
+it is run again and replayed by the reference interpreter. Where the base class expects the id of a
+stored state, the number of a walk stands for that walk's last state.
 
 The kernel is called for growing chunks of walks. Between two chunks, the spec's code is optimised
-if the remaining walks would repay that. The kernel tests predicates by the bits of one word;
-further `reachable` properties get a `WitnessWatcher`, which repeats the same walks.
+if the remaining walks would repay that. The kernel tests predicates (violated invariants, and
+`reachable` properties) by the bits of one word; further `reachable` properties get a
+`WitnessWatcher`, which repeats the same walks.
 
 A random counterexample is mostly detours. `trace` cuts out those that one step can skip, and
 `shorten` looks for a shorter one by a small breadth-first search.
@@ -224,7 +230,7 @@ class NativeWalker(WalkingExploration):
         for a, n in zip(self.program.actions, loop.buffers[k.TAKEN], strict=False):
             result.fired[a.name] += int(n)
         for a, statistics in zip(self.program.actions, loop.buffers[k.STATS_UNION], strict=False):
-            # An action that has only stuttering steps counts as fired.
+            # An action that has only stuttering steps counts as fired. They are in the high half.
             result.fired[a.name] = result.fired[a.name] or int(statistics >> 32 != 0)
         least = loop.least_steps([members[0] for members in predicate_bits(self.program)])
         for watcher in watchers:
@@ -246,7 +252,10 @@ class NativeWalker(WalkingExploration):
         return row
 
     def trace(self, state_id: int) -> Trace:
-        """The walk with this number, shortened by always jumping to its latest successor."""
+        """Returns the walk with this number, without its detours.
+
+        From each state it jumps to the last state of the walk that is a successor of it.
+        """
         rows = [r.tobytes() for r in self._rows(state_id)]
         code = self.compiled
         expand = Expander(code.addresses["expand"], code.layout.words, len(self.program.actions))
@@ -272,7 +281,7 @@ class NativeWalker(WalkingExploration):
 
 
 class WalkKernel(KernelArguments):
-    """The fields and buffers of the kernel. `number`: the first walk."""
+    """The arguments and buffers of the kernel, for the walks from `number` on."""
 
     def __init__(self, walker: NativeWalker, number: int) -> None:
         super().__init__(len(k.FIELDS))
@@ -292,6 +301,7 @@ class WalkKernel(KernelArguments):
                 k.INITIALS: len(walker.initial),
                 k.WEIGHTS: shares.astype(np.int64),
                 k.DEPTH: min(walker.depth, NEVER),
+                # wrapped to a signed 64-bit word
                 k.SEED: (walker.seed + (1 << 63)) % (1 << 64) - (1 << 63),
                 k.WALK: number,
                 k.AT: -1,

@@ -1,14 +1,22 @@
-"""Builds tables with which the kernel `forget` maps a row to its representative (`--reduce`).
+"""Builds tables with which the kernel `forget` maps a state to its representative (`--reduce`).
 
-The analysis (../reduction/) speaks of values, but the kernel sees a state only as a *row* of packed
-words. So each process gets a hash table whose key is its own bits of the row. An entry has the XOR
-that turns these bits into those of the representative, and the number of a mask of the messages
-that the process can still use. A message stays if the mask of some process has it.
+Before the search, an analysis (../reduction/) finds for each local state of each process an
+equivalent representative, and the messages that the process can still use. The search applies this
+to every successor, in a precompiled function (kernels/search/forget.py): it replaces the local
+states, and deletes the messages that no process can use.
+
+The analysis speaks of values, but the kernel sees a state only as a *row* of packed words. So each
+process gets a hash table whose key is its own bits of the row. An entry has the XOR that turns
+these bits into those of the representative, and the number of a mask of the messages that the
+process can still use. A message stays if the mask of some process has it.
+
+    an entry:  number of the mask + 1 (0 if empty) | key | key XOR representative
 
 Most messages have a bit of their own in the row, and the same bit in a mask. Those of a network
 that is stored as a list get a number from a further hash table, and a bit behind the row's words.
 
-A *record* is a tuple of numbers in the order of kernels/search/forget_fields.py.
+A *record* describes one process or one such list to the kernel. It is a tuple of numbers in the
+order of kernels/search/forget_fields.py. All hash tables probe linearly and are under half full.
 """
 
 from __future__ import annotations
@@ -38,9 +46,12 @@ class ReductionTables:
         self.instance = instance
         self.row_layout = row_layout
         self._arrays: list[NDArray[np.generic]] = []
+        # The number of each distinct set of useful messages.
         self._masks: dict[frozenset[Rec], int] = {}
+        # The types of messages that may be removed; `_list_record` adds those in lists.
         self.kinds = [n for n in sorted(reduction.kinds) if self._is_mask(n)]
         network = row_layout.mask(instance.messages[n].var for n in self.kinds)
+        # The number of each message of a list, which gives its bit behind the row's words.
         self.numbers: dict[Rec, int] = {}
         lists = [
             table
@@ -50,6 +61,7 @@ class ReductionTables:
         records = [self._process_record(process) for process in reduction.processes]
         mask_words = row_layout.words + -(-len(self.numbers) // WORD)
         keeps = [self._message_mask(messages, mask_words) for messages in self._masks]
+        # The header, in the order of forget_fields.py.
         fields = (
             row_layout.words,
             len(records),
@@ -89,10 +101,10 @@ class ReductionTables:
         return words
 
     def _list_record(self, name: str, reduction: Reduction) -> tuple[int, ...] | None:
-        """The record (kernels/search/forget_fields.py) of a network that is stored as a list.
+        """Builds the hash table of a network that is stored as a list, and returns its record.
 
-        None if it is not a list, if some kind of its messages may not be removed, or if the masks
-        have no space for a bit per message.
+        Returns None if the network is not a list, if some kind of its messages may not be removed,
+        or if the masks have no space for a bit per message.
         """
         t = self.row_layout.types[name]
         place = self.row_layout.slots[name]
@@ -143,11 +155,13 @@ class ReductionTables:
             yield slot, t
 
     def _process_record(self, process: ProcessReduction) -> tuple[int, ...]:
+        """Builds the hash table of a process's local states, and returns its record."""
         cells = list(self._cells(process))
         masks: dict[int, int] = {}
         for slot, t in cells:
             for word, mask in self.row_layout.extent(t, slot.word, slot.shift):
                 masks[word] = masks.get(word, 0) | mask
+        # The indices of the words of a row that have bits of this process.
         at = sorted(w for w, mask in masks.items() if mask)
 
         def key(local: tuple[Value, ...]) -> list[int]:

@@ -1,8 +1,15 @@
-"""Checks refinements over the states that a search has found (see kernels/liveness/refinement.py).
+"""Checks after a native search that a spec refines its abstract specs (`refines`).
 
-The refinement mapping is compiled to a function that appends the abstract state to a concrete one.
-Abstract steps are computed only from the abstract states that occur. With symmetry, the steps from
-one state of each orbit suffice, because the mapping commutes with permutations.
+A mapping gives each concrete state an abstract state, its *image*. The image of an initial state
+must be initial, and each step must keep the image or be an abstract step. A precompiled kernel
+(kernels/liveness/refinement.py) expands the stored states again to test this, and remembers in a
+table the abstract steps that it has confirmed. It returns whenever a buffer is full, and is resumed
+with a larger one. Its arguments are an array of words, whose indices are the constants `k.*`.
+
+The refinement mapping is compiled to a function that appends the abstract state to a concrete one,
+in one *row* of packed words. Abstract steps are computed only from the abstract states that occur.
+With symmetry, the steps from one state of each orbit suffice, because the mapping commutes with
+permutations.
 
 A product with the abstract spec would put the abstract state into every stored one, and change the
 counts. The mapping must define every abstract variable, so each state has one abstract state.
@@ -50,7 +57,7 @@ from spectrace.core.spec.typed.traversal import reads
 from spectrace.core.system.clocks import perf_counter
 
 KERNELS = get_kernels("liveness/refinement")
-SHARED_STATES = 1 << 14  # the least that a thread gets
+SHARED_STATES = 1 << 14  # the fewest states that a thread gets to check
 FIRST_CAP = 1 << 8  # the initial capacity for the successors of one state
 FIRST_STEPS = 1 << 10  # the initial capacity of the table of abstract steps
 
@@ -102,6 +109,7 @@ class RefinementChecker:
         program, layout = build_mapping_program(exploration.program, refinement)
         self.mapping = exploration.compile_further(program, layout)
         values = [s.value for s in program.actions[0].body]  # type: ignore[attr-defined]
+        # The bits of a concrete row that the mapping reads.
         self.read = exploration.compiled.layout.mask(v for value in values for v in reads(value))
 
     def counterexample(self) -> Trace | None:
@@ -124,6 +132,7 @@ class RefinementChecker:
     def _first_violation(self, part: Partition, states: range) -> int | None:
         """The first of these states that has a forbidden step, if any."""
         functions = RefinementFunctions(self)
+        # The kernel's position and counters, from which the next call continues.
         at = allocate_private(4)
         at[k.NEXT_STATE] = states.start
         at[k.STATES] = states.stop

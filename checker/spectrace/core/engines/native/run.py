@@ -1,5 +1,15 @@
 """One native exploration of an instance: compiles it, runs the search, and builds the result.
 
+This is how `check` searches a `.spec` file with fixed sizes (an *instance*). The base classes
+supply the machine code (compilation.py) and run the breadth-first search (search_runner.py). That
+search knows only *rows*, which are states packed into words, and reports *events*: a violation, an
+evaluation error or a deadlock, each with the id of a row. This module turns that outcome into a
+`Result` with names, traces and warnings.
+
+Sizes that the spec leaves open have provisional *capacities*, and one check may make several
+explorations to find them (sizing/widening.py). The first may be a *trial*, whose code is hardly
+worth optimising. After an overflow, the next one may continue from the finished levels of the last.
+
 An `Exploration` keeps the stored states until it is closed, for the checks that need them later:
 liveness, refinement, the audit and the measurement of capacities.
 """
@@ -115,7 +125,7 @@ class Exploration(NativeInstance):
         self.end = None if limits.time_limit is None else started + limits.time_limit
         try:
             with enforce_limits(self.end, memory_limit(limits.setup_memory)):
-                self.compiled  # noqa: B018
+                self.compiled  # noqa: B018  # compiles the code, under the limits
                 carried = self._carry_levels()
             if self.end is not None:
                 limits = replace(limits, time_limit=seconds_left(self.end))
@@ -139,6 +149,7 @@ class Exploration(NativeInstance):
         return self._build_result(self.outcome)
 
     def _plan_upgrade(self) -> Upgrade:
+        """Returns the callback by which the search gets optimised code, once that is ready."""
         optimiser = BackgroundOptimiser(self.compiled, self._threads)
         self._cleanup.callback(optimiser.close)
 

@@ -5,11 +5,12 @@ it continues from disk (searching/__init__.py). It can also begin with the level
 
 - *Saved* levels are in a folder, for `--resume`. Their format says whether the search continues in
   memory or from disk. They are read only under the same hash of the state layout.
-- *Carried* levels are from a search whose capacities have overflowed (sizing/widening.py), and are
-  repacked for the wider states. They are *converted* levels if that search was on disk. If carrying
-  fails, the search starts over without them.
+- *Carried* levels are from a search in which a value outgrew the space reserved for it in a packed
+  state (sizing/widening.py), and are repacked for the wider states. They are *converted* levels if
+  that search was on disk. If carrying fails, the search starts over without them.
 
-A subclass for each language supplies the machine code, as a `Kernel`.
+A subclass for each language supplies the machine code, as a `Kernel`: the addresses of the
+functions that compute successors and evaluate properties. A *level* is the states at one depth.
 """
 
 from __future__ import annotations
@@ -84,6 +85,7 @@ class SearchRunner:
         raise NotImplementedError
 
     def _plan_upgrade(self) -> Upgrade | None:
+        """Returns a callback that the search polls for optimised machine code, if any."""
         return None
 
     def _prepare_spill(self, search: MemorySearch) -> bool:
@@ -128,6 +130,7 @@ class SearchRunner:
         clock = perf_counter(), time.process_time(), self.end
         self._disk_settings = DiskSettings(limits, threads, progress, upgrade, clock)
         kernel = self._make_kernel()
+        # `saved` is (format, data), and FORMAT is that of a search in memory.
         if folder and saved and saved[0] != FORMAT:
             counters = SearchCounters.from_saved(saved[1])
             memory = memory_budget(limits)
@@ -168,6 +171,7 @@ class SearchRunner:
         return self._spill(search, outcome, on_disk)
 
     def _hold(self, folder: SearchFolder) -> None:
+        """Reserves a folder for this search until `close`."""
         from spectrace.core.engines.native.searching.temporary import removing_at_termination
 
         self._cleanup.callback(folder.hold())

@@ -1,7 +1,15 @@
 """Distinguishes the properties that have no bit of their own (codegen/property_bits.py).
 
-The search is repeated for each word-sized group of them, up to the depth of the first search. That
-is necessary only after one of them is violated, and for more than 61 `reachable` properties.
+The native search reports properties as the bits of one word, of which 62 are usable. A *predicate*
+is a condition on a state that must be reported: an invariant is violated or undefined, or a
+`reachable` property is true. With more than 62 predicates, the last invariants share one bit, and
+the last `reachable` properties get none. Step properties have a word of their own, and share its
+last bit likewise. So the search may say no more than "one of these 30 invariants fails here".
+
+`SharedBits` names the first property that fails in that state. Others may fail in other states of
+the same level, and the properties without a bit still need their witnesses. So `RepeatedSearch`
+repeats the search for each word-sized group of them, up to the depth of the first search. That is
+necessary only after one of them is violated, and for more than 61 `reachable` properties.
 """
 
 from __future__ import annotations
@@ -77,6 +85,7 @@ class SharedBits:
         return replace(event, which=first)
 
     def _false_steps(self, indices: Sequence[int], row: Rows) -> Iterator[int]:
+        """Yields those of these step properties that a step from this state violates."""
         instance = self.program.instance
         properties = [p for p in instance.properties if p.kind == "step"]
         state = unpack_row(self.layout, row)
@@ -202,6 +211,9 @@ class RepeatedSearch:
         return sources
 
     def _id_in_first(self, row: Rows) -> int | None:
-        """The id of exactly this row in the first search, which under a view may have another."""
+        """Returns the id of exactly this packed state in the first search, or None.
+
+        With a view, that search may have stored another state with the same view instead.
+        """
         state = self.first.find(row)
         return state if state is not None and np.array_equal(self.first.row(state), row) else None

@@ -1,7 +1,15 @@
-"""The labelled successors of single states, from machine code.
+"""Computes the successors of single states in machine code, each with the label of its step.
 
-A state is the bytes of its packed words. The code runs on longer rows, in which the words of a
-label follow (labelling.py). Few labels differ, so each is decoded only once.
+Drivers and `state_space` walk the state graph from Python (models/spec/native_table.py), and need
+to know the action, choices and messages of each transition: its *label*. The ordinary machine code
+writes only states, so labelling.py extends the spec with variables that record the label.
+
+A state is the bytes of its packed words. The code runs on longer rows:
+
+    row = words of the state | words of the label (all 0 in the source)
+
+Few labels differ, so each is decoded only once. States are decoded one variable at a time, and
+those values are cached by their bits.
 """
 
 from __future__ import annotations
@@ -138,7 +146,7 @@ class NativeSuccessors:
         return array("Q", self.layout.pack(state)).tobytes()
 
     def make_reader(self, name: str) -> Callable[[bytes], Value]:
-        """A function that gives the value of one variable. Equal values are mostly identical."""
+        """Returns a function that reads one variable. Equal values are mostly one object."""
         slot = self.layout.slots[name]
         t = self.layout.types[name]
         start = slot.word * WORD_BYTES
@@ -150,7 +158,11 @@ class NativeSuccessors:
 
 
 class _Decoded(dict[int, Value]):
-    """The values of a type by their bits. The entries of a map recur more often than the map."""
+    """A cache that decodes packed bits to values of one type.
+
+    A map is decoded through a cache for its entries, since they recur more often than the whole
+    map.
+    """
 
     def __init__(self, t: Type) -> None:
         self.type = t

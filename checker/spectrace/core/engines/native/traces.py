@@ -1,8 +1,11 @@
-"""Turns the rows on a path of the search into a trace, by replaying them.
+"""Turns a path of the native search into a trace with actions and values, by replaying it.
 
-The reference interpreter computes the successors of each state, and the replay takes one that packs
-to the next row (with symmetry: to that canonical form). So every trace is a behaviour of the
-reference interpreter, whatever the machine code did.
+The search keeps only *rows*, states packed into words, and with symmetry only one canonical row for
+each orbit. Unpacking these would give no actions, and processes could swap names between steps.
+
+So the reference interpreter computes the successors of each state, and the replay takes one that
+packs to the next row (with symmetry: to that canonical form). Every trace is thus a behaviour of
+the reference interpreter, whatever the machine code did.
 """
 
 from __future__ import annotations

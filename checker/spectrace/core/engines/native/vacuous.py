@@ -1,7 +1,12 @@
 """Warns when an instance may have passed only because little was checked.
 
 There are two warnings: an action that never happened, with the guard that prevents it; and a
-property with an antecedent that is never true, such as A in `A implies B`.
+property with an *antecedent* that is never true, such as A in `A implies B`, or "S is not empty"
+for a `forall` over S. Each becomes a `NotChecked` entry of the result.
+
+run.py asks for them after a complete search. Both need a *sweep*: machine code evaluates some
+conditions in all stored states. It cannot report errors there, so a condition whose evaluation
+might fail (one for which lowering gives `checks`) is left out.
 
 The lowering passes are imported on demand, since a cached check without warnings needs none.
 """
@@ -30,7 +35,7 @@ from spectrace.core.spec.typed.operators.table import apply
 from spectrace.core.spec.typed.traversal import free_names
 from spectrace.core.spec.typed.types import BOOL
 
-CONSTANT_UNITS = 5_000  # of work, for an antecedent that reads no variable
+CONSTANT_UNITS = 5_000  # the budget of work for an antecedent that reads no variable
 ENABLE = "correct its guard, or choose sizes that enable it"
 # Returns those of up to MAX_PREDICATES conditions that are true in some stored state.
 Sweep = Callable[[list[Expr]], set[Expr]]
@@ -58,7 +63,10 @@ def find_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
 
 
 def _is_false(constant: Expr, instance: Instance) -> bool:
-    """Most constant antecedents only say that a sort is not empty, and need no machine code."""
+    """Is a constant antecedent false? The interpreter decides, if that takes little work.
+
+    Most constant antecedents only say that a sort is not empty, and need no machine code.
+    """
     with suppress(EvaluationError, WorkLimitExceeded), Meter(CONSTANT_UNITS).running():
         return not evaluate(constant, {}, EvaluationScope(instance, {}))
     return False
@@ -67,7 +75,11 @@ def _is_false(constant: Expr, instance: Instance) -> bool:
 def list_vacuous(
     result: Result, instance: Instance, false: Sequence[tuple[str, Antecedent]], sweep: Sweep
 ) -> Iterator[NotChecked]:
-    """The entries for the outermost of these antecedents, which were true in no stored state."""
+    """Yields the entries for the antecedents in `false`, which were true in no stored state.
+
+    One that lies inside another of them is left out. One that is false because of a parameter of
+    the instance is marked as intended, and gets no warning.
+    """
     from spectrace.core.spec.instantiate.switches import find_premise_params
     from spectrace.core.spec.lower.lowering import Lowering
 

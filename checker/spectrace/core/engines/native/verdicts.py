@@ -3,6 +3,14 @@
 An event names a state and what the machine code saw there: a violated property, an evaluation error
 or a deadlock. The reference interpreter confirms it, and supplies details such as the values in a
 message. Every native search and walk reports its failures here.
+
+A level of the search may have several events. Each becomes a `Finding`, and the least one is
+reported. `event.which` is the index of a predicate or step property, or the number of a *site*: a
+place in the spec where an evaluation error can happen. If the interpreter does not confirm the
+event, `Disagreement` is raised.
+
+An *overflow* is no error of the spec. A value has outgrown the space reserved for it in the packed
+state, and the caller will search again with larger capacities (sizing/widening.py).
 """
 
 from __future__ import annotations
@@ -79,7 +87,7 @@ class EventReporter:
         Raises BindError for an evaluation error in an initial value, and Disagreement.
         """
         for event in events:
-            if event.state_id < 0:
+            if event.state_id < 0:  # an error while the initial states were computed
                 return self._report_initial_error(result, self.code.sites[event.which])
         findings = [self._to_finding(event) for event in events]
         # An overflow comes first: with larger capacities the search may find something earlier.
@@ -158,7 +166,10 @@ class EventReporter:
         return extend_trace(self.instance, trace, prop.name, violates)
 
     def _reproduce_error(self, trace: Trace, finding: Finding) -> LocatedError:
-        """The evaluation error in the reference interpreter's words, which show the values."""
+        """Returns the evaluation error in the reference interpreter's words, which show the values.
+
+        `finding.index` tells whether it is in an action or in which property (spec/typed/ranks.py).
+        """
         last = trace.states[-1]
         if finding.index == 0:  # in an action
             errors = find_errors(self.instance, last)
@@ -195,7 +206,7 @@ class EventReporter:
                 raise Disagreement(f"no initial value has the error `{site.text}`")
 
     def _blame_variable(self, site: ErrorSite) -> BindError:
-        """The error in an initial value, for the last variable declared up to the site's line."""
+        """Builds the error for an initial value: of the last variable up to the site's line."""
         line = site.span.line if site.span else 0
         declared = [(v.span.line, v) for v in self.instance.vars.values() if v.span]
         _, variable = max(declared, key=lambda pair: (pair[0] <= line, pair[0]))

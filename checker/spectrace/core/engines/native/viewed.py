@@ -1,9 +1,17 @@
 """A native exploration of an instance with a view (spec/typed/view.py).
 
-The first words of a row hold the value of the view, and only they tell rows apart. The rest is the
-first state that had this value. With symmetry the first words are made canonical and the state is
-not renamed, so the orbits of the view are exact. Which state is the first depends on the order of
-the search. So there is no unoptimised code, which might order steps differently.
+A view is like TLC's VIEW: with `view x, y % 2`, the search explores only the first of the states
+that agree in these values. The search stores states as *rows* of packed words, here of this form:
+
+    row = the value of the view | the first state that had this value
+
+Only the first words tell rows apart. They are written by the generated function `look`
+(codegen/views.py), which the search calls on each successor where it would otherwise compute the
+canonical form.
+
+With symmetry the first words are made canonical and the state is not renamed, so the orbits of the
+view are exact. Which state is the first depends on the order of the search. So the actions are
+never generated in the form for unoptimised code, which might order steps differently.
 """
 
 from __future__ import annotations
@@ -49,7 +57,10 @@ class ViewSearch(MemorySearch):
     """
 
     def path(self, state_id: int) -> Rows:
-        """Follows the parents, since another predecessor may reach another state with this view."""
+        """Returns the rows from an initial state to this one, by the recorded parents.
+
+        Any other predecessor would not do, since it may reach another state with this view.
+        """
         self._halt.clear()  # a replay needs whole rows, also after a limit
         return self.follow_parents(state_id)
 
@@ -102,6 +113,7 @@ class ViewExploration(Exploration):
         return code
 
     def _install_view(self, worker: Worker) -> None:
+        """Makes a thread of the search call `look` in place of the function for canonical forms."""
         # the address of `canonical` and that of its plan; 0 without symmetry
         canonisation = np.zeros(2, np.int64)
         plan = None

@@ -1,7 +1,26 @@
-"""Compiles statements: an action writes its successors into the output buffer.
+"""Compiles the statements of an action to an LLVM function that writes the action's successors.
 
-The source state is copied there at the first assignment of a path, so a path that is disabled
-earlier copies nothing.
+States are *rows* of packed words. The function reads the row at `%src`, and appends a row to the
+buffer `%out` for each *path*: each way through the action's choices and branches that passes its
+guards. Nondeterminism becomes backtracking. A choice is a loop around everything that follows it,
+and a failed guard jumps to the next iteration. In pseudocode:
+
+    choose n in S       for n in S:
+    require ready[n]        if not ready[n]: continue
+    x := n                  out[count] = src; out[count].x = n
+                            check the step properties and the bound; count += 1
+
+The source state is copied to the buffer at the first assignment of a path, so a path that is
+disabled earlier copies nothing. From then on, expressions read the copy (`gen.row`).
+
+Further terms:
+
+- The *bound* is the state constraint of the instance. A successor outside it is *cut*: it is
+  counted in `%event` (events.py), but not kept.
+- A *filter* is an assignment that only removes elements from a set (filters.py).
+- The *memo* is a cache of the thread for costly guards (memos.py). Only optimised code has it, so
+  `has_memo` also switches on other optimisations, such as dropping self-loops.
+- A value is *narrow* if it fits in one word, and otherwise *wide*.
 """
 
 from __future__ import annotations
@@ -123,6 +142,7 @@ class ActionEmitter:
                     emit_runtime_check(gen, self.sites, s, env, backtrack)
                 case ir.LetStmt():
                     value = gen.value(s.value, env)
+                    # The value may point into a row that a later assignment changes.
                     may_change = self._writable or assigned_variables(rest)
                     value = snapshot(gen, value) if may_change else load_if_small(gen, value)
                     env = {**env, s.name: value}
@@ -191,6 +211,7 @@ class ActionEmitter:
             self._use_row(row, writable=False)
             self._emit_block(rest, {**env, s.name: load_if_small(gen, element)}, more, then)
 
+        # The size of the loop's body decides whether the loop is unrolled (costs.py).
         cost = 2 + self._estimate_rest(rest)
         iterations = gen.module.iterations.bound_block(rest)
         gen.for_each(s.domain, env, visit, cost, ACTION_BUDGET, iterations)
@@ -247,7 +268,7 @@ class ActionEmitter:
         return [word for word, mask in enumerate(self.state.mask(variables)) if mask]
 
     def _find_narrow_words(self, variables: Iterable[str]) -> list[int]:
-        """`_find_words` for those of the variables that fit in one word."""
+        """Returns the indices of the words that hold the narrow ones among these variables."""
         return self._find_words(v for v in variables if not layout(self.state.types[v]).wide)
 
     def _emit_assignment(self, s: ir.Assign, env: Env) -> None:
@@ -266,6 +287,7 @@ class ActionEmitter:
         else:
             path = self._evaluate_path(s, env)
             value = gen.value(s.value, env)
+            # The value may point into the row that is about to be written.
             if self._writable or not layout(value.type).wide:
                 value = snapshot(gen, value)
             store(gen, self._locate_for_writing(s.var, path).location, value)
@@ -424,7 +446,10 @@ def _contains_choice(s: ir.Stmt) -> bool:
 
 
 def _match_update(s: ir.Assign) -> tuple[str, tuple[ir.Expr, ...]] | None:
-    """The operator and elements of an assignment like `x := x | {e}`, which works in place."""
+    """Recognises an assignment like `x := x | {e}`, which can change `x` in place.
+
+    Returns the operator and the elements to add or remove, or None for any other assignment.
+    """
     e = _strip_capacity_changes(s.value)
     if not (isinstance(e, ir.Apply) and e.op in ("union", "diff", "bag_add", "bag_remove")):
         return None

@@ -1,7 +1,24 @@
-"""Compiles a program to the functions that the search calls.
+"""Compiles a program (a lowered spec with fixed sizes) to the functions that the search calls.
 
-../searching/partition.py describes how they are called, and events.py the words `event` and
-`result`.
+The search is the same for all specs. It stores states as *rows* of packed words, and knows a spec
+only by these functions (`Kernel` in ../searching/worker.py):
+
+    initial      writes the initial rows to `out`
+    expand       writes the successors of `src` to `out`, and returns their number
+    check        returns a bit for each *predicate* in `want` that is true in `src`
+    touched      returns a bit for each predicate that reads a variable changed since `old`
+    successors   `expand` with a *memo*, the thread's cache of results (memos.py)
+    screen       `check` with a memo; `suspects` selects the rows that need it
+    refine, permute, key   the parts of the symmetry reduction (canonical/)
+
+A predicate is a condition to report: an invariant is violated or undefined, or a `reachable`
+property is true. `expand` calls one function for each action (actions.py), and adds their counts of
+transitions to `stats`. If there are more than `cap` successors, the caller repeats the call with a
+larger buffer. Evaluation errors, violated step properties and steps that the state constraint
+*cuts* are reported in the words `event` and `result` (events.py). An error is known by the number
+of its *site*, its place in the spec.
+
+The result is LLVM IR with a `Recipe`, by which a later run finds the machine code in the cache.
 """
 
 from __future__ import annotations
@@ -231,6 +248,7 @@ class ProgramCompiler:
                 _add_search_statistics(fn, totals)
             merge_into_result(fn, totals.event)
 
+            # A state without steps is no deadlock if the spec declares it terminal.
             with fn.only_if(fn.is_zero(totals.steps[-1])):
                 is_terminal = self._make_emitter(fn).condition(self.program.terminal, {})
                 fn.store(fn.zext(is_terminal), "%result", NO_DEADLOCK)
@@ -238,6 +256,7 @@ class ProgramCompiler:
     def _call_actions(
         self, fn: FunctionBuilder, names: list[str], has_memo: bool, drops_self_loops: bool
     ) -> _Totals:
+        """Emits a call of each of these action functions, and returns the running totals."""
         event = fn.alloca(EVENT_WORDS)
         fn.zero(event, EVENT_WORDS)
         totals = _Totals(event, rows=[0], steps=[0], cut=[0])

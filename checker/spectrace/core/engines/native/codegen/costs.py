@@ -1,10 +1,10 @@
-"""Estimates of code size, in nodes after unrolling, and the budgets for unrolling.
+"""Estimates the size of the code for an expression, to decide which loops the compiler unrolls.
 
 Sets are small and their possible elements are known, so a quantifier or a loop can be *unrolled*:
 its body is copied for each element. That code runs faster, but it takes longer to compile, and the
 sizes of nested loops multiply. So a loop is unrolled only if its copies fit a budget.
 
-The *cost* of an expression is roughly the number of its nodes after that. With a body of cost 39,
+The *cost* of an expression is roughly its number of syntax nodes after that. For a body of cost 39,
 `forall` over 5 constants costs 200 and is unrolled. A second one around it would cost about 1,000,
 which exceeds EXPR_BUDGET, so it stays a loop and costs about 210.
 """
@@ -18,7 +18,8 @@ from spectrace.core.spec.lower.layout import MASK_BITS, is_mask, is_number, layo
 from spectrace.core.spec.lower.program import StepCheck
 from spectrace.core.spec.typed import ir, types
 
-# The most nodes after unrolling, for each:
+# The most nodes after unrolling, for each of the following. A path is one way through the choices
+# and branches of an action. A predicate is the compiled form of a property of one state.
 EXPR_BUDGET = 300  # quantifier in an action, whose code is repeated for each path of the action
 QUORUM_BUDGET = 1500  # quantifier over constant sets
 PREDICATE_BUDGET = 4000  # quantifier in a predicate, whose code is not repeated
@@ -97,6 +98,11 @@ class CostModel:
         return 10 + body_cost
 
     def should_unroll(self, domain: ir.Expr, body_cost: int, budget: float) -> bool:
+        """Should a loop over this domain be unrolled?
+
+        That needs elements that are known at compile time: the domain is a whole type, a constant,
+        or a set that is stored as a bit mask, where each copy of the body also tests its bit.
+        """
         if self.unoptimised:
             budget *= UNOPTIMISED_SHARE
         if (isinstance(domain, ir.Apply) and domain.op == "all") or isinstance(domain, ir.Const):

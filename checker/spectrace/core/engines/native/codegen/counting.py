@@ -1,8 +1,15 @@
 """Replaces a quantifier over subsets by counting, if only their sizes and their members matter.
 
+Protocols quantify over quorums, and a loop over all subsets of n processes takes 2^n iterations. So
+the code generator (expressions.py) first tries this rewriting of the expression:
+
 `exists q in subsets(S). 2 * len(q) > n and forall a in q. P(a)` is true if and only if some size
-satisfies the first condition, and at least so many elements of S satisfy P. A `forall` is the
-negation of such a formula. The conditions keep their order, since one may guard the next.
+satisfies the first condition, and at least so many elements of S satisfy P. That is
+
+    exists size in 0..len(S). 2 * size > n and size <= len({a for a in S if P(a)})
+
+Each conjunct of the body must either use q only as `len(q)`, or test all members of q. A `forall`
+is the negation of such a formula. The conditions keep their order, since one may guard the next.
 """
 
 from __future__ import annotations
@@ -25,12 +32,15 @@ from spectrace.core.spec.typed.operators.table import (
 )
 from spectrace.core.spec.typed.traversal import binds, free_names, rewrite, subst
 
-MIN_SUBSETS = 33  # fewer are tried faster, all at once (lanes.py)
+MIN_SUBSETS = 33  # it is faster to try fewer subsets with bit-parallel code (lanes.py)
 MAX_ELEMENTS = 1 << 10
 
 
 def count_subsets(e: ir.Quant) -> ir.Expr | None:
-    """An equivalent of a total quantifier that lists no subsets; None if there is none."""
+    """Rewrites a quantifier over subsets to one over their sizes; None if that is not possible.
+
+    The quantifier must be total, that is, free of evaluation errors.
+    """
     t = element_type(e.domain.type)
     if not isinstance(t, types.Set) or types.card(t.elem) > MAX_ELEMENTS:
         return None
@@ -40,6 +50,7 @@ def count_subsets(e: ir.Quant) -> ir.Expr | None:
     subset = ir.Local(t, e.name)
     conditions = list(_split_conjunction(e.body, e.kind == "exists"))
     domain = e.domain
+    # If the domain is `{q for q in D if C}`, then C joins the conditions.
     while is_set_filter(domain) and not _mentions(domain.where, e.name, unless=domain.name):
         conditions += _split_conjunction(subst(domain.where, {domain.name: subset}), True)
         domain = domain.domain
@@ -49,6 +60,8 @@ def count_subsets(e: ir.Quant) -> ir.Expr | None:
         return None
     allowed, sizes = family
 
+    # A test of the members shrinks the set of allowed elements. Any other condition must be about
+    # the size alone.
     body = _has_enough(allowed, size)
     for condition, is_true in conditions:
         if (members := _restrict_members(allowed, condition, is_true, subset)) is not None:
@@ -75,7 +88,10 @@ def _mentions(e: ir.Expr, name: str, unless: str) -> bool:
 
 
 def _describe_family(domain: ir.Expr, t: types.Set) -> tuple[ir.Expr, frozenset[int]] | None:
-    """A set and some sizes, if the domain has all subsets of it with these sizes, and no others."""
+    """Returns (S, sizes) if the domain consists of exactly the subsets of S with these sizes.
+
+    Returns None for other domains, and for those with fewer than MIN_SUBSETS subsets.
+    """
     if element_type(domain.type) != t:
         return None
     if isinstance(domain, ir.Const):
@@ -94,7 +110,10 @@ def _describe_family(domain: ir.Expr, t: types.Set) -> tuple[ir.Expr, frozenset[
 
 
 def _split_conjunction(e: ir.Expr, is_true: bool) -> Iterator[tuple[ir.Expr, bool]]:
-    """Conditions with their truth values, which all hold if and only if `e` has this one."""
+    """Splits "`e` has the value `is_true`" into a conjunction of (condition, required value) pairs.
+
+    In a lowered program, `and` and `or` are `if`s with a constant side.
+    """
     opposite = FALSE if is_true else TRUE
     match e:
         case ir.Apply(op="not", args=(operand,)):
@@ -114,7 +133,11 @@ def _split_conjunction(e: ir.Expr, is_true: bool) -> Iterator[tuple[ir.Expr, boo
 def _restrict_members(
     allowed: ir.Expr, condition: ir.Expr, is_true: bool, subset: ir.Local
 ) -> ir.Expr | None:
-    """The allowed elements that pass a test, if the condition says that all of the subset do."""
+    """Returns `{a for a in allowed if P(a)}` if the condition demands P of the whole subset.
+
+    That is a `forall` over the subset that must be true, or an `exists` that must be false. Returns
+    None for other conditions.
+    """
     if not (isinstance(condition, ir.Quant) and condition.domain == subset):
         return None
     if (condition.kind == "forall") != is_true or subset.name in free_names(condition.body):

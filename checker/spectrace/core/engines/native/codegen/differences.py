@@ -1,4 +1,9 @@
-"""Finds the bits in which two states differ."""
+"""Emits LLVM code that tests whether two packed states differ in given bits.
+
+The generated search code uses this to skip a property when a step has changed none of the variables
+that it reads (predicates.py), and to recognise a successor that equals its source (actions.py). The
+test is the OR of `(a[i] ^ b[i]) & masks[i]` over the words i of the states.
+"""
 
 from __future__ import annotations
 
@@ -14,9 +19,10 @@ from spectrace.core.engines.native.codegen.llvm.emit import (
 
 
 class StateDiff:
-    """Emits comparisons of two states.
+    """Emits comparisons of the two states of `words` words at the pointers `a` and `b`.
 
-    Short states are compared when this object is created; the words of long ones on demand.
+    The XORs of short states are emitted once, when this object is created; those of long ones on
+    demand.
     """
 
     def __init__(self, fn: FunctionBuilder, a: str, b: str, words: int) -> None:
@@ -28,10 +34,11 @@ class StateDiff:
             self._differences = [fn.xor_words(a, b, i) for i in range(words)]
 
     def within(self, masks: tuple[int, ...]) -> Num:
-        """0 if the states are equal in the bits of `masks`, which has one mask for each word."""
+        """Emits a number that is 0 if the states agree in `masks`, which has one per word."""
         fn = self._fn
         result: Num = 0
         start = 0
+        # A run of words with the same mask can be compared in one loop.
         for mask, run in groupby(map(signed, masks)):
             stop = start + len(list(run))
             if mask:

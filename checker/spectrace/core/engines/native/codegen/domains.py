@@ -1,6 +1,13 @@
-"""Recognises sets that a loop should visit without building them.
+"""Recognises sets that a generated loop should visit without building them.
 
-Such sets have very many possible elements, though few actual ones.
+To compile `forall x in D`, expressions.py normally evaluates D to a packed set, whose size depends
+on the number of its *possible* elements. Some sets have very many of those, though few actual ones.
+The functions here match such domains in the syntax tree, so that a cheaper loop can be emitted:
+
+    all values of a type          count through them
+    {x for x in S if P}           loop over S, and skip an element if P is false
+    S converted to another type   loop over S, and convert each element
+    subsets(S)                    enumerate the subsets of S, not all sets of the type
 """
 
 from __future__ import annotations
@@ -49,9 +56,10 @@ def is_long_conversion(e: ir.Expr) -> TypeGuard[ir.Fit]:
 
 
 def match_subsets(e: ir.Expr) -> ir.Expr | None:
-    """S, if the expression is the expansion of `subsets(S)`: all q with `forall x in q. x in S`.
+    """Returns S if the expression is the lowered form of `subsets(S)`.
 
-    None for other expressions, and if the set of subsets fits in a word.
+    That form is the set of all q with `forall x in q. x in S`. Returns None for other expressions,
+    and if the set of subsets fits in a word.
     """
     if not (is_set_filter(e) and isinstance(e.domain, ir.Apply) and e.domain.op == "all"):
         return None

@@ -1,7 +1,16 @@
-"""What an expansion reports besides its successors: cut steps, errors and violated step properties.
+"""Emits the code by which an expansion reports what it finds besides successors.
 
-Actions write these to the four words at `%event`, and `expand` adds them to those at `%result`
-(../kernels/event_fields.py).
+The generated function `expand` computes the successors of a state by calling a function for each
+action. These write to the four words at `%event`, and `expand` adds them to those at `%result`,
+which the search reads (../kernels/event_fields.py):
+
+    CUT          the number of steps that left the state constraint of the instance
+    ERROR_SITE   0, or 1 + the number of the first check that failed
+    VIOLATED     a bit for each step property (a condition on two states) that is false
+    NO_DEADLOCK  not 0 if a state without successors is not a deadlock
+
+A *check* guards an operation that can fail, such as an index out of range. Its *site* is its place
+in the spec, with the text of the error.
 """
 
 from __future__ import annotations

@@ -1,7 +1,24 @@
-"""Compiles expressions: conditions become branches, and quantifiers become loops.
+"""Compiles the expressions of a lowered spec to LLVM IR, for its actions and properties.
 
-Short loops are unrolled. Their elements are then constants, so most of the work is done at compile
-time. Other loops run over set bits or slots.
+The code reads the variables from a *row*, a state packed into words. `ExpressionEmitter` has three
+main entries, which call each other recursively:
+
+- `value` emits the code for an expression, and returns a `Val`: a typed register or memory
+  location.
+- `branch` emits a condition as jumps to two labels, so `and`, `or` and quantifiers stop early.
+- `for_each` emits a loop over a set, for quantifiers, comprehensions and the choices of actions.
+
+Short loops are unrolled (costs.py). Their elements are then constants, so most of the work is done
+at compile time. Other loops run over the set bits of a mask, or over the *slots* of a set that is
+stored as a sorted array. Very long ones poll a flag, so that a time limit can halt them.
+
+Three optimisations are tried for a quantifier before a plain loop:
+
+- A quantifier over subsets, such as quorums, may be decided by counting (counting.py).
+- A quantifier over at most 64 values may be evaluated without branches, with one bit of a word, a
+  *lane*, for each value (lanes.py). Such an attempt emits code, and rolls it back if it fails.
+- A costly subexpression that nested loops would evaluate again and again gets a *table* of its
+  results. The tables belong to a *scope*: the outermost loop, or the action (repeats.py).
 """
 
 from __future__ import annotations
@@ -91,7 +108,7 @@ class ExpressionEmitter(Emitter):
         self.must_stop: Callable[[], Bit] | None = None
         self.return_early: Callable[[], None] = fn.ret_default
         self._operators = NativeOperators(Emitter(fn, module))
-        self.tables: repeats.Tables = {}  # of the open scopes
+        self.tables: repeats.Tables = {}  # the tables of the open scopes, by id() of the expression
         self._in_scope = False  # an enclosing loop has opened a scope
 
     # repeated expressions (repeats.py)
@@ -116,6 +133,7 @@ class ExpressionEmitter(Emitter):
         """The value of an expression that has a table."""
         tables = self.tables
         table = tables[id(e)]
+        # Hide this table, so that evaluating the expression on a miss does not come back here.
         self.tables = {key: other for key, other in tables.items() if other is not table}
         is_bool = isinstance(e.type, types.Bool)
         if table.row != self.row or any(env[name].type != t for name, t in table.keys.items()):
@@ -199,7 +217,7 @@ class ExpressionEmitter(Emitter):
         return result if isinstance(result, Val) else Val(e.type, result)
 
     def _select(self, cond: Bit, then: Bit, orelse: Bit) -> Bit:
-        """A select, not an `and`: the side that is not chosen may be poison."""
+        """Emits `then if cond else orelse`. With `and`, the unused side could be poison."""
         return then if then is orelse else self.fn.select1(cond, then, orelse)
 
     def _evaluate_by_branches(self, e: ir.Expr, env: Env) -> Val:
@@ -311,7 +329,7 @@ class ExpressionEmitter(Emitter):
         return Val(e.type, fn.load(total, bits=bits))
 
     def _pick(self, e: ir.Fold, env: Env) -> Val:
-        """The folds "min", "max" and "only", whose result is one of the values."""
+        """Emits one of the folds "min", "max" and "only", whose result is one of the values."""
         fn = self.fn
         best = allocate(self, e.type)
         has_best = fn.variable(0)
@@ -415,7 +433,7 @@ class ExpressionEmitter(Emitter):
         return bit
 
     def _flatten(self, e: ir.Expr, env: Env) -> Bit | None:
-        """A condition without branches, or None; then the caller must roll back."""
+        """Emits a condition without branches, or returns None; then the caller rolls back."""
         match e:
             case ir.Const():
                 return bool(e.value)
@@ -434,7 +452,7 @@ class ExpressionEmitter(Emitter):
         return self.condition(e, env) if is_simple(e) else None
 
     def _try_branch_free_quantifier(self, e: ir.Quant, env: Env) -> Bit | None:
-        """A quantifier in lanes (lanes.py); None if that is impossible or takes too much code."""
+        """Emits a quantifier in lanes (lanes.py); None if that is impossible or too long."""
         module = self.module
         if self.state_known or e.name in module.needs_branches or not module.shortcuts.lanes:
             return None

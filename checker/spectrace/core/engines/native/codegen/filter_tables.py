@@ -1,6 +1,13 @@
 """Tabulates the condition of a filter over all values of the few fields that it reads.
 
-The truth table is a 64-bit mask, computed in lanes (lanes.py). Each element looks up its bit.
+A *filter* removes elements from a set, as in `net := {m for m in net if m.term >= current}`
+(filters.py). It runs after nearly every step, on a set that is stored as an array of packed
+records, several *slots* to a word. Evaluating the condition for each element would be slow.
+
+If the condition reads at most 6 bits of an element, the generated code computes its truth table for
+the current state instead, as one 64-bit mask. In the example, if `term` is in 0..3 and `current` is
+2, the mask is 0b1100. All its bits are computed at once, as the *lanes* of lanes.py. Each element
+then looks up its bit, with the bits of its fields as the index.
 """
 
 from __future__ import annotations
@@ -26,7 +33,7 @@ class KeyField:
 
 @dataclass(frozen=True)
 class TruthTable:
-    """The bits of `fields`, concatenated, select the bit of `mask` with the verdict."""
+    """The results of a condition: the bits of `fields`, concatenated, are an index into `mask`."""
 
     fields: list[KeyField]
     mask: Num
@@ -38,11 +45,12 @@ def _name_field(e: ir.SetOf, field_name: str) -> str:
 
 
 def tabulate(gen: ExpressionEmitter, e: ir.SetOf) -> TruthTable | None:
-    """The truth table of a filter; None if it would have too many rows or too much code."""
+    """Emits the truth table of a filter; None if it needs too many entries or too much code."""
     t = e.body.type
     if not isinstance(t, types.Record) or binds(e.where, e.name):
         return None
 
+    # Each field that is read becomes a variable, which has another value in each lane.
     def replace_field(x: ir.Expr) -> ir.Expr:
         if isinstance(x, ir.Apply) and x.op == "field" and x.args[0] == e.body:
             return ir.Local(x.type, _name_field(e, x.attr))
@@ -76,9 +84,11 @@ def tabulate(gen: ExpressionEmitter, e: ir.SetOf) -> TruthTable | None:
 
 
 def look_up_word(fn: FunctionBuilder, truth: TruthTable, slots: Num, array: Array) -> Num:
-    """A mask whose bit i is the table's bit for slot i of a word, used or not.
+    """Emits the look-ups for a word of slots. Bit i of the result is that for slot i, used or not.
 
-    It handles eight slots at a time: their keys become the shift counts of a vector shift.
+    It handles eight slots at a time: their keys become the shift counts of a vector shift. `pext`
+    extracts the key bits of the slots, and `pdep` spreads them to a byte each. Eight copies of the
+    table are shifted by these bytes, and their lowest bits are the results.
     """
     key_bits = sum(key.bits for key in truth.fields)
     key_mask = sum(ones(key.bits) << key.shift for key in truth.fields)

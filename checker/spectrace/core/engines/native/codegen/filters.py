@@ -1,9 +1,20 @@
-"""Compiles `x := {e in x | …}`, which filters a set in place.
+"""Compiles `x := {e for e in x if …}`, a *filter*, to LLVM code that changes the set in place.
 
-Actions of specs that discard messages end with such filters, so they run in nearly every
-transition. A filter runs only if the step changed a variable that it reads, and then handles a word
-of slots at a time. If its condition reads only a few fields of an element, it is evaluated for all
-their values at once (filter_tables.py); otherwise for each element.
+A handler can `discard` messages that will never be of use (spec/instantiate/discard.py). The
+actions of such specs end with filters of the network, so these run in nearly every transition.
+Building a new set each time would be slow. A filter runs only if the step changed a variable that
+it reads, and then handles a word at a time.
+
+A set is stored either as a mask with a bit for each possible element, or as a length and an array
+of sorted elements, the *slots*. A word holds `array.per` slots of `array.bits` bits. Filtering
+moves the slots that stay to the front:
+
+    length 4: a b c d    without b and d    length 2: a c 0 0
+
+If the condition reads only a few fields of an element, it is evaluated for all their values at
+once, as a truth table (filter_tables.py); otherwise for each element. With a truth table and the
+x86 instructions `pext` and `pdep` (BMI2), which gather and scatter bits, a word needs no loop at
+all.
 
 Invariant: the slots stay sorted, and those beyond the length are zero.
 """
@@ -53,13 +64,13 @@ MAX_SCALAR_SLOTS = 2  # up to this many slots per word, vector code does not pay
 
 
 def is_filter(s: ir.Stmt) -> TypeGuard[ir.Assign]:
-    """Does it filter a whole variable, by a condition on the element and on other variables?"""
+    """Does the statement filter a whole variable, reading only the element and other variables?"""
     if not (isinstance(s, ir.Assign) and not s.path and isinstance(s.value, ir.SetOf)):
         return False
     e = s.value
     if not (isinstance(e.domain, ir.Read) and e.domain.var == s.var and e.domain.type == e.type):
         return False
-    has_parameters = bool(free_names(e) - {""})
+    has_parameters = bool(free_names(e) - {""})  # "" stands for the state
     keeps_elements = e.body == ir.Local(e.body.type, e.name)
     return keeps_elements and not has_parameters and s.var not in reads(e.where)
 
@@ -167,6 +178,8 @@ class _WordFilter:
         if not self.is_loop_free:
             return self._apply_in_loop(gen, slots, count)
         assert self.truth
+        # Get a bit for each slot, and clear those of unused slots. Then move each bit to the start
+        # of its slot and widen it to the whole slot, so that `pext` extracts the slots that stay.
         verdicts = look_up_word(fn, self.truth, slots, self.array)
         verdicts = fn.and_(verdicts, fn.lshr(-1, fn.sub(WORD, count)))
         kept = fn.pdep(verdicts, lowest_bits(self.array))
@@ -191,7 +204,7 @@ class _WordFilter:
         return fn.load(result), fn.load(length)
 
     def _evaluate_or_skip(self, gen: ExpressionEmitter, env: Env, more: str) -> Num:
-        """The condition as 0 or 1. If it needs branches, the code jumps to `more` instead of 0."""
+        """Emits the condition as 0 or 1. If it needs branches, 0 becomes a jump to `more`."""
         bit = gen.try_branch_free(self.e.where, env, STRAIGHT_LINES)
         if bit is not None:
             return gen.fn.zext(bit)
@@ -244,7 +257,7 @@ def _filter_word_by_word(gen: ExpressionEmitter, target: Val, word_filter: _Word
     new_length = fn.variable(0)
     write_index = fn.variable(0)
     filled = fn.variable(0)  # the slots that are written in that word
-    set_length(gen, target, 0)  # it may share the last word
+    set_length(gen, target, 0)  # the length may share the last word with slots
 
     def add_to_output(word: Num) -> None:
         merged = fn.or_(fn.load(ptr, fn.load(write_index)), word)
@@ -256,6 +269,7 @@ def _filter_word_by_word(gen: ExpressionEmitter, target: Val, word_filter: _Word
     used = fn.select(fn.icmp("slt", fn.load(remaining), per_word), fn.load(remaining), per_word)
     slots, count = word_filter.apply(gen, fn.load(ptr, fn.load(read_index)), used)
     fn.increment(new_length, by=count)
+    # The first word is simply written back.
     fn.continue_if(fn.is_zero(fn.load(read_index)), append)
     fn.store(slots, ptr)
     fn.store(count, filled)

@@ -1,4 +1,15 @@
-"""Gathers single bits of the state into a mask, with few instructions."""
+"""Emits LLVM code that gathers single bits of a packed state into a mask, with few instructions.
+
+lanes.py evaluates a quantifier for all its values at once, with one bit of a mask for each value.
+For `forall a. voted[a]` it needs the mask whose bit a is the state's bit for `voted[a]`. The
+positions are known at compile time, but moving each bit alone would take three instructions. So:
+
+- Bits that move by the same distance share one shift and one `and`.
+- With the x86 extension BMI2, bits that keep their order are moved together: `pext` packs the
+  selected bits of a word, and `pdep` spreads them to their targets.
+- If every bit is wanted several times in the same pattern, as under nested quantifiers, one copy is
+  gathered and then multiplied: the bits `ba` times 0b0101 are `baba`.
+"""
 
 from __future__ import annotations
 
@@ -41,6 +52,7 @@ class BitGatherer:
     def _emit_gather(self, sources: Sequence[BitSource]) -> Num:
         fn = self._fn
         constant = make_mask(i for i, source in enumerate(sources) if source is True)
+        # The positions in the mask at which each bit of the state is wanted.
         targets: dict[StateBit, list[int]] = {}
         moves: dict[tuple[bool, int], list[Move]] = {}  # by the word that they read
         for i, source in enumerate(sources):
@@ -49,6 +61,7 @@ class BitGatherer:
                 targets.setdefault(source, []).append(i)
                 moves.setdefault((primed, word), []).append((i, bit))
 
+        # The distinct patterns of these positions, relative to the first of each.
         patterns = list({tuple(i - each[0] for i in each) for each in targets.values()})
         if len(patterns) == 1 and len(patterns[0]) == len(sources):
             # One bit fills the whole mask.
@@ -80,6 +93,7 @@ class BitGatherer:
             by_distance[target - source] = by_distance.get(target - source, 0) | 1 << target
         runs = _split_into_increasing_runs(moves)
         mask: Num = 0
+        # A run takes up to four instructions, and a distance three.
         if self._use_bmi2 and 4 * len(runs) < 3 * len(by_distance):
             for run in runs:
                 mask = fn.or_(mask, self._move_run(word, run))

@@ -1,8 +1,13 @@
 """Builds unoptimised code again after an edit, and compiles only the functions that have changed.
 
-Actions, filters and properties are compiled into a *library*, each under a hash of all that its
-code depends on. The module of a program then only calls them. Each build adds one object file to
-the library, with the functions that it lacked.
+A user who edits one action and checks again should not wait for LLVM to compile all others. So
+actions, filters (filters.py) and properties are compiled into a *library* in the cache, each named
+by a hash of all that its code depends on. The LLVM module of the spec then only calls them. Each
+build adds one object file to the library, with the functions that it lacked.
+
+Code reports an evaluation error by the number of its *site*, its place in the spec. One new check
+would shift the numbers in all later actions. So a library function numbers its own sites, and a
+small caller translates them to those of the whole program.
 
 Optimised code is always generated as a whole, so that LLVM can inline.
 """
@@ -48,8 +53,8 @@ class Library:
 
     objects: list[bytes] = field(default_factory=list)
     lines: dict[str, int] = field(default_factory=dict)  # of the IR of each function, by name
-    polls_halt: bool = False
-    symmetry: dict[str, str] = field(default_factory=dict)  # that module's IR, by the sorts
+    polls_halt: bool = False  # some function reads the flag `halt`, which the module must define
+    symmetry: dict[str, str] = field(default_factory=dict)  # the symmetry module's IR, by the sorts
 
 
 class IncrementalCompiler(ProgramCompiler):
@@ -71,6 +76,7 @@ class IncrementalCompiler(ProgramCompiler):
         self._library: Library = pickle.loads(data) if data else Library()
         if len(self._library.objects) >= MAX_OBJECTS:
             self._library = Library()
+        # The functions that the library lacks, which become its next object file.
         self._new_module = ModuleBuilder(use_bmi2, shortcuts, True, defines_halt=False)
         self._new_functions: dict[str, FunctionBuilder] = {}
         self._declarations: dict[str, str] = {}  # of the functions that the program uses
@@ -110,7 +116,10 @@ class IncrementalCompiler(ProgramCompiler):
         emit: Callable[[ExpressionEmitter], object],
         costs: CostModel | None = None,
     ) -> str:
-        """The name of a function in the library. `inputs` must determine what `emit` generates."""
+        """Returns the name of a library function, which `emit` generates if it is new.
+
+        `inputs` must determine what `emit` generates, because the name is their hash.
+        """
         name = "f" + digest((self._context, *inputs), self._filters)
         types = ", ".join(type_ for type_, _ in params)
         self._declarations[name] = f"declare {returns} @{name}({types})"

@@ -1,17 +1,27 @@
 """Quantifiers without branches: evaluates a condition for up to 64 values ("lanes") at once.
 
-Each lane is one bit of a mask. The compiler knows which bit of the state an atom like
-`sent Vote(a, b)` reads in each lane, so the atom is a gather of bits (gather.py). The Boolean
-connectives are operations on masks, and inner quantifiers are unrolled. For a condition on a small
-part of the state, like `b <= ballot[a]`, the reference interpreter evaluates the condition for each
-value of that part, and the code selects among the results.
+Compiled as a loop, a quantifier in a guard or an invariant branches for each value. Here the
+generated code computes one mask instead, in which each lane is a bit: bit i says whether the body
+is true for value i. For three acceptors, `forall a. voted[a] or not alive[a]` becomes
+
+    (the 3 bits of voted | (the 3 bits of alive ^ 0b111)) == 0b111
+
+The compiler knows which bit of the packed state an atom like `sent Vote(a, b)` reads in each lane,
+so the atom is a gather of bits (gather.py). The Boolean connectives are operations on masks.
+Directly nested quantifiers of the same kind may share the lanes, and other inner quantifiers are
+unrolled.
+
+A value of several bits is gathered as *planes*: one mask for each of its bits. For a condition on a
+small part of the state, like `b <= ballot[a]`, the reference interpreter evaluates the condition at
+compile time for each value of that part, and the code selects among the results by the planes. This
+is a *case split*.
 
 Invariant: with n lanes, only the low n bits of a mask can be set. A lane in which the condition is
 undefined has an arbitrary bit, never LLVM's `poison`, and is masked out. Constant masks are in the
 normal form of `signed`.
 
-This form is used where it is shorter than branches. Step properties keep theirs, since most of
-their code disappears for the variables that an action leaves unchanged.
+expressions.py uses this form where it is shorter than branches. Step properties keep theirs, since
+most of their code disappears for the variables that an action leaves unchanged.
 """
 
 from __future__ import annotations
@@ -239,7 +249,7 @@ class LaneEmitter:
         return self.fn.xor(mask, self.full)
 
     def _mux(self, cond: Num, then: Num, orelse: Num) -> Num:
-        """`then if cond else orelse` in each lane."""
+        """Emits `then if cond else orelse` in each lane. Constant masks save instructions."""
         fn = self.fn
         if then == orelse or cond == self.full:
             return then
@@ -256,7 +266,7 @@ class LaneEmitter:
         return fn.xor(orelse, fn.and_(fn.xor(then, orelse), cond))
 
     def _unroll(self, e: ir.Quant, bindings: LaneBindings) -> Num:
-        """An inner quantifier, whose domain may depend on the lane."""
+        """Emits an inner quantifier, value by value. Its domain may depend on the lane."""
         result: Num = self.full if e.kind == "forall" else 0
         for value, in_domain in self._each_candidate(e.domain, bindings):
             body = self.mask(e.body, self.bind_uniformly(bindings, e.name, value))
@@ -390,7 +400,10 @@ class LaneEmitter:
         return None
 
     def _select_case(self, planes: list[Num], cases: list[Num | None]) -> Num:
-        """In each lane, the case whose index has the bits of the planes. None is never selected."""
+        """Selects in each lane the case whose index has the bits of the planes in that lane.
+
+        A case is None if no value has that bit pattern, so it is never selected.
+        """
         if not planes:
             return cases[0] or 0
         half = len(cases) // 2

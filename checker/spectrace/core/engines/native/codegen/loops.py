@@ -1,4 +1,7 @@
-"""The forms of loops over a set that is already evaluated; expressions.py chooses among them.
+"""Emits LLVM loops over a set that is already evaluated; expressions.py chooses among these forms.
+
+They serve the quantifiers, comprehensions and choices of a spec. A set is stored either as a *mask*
+with a bit for each possible element, or as a sorted array, like a bag.
 
 Each function calls `body(element, label of the next iteration)` to emit the body of its loop.
 """
@@ -102,6 +105,7 @@ def _loop_over_submasks(gen: Emitter, superset: Val, body: LoopBody) -> None:
     fn.label(head)
     body(Val(superset.type, fn.load(submask)), more)
     fn.label(more)
+    # `(s - mask) & mask` adds 1 to s within the bits of the mask, and gives 0 after the last.
     following = fn.and_(fn.sub(fn.load(submask), mask), mask)
     fn.store(following, submask)
     fn.branch(fn.is_zero(following), done, head)

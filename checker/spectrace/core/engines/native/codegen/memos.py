@@ -1,8 +1,19 @@
-"""Memoises results that depend on a small part of the state: guards, and that properties hold.
+"""Emits code that caches results which depend on a small part of the state: guards and properties.
 
-Each thread of a search has a memo, with a direct-mapped cache for each memoised guard, and a larger
-one for properties. A key has all the bits that the result depends on, so a hit is exact. Word 0 of
-the memo is not part of a table (../searching/partition.py).
+Millions of states agree in the few bits that a costly guard or invariant reads, its *footprint*. So
+the generated code uses these bits as the key of a cache. Each thread of a search has a *memo*, a
+block of memory with a direct-mapped cache for each memoised guard, and a larger one for properties.
+A key has all the bits that the result depends on, so a hit is exact. Word 0 of the memo is not part
+of a table (`Kernel.successors` in ../searching/worker.py).
+
+A guard's entry holds its truth value. A guard with parameters has a footprint for each *case*, each
+combination of their values, and the number of the case is part of the key.
+
+A property is compiled as a *predicate* that is true if there is something to report, such as a
+violation. It is split into *pieces* whose disjunction it is: `not P(a)` for each a, for the
+invariant `forall a. P(a)`. Pieces with similar footprints form a group. An entry has no value: it
+says that a state with these bits had nothing to report. The function `screen` skips a predicate if
+all its groups hit, and `suspects` does the look-ups for many states at once.
 
 Keys have at most 63 bits, because larger ones rarely repeat. The table for properties is the
 largest, since a miss evaluates all of them; short ones are cheaper to evaluate than to look up.
@@ -55,7 +66,7 @@ class MemoEntry:
         return self.fn.is_zero(self.compare_key())
 
     def compare_key(self) -> Num:
-        """0 if the slot holds the key."""
+        """Emits a number that is 0 if the slot holds the key."""
         fn = self.fn
         difference: Num = 0
         for i, word in enumerate(self.key):
@@ -79,6 +90,7 @@ def _find_entry(
     """
     log_entry_words = (len(key) + results - 1).bit_length()
     log_slots = words.bit_length() - 1 - log_entry_words
+    # A multiplicative hash, whose top bits select the slot. Entries are padded to a power of 2.
     hashed: Num = 0
     for i, word in enumerate(key):
         hashed = fn.add(hashed, fn.mul(word, pow(MULTIPLIER, i + 1, 1 << WORD)))
@@ -138,7 +150,10 @@ def memoise_guard(gen: ExpressionEmitter, cond: ir.Expr, env: Env) -> Bit | None
 def _find_case_footprints(
     state: StateLayout, cond: ir.Expr, constants: dict[str, ir.Expr], varying: dict[str, types.Type]
 ) -> list[Footprint] | None:
-    """The footprint of a guard for each value of its parameters; None if that is too much."""
+    """Returns a guard's footprint for each case; None if they are too many, or one is too large.
+
+    constants, varying: the parameters whose values are known at compile time, and the others.
+    """
     if not all(map(types.is_scalar, varying.values())):
         return None
     if prod(map(types.card, varying.values())) > MAX_CASES:
@@ -183,6 +198,7 @@ def group_by_footprint(state: StateLayout, predicates: list[ir.Expr]) -> Groups:
     """
     covered: list[tuple[Footprint, int]] = []  # each piece, with the bit of its predicate
     for k, predicate in enumerate(predicates):
+        # Take the coarsest split into pieces whose footprints are all small enough.
         for granularity in (1, 4, 8):
             footprints = [
                 footprint(state, piece) for piece in split_disjunction(predicate, granularity)

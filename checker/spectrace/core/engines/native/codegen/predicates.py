@@ -1,7 +1,16 @@
-"""Compiles the functions that say which predicates are true in a new state.
+"""Compiles `check` and `touched`, by which the search evaluates the properties in each new state.
 
-A predicate is true if something has to be reported: an invariant is violated, or a `reachable`
-property is reached. Only the parts that the last step may have changed are evaluated.
+Properties are compiled as *predicates*. A predicate is true if something has to be reported: an
+invariant is violated, a `reachable` property is reached, or a property has an evaluation error.
+Predicate k is bit k of a mask.
+
+Only the parts that the last step may have changed are evaluated. That is sound because the wanted
+predicates were false in the predecessor. `touched` tells the search which predicates read a changed
+variable. `check` goes further, and splits a long predicate into *pieces* whose disjunction it is:
+the invariant `forall a. P(a)` has a piece `not P(a)` for each a. A piece is skipped unless the two
+states differ in its *footprint*, the bits that it reads (spec/lower/footprints.py).
+
+Quantifiers are first moved inwards (miniscoping). Short predicates are evaluated without branches.
 """
 
 from __future__ import annotations
@@ -74,7 +83,10 @@ def emit_touched(fn: FunctionBuilder, state: StateLayout, predicates: list[ir.Ex
 
 
 def _match_guarded(first: ir.Expr, second: ir.Expr) -> ir.If | None:
-    """`second`, if it is `c and …` and `first` is `not c`, as for a partial property."""
+    """Returns `second` if it is `c and …` and `first` is `not c`; otherwise None.
+
+    A property whose evaluation can fail gives such a pair, in which c says that it is defined.
+    """
     if isinstance(second, ir.If) and second.orelse == FALSE and first == apply("not", second.cond):
         return second
     return None

@@ -1,7 +1,14 @@
-"""Assigns the properties of a program to the bits of the one word that the kernels report.
+"""Assigns the properties of a program to the bits of the one word that the native search reports.
 
-If there are too many, the last invariants share a bit, and so do the last step properties. The last
-`reachable` properties get none. ../shared_bits.py tells them apart after the search.
+The search learns about a state from one mask, with a bit for each *predicate*: a violated
+invariant, an evaluation error in a property, or a `reachable` property that is true. A second mask
+has a bit for each step property. Each has MAX_PREDICATES (62) bits, which suffices for most specs.
+
+If there are too many, the last invariants share a bit, and so do the last step properties. Of 70
+invariants, 61 get their own bit, and the disjunction of the other 9 violations gets the last. The
+search stops at any violation, so it misses none. But each `reachable` property needs its own
+witness, so those after the first 61 get no bit. ../shared_bits.py tells them apart after the
+search.
 """
 
 from __future__ import annotations
@@ -19,7 +26,7 @@ T = TypeVar("T")
 
 
 def split_into_words(items: Sequence[T]) -> list[Sequence[T]]:
-    """The items in groups that have a bit for each."""
+    """Splits the items into groups of at most MAX_PREDICATES, so that each group fits one mask."""
     return [items[i : i + MAX_PREDICATES] for i in range(0, len(items), MAX_PREDICATES)]
 
 
@@ -61,6 +68,7 @@ def merge_properties(program: Program) -> Program:
 
 
 def _share_last(indices: Sequence[int], bits: int) -> list[Sequence[int]]:
+    """Distributes indices over `bits` bits: one each, and all that remain to the last bit."""
     own: list[Sequence[int]] = [[i] for i in indices[: bits - 1]]
     shared = indices[bits - 1 :]
     return [*own, shared] if shared else own

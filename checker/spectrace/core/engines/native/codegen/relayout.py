@@ -1,4 +1,10 @@
-"""Compiles the function that converts stored states to a wider layout (../carry.py)."""
+"""Compiles the function that converts stored states to a wider layout (../carry.py).
+
+States are packed into *rows* of words, with limited room for each sequence, set or number. If a
+value outgrows it, the search continues with a wider layout, and this function repacks the states
+found so far, variable by variable. With symmetry, each new row is made canonical again, by the
+search's function `canonical` and its argument `plan`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Evaluates an expression once for each value of its locals, however often loops come back to it.
+"""Emits code that evaluates an expression only once for each value of its bound variables (locals).
 
 In `forall a, b in ring(). reaches(a, b)`, the set `ring()` would be built again for each a. A
 recursive definition that calls itself under a quantifier would take exponential time. Such an
@@ -8,6 +8,10 @@ not be otherwise.
 Invariant: a table belongs to a *scope*, an expression or an action, in which the state that it
 reads does not change. Its index has all bits of every local that the expression mentions and the
 scope binds. So equal indices mean equal values.
+
+expressions.py and actions.py call `open_tables` where a scope begins, and `look_up` in place of
+evaluating an expression that has a table. An expression gets one if it is costly, and if the loops
+around it may evaluate it several times as often as its locals have values.
 """
 
 from __future__ import annotations
@@ -111,8 +115,9 @@ class _RepeatFinder:
         self._work: dict[int, int] = {}  # by id()
 
     def visit_block(self, body: tuple[ir.Stmt, ...], bound: Locals, evaluations: int) -> None:
-        """bound: the locals that the scope has bound so far.
+        """Looks for repeated expressions in these statements.
 
+        bound: the locals that the scope has bound so far.
         evaluations: how often the statements may run.
         """
         for s in body:
@@ -158,7 +163,11 @@ class _RepeatFinder:
         return {**bound, name: t}
 
     def _describe_binder(self, e: ir.Expr) -> tuple[int, types.Type, int]:
-        """How many parts lie outside a binder, the type of its local, and its iterations."""
+        """Describes an expression that binds a local, such as a quantifier or a `let`.
+
+        Returns how many of its leading parts are evaluated outside the binding, the type of the
+        local, and how often the other parts are evaluated.
+        """
         match e:
             case ir.Let():
                 return 1, e.value.type, 1
@@ -169,6 +178,7 @@ class _RepeatFinder:
         raise AssertionError(e)
 
     def _estimate_work(self, e: ir.Expr) -> int:
+        """Estimates the nodes that one evaluation visits, over all iterations of its loops."""
         if type(e) in LEAVES:
             return 1
         if id(e) not in self._work:

@@ -1,5 +1,9 @@
 """Compiles a loop for each action and each property of a program, to time them separately.
 
+The search's own code runs them all together. So for `check --profile`, ../profiling.py calls these
+loops afterwards, on a sample of the stored states (*rows* of packed words). A *predicate* is a
+property of one state, and a *step* property one of a state and its successor.
+
 Every loop is `loop(rows, olds, n, out)`. It runs its part on the `n` states at `rows`. `olds` has a
 predecessor for each, and `out` has room for one state.
 """
@@ -58,10 +62,12 @@ class TimingCompiler(ProgramCompiler):
         self.add_action(i)
         with self._loop(f"time_action{i}") as (fn, row, _):
             event = fn.alloca(EVENT_WORDS)
+            # With a capacity of 0, all successors are written to the one spare row at `out`.
             fn.emit(f"call i64 @act{i}(ptr {row}, ptr %out, i64 0, i64 0, ptr {event})")
 
     def _add_predicate_loop(self, i: int, predicate: ir.Expr) -> None:
-        """Like the search, the loop skips a predicate whose variables have not changed."""
+        """Adds the loop for predicate i. Like the search, it skips states that agree with their
+        predecessor in its variables."""
         self.add_check(f"predicate{i}", [predicate])
         with self._loop(f"time_predicate{i}") as (fn, row, old):
             diff = StateDiff(fn, row, old, self.layout.words)

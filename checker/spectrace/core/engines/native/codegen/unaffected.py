@@ -3,6 +3,10 @@
 For example, `len(log) <= len(log')` holds for every action that leaves `log` alone. This is
 decided by rewriting: variables that are not written lose their primes, and often the property then
 simplifies to `true`.
+
+A *step property* is a condition on every transition, in which `x'` is the next value of x.
+actions.py leaves its check out of the code of such an action. The rewriting is sound but not
+complete: if it does not reach `true`, the property is simply checked at run time.
 """
 
 from __future__ import annotations
@@ -50,6 +54,8 @@ def is_unaffected(step: StepCheck, written: set[str]) -> bool:
                 return REFLEXIVE[op]
             case If(cond=Const(value=x)):
                 return e.then if x else e.orelse
+            # `and`, `or` and `implies` are lowered to `if`s. This case and the next use that the
+            # condition is true in the `then` branch.
             case If(then=then) if then == e.cond:
                 return simplify(replace(e, then=TRUE))
             case If(then=If(cond=inner_cond, then=x)) if inner_cond == e.cond:

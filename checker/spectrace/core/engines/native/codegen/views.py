@@ -1,4 +1,10 @@
-"""Compiles the function that computes the view of a state (../viewed.py)."""
+"""Compiles the function that computes the view of a state (../viewed.py).
+
+With `view x, y % 2`, the search treats states as equal if these values agree, as with TLC's VIEW.
+It stores each state as a *row* of packed words with the view in front, and compares only those
+first words. The function that is generated here fills them in for each successor. With symmetry it
+then makes the view canonical, and leaves the state behind it as it is.
+"""
 
 from __future__ import annotations
 

@@ -1,21 +1,24 @@
-"""Optimises machine code in subprocesses, while a search runs the code that it has.
-
-The first step, quick effort, gains most and is too short for a subprocess. A long module then gets
-light effort, and last full effort. All versions compute the same functions.
-
-If the search ends first, or was too busy, the cache keeps a note. The next search then starts to
-optimise at once. If it ends first too, later ones do not try before they have run twice as long.
+"""Optimises a spec's machine code in subprocesses, while a search runs the code that it has.
 
 For most instances LLVM would take longer than the search, so the first build has no optimisation,
-no memos, and only short loops unrolled. The efforts after it are:
+no memos (caches for guards and properties), and only short loops unrolled. A search that lasts gets
+better code step by step. All versions compute the same functions. The *efforts* after the first
+build are:
 
-- quick: the same passes, on code that is generated again with unrolled loops and memos
-- light: with the optimising back end. The time of `-O2` grows faster than the module does.
+- quick: the same passes, on code that is generated again with unrolled loops and memos. It gains
+  most, and is too short for a subprocess.
+- light: with the optimising back end. Only a long module gets this step, because the time of `-O2`
+  grows faster than the module does.
 - full: the pipeline of `-O2`
 
-A subprocess starts only if a core is idle or much of the search remains. Unlike a call into LLVM in
-a thread, it can be ended. The IR is generated in the main thread, since Python's lock would stall
-the search anyway.
+A step starts when the search has run, and is expected to go on, long enough to repay it. A
+subprocess starts only if a core is idle or much of the search remains. Unlike a call into LLVM in a
+thread, it can be ended. The IR is generated in the main thread, since Python's lock would stall the
+search anyway.
+
+If the search ends first, or was too busy, the cache keeps a *note*: the seconds after which the
+next search of this code may start to optimise. At first that is 0, so it starts at once. If it ends
+first too, later ones do not try before they have run twice as long.
 """
 
 from __future__ import annotations
@@ -35,7 +38,7 @@ from spectrace.core.system.cores import count_cores
 START_SECONDS = 0.1  # to start a subprocess
 IN_PLACE_SECONDS = 0.02  # shorter work is done without one
 FULL_FACTOR = 3  # light effort is skipped unless full effort takes this many times as long
-# Optimisation starts when the search has spent and has left these multiples of its duration,
+# A step starts when the search has spent, and has left, these multiples of the step's duration,
 MIN_SPENT = 0.15
 MIN_REMAINING = 0.8
 MAX_SPENT = 3  # or when it has spent this multiple.
@@ -51,7 +54,7 @@ class BackgroundOptimiser:
     """Improves one `MachineCode` step by step. Call `poll` now and then, and finally `close`."""
 
     def __init__(self, code: MachineCode, threads: int = 1) -> None:
-        """threads: those that run the code."""
+        """`threads` says how many threads run the code, and so whether a core is idle."""
         self.code = code
         self.threads = threads
         self._running: dict[int, Compilation] = {}  # by the index of the module
@@ -132,6 +135,7 @@ class BackgroundOptimiser:
 
     @property
     def _least(self) -> Effort:
+        """The least effort that any module has had so far."""
         return min(self.code.efforts, default=Effort.FULL)
 
     @cached_property

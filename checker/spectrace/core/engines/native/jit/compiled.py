@@ -33,7 +33,8 @@ MAX_PREDICATES = 62  # the kernels report predicates as the bits of one word
 # under the version that they were saved with.
 CANONICAL_VERSION = 2
 
-# The functions that are replaced by optimised code during a search.
+# The functions that are replaced by optimised code during a search: those for successors, for
+# properties, and for symmetry (../codegen/compile.py).
 REPLACEABLE_FUNCTIONS = (
     *("expand", "successors"),
     *("check", "screen", "suspects", "touched"),

@@ -1,4 +1,10 @@
-"""LLVM for the processor of this machine: from IR to object code to functions in memory."""
+"""Runs LLVM for the processor of this machine: from IR to object code to functions in memory.
+
+This is the thin layer over llvmlite. The IR is text: the generated code of a spec, or a precompiled
+kernel of the search. Compiling and loading are separate steps, so that object code can be cached,
+or made in another process. An *engine* is LLVM's MCJIT, used only as a linker. It owns the loaded
+code, and gives the addresses of its functions.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +18,7 @@ import llvmlite.binding as llvm
 from spectrace.core.system import IS_WINDOWS
 from spectrace.core.system.native import synchronise_code
 
-# LLVM's names of processors on which these instructions take up to 300 cycles
+# LLVM's names of processors on which BMI2's `pext` and `pdep` take up to 300 cycles
 SLOW_BMI2 = ("bdver4", "znver1", "znver2")
 
 
@@ -20,7 +26,7 @@ class Effort(IntEnum):
     """How much work goes into the code of a module."""
 
     NONE = 0  # compiles in a tenth of the time of FULL, and the code runs half as fast or less
-    QUICK = 1  # the same in LLVM, but from IR with unrolled loops and memos, as all below
+    QUICK = 1  # as NONE in LLVM; from here on, the IR has unrolled loops and caches of results
     LIGHT = 2  # selects instructions and allocates registers with care
     FULL = 3
 

@@ -1,6 +1,10 @@
 """Loads LLVM IR as machine code, which is cached between runs.
 
 The key in the cache (base/cache.py) is a hash of the IR, the compiler and the processor.
+
+A module can be built with several degrees of optimisation, its `Effort`. Each has its own entry,
+and a run takes the best that is there. So a second check of a spec starts with the optimised code
+that the first one made. An *engine* is the LLVM object that owns loaded code.
 """
 
 from __future__ import annotations

@@ -2,6 +2,10 @@
 
 Lowering a program and generating its modules, only to find their machine code in the cache, would
 take most of the time of a small check.
+
+An *instance* is a spec with fixed sizes, and its *program* is the form from which code is
+generated. The *recipe* names the compiled modules in the cache (compiled.py). The *antecedents* are
+the premises of the properties, which a check needs for its warnings about vacuity.
 """
 
 from __future__ import annotations
@@ -44,7 +48,7 @@ def write(instance: Instance, settings: object, cached: CachedProgram) -> None:
 
 
 def is_cacheable(instance: Instance) -> bool:
-    """Is it as it was bound from a file?"""
+    """Can the instance be cached? Only if it is as it was read from a file."""
     return get_cache_key(instance) is not None
 
 

@@ -1,7 +1,19 @@
-"""Constants that the search shares with its kernels.
+"""Constants that the search in Python shares with its precompiled inner loops, the kernels.
 
 An array of 64-bit words, called `search` in the kernels, describes the stored states and the
-buffers of one thread. The first constants here are the indices of its fields.
+buffers of one thread. It serves as a C struct: Python sets `search[ARENA]` to an address, and a
+kernel reads it. The first constants here are the indices of its fields. A comment that begins with
+"of" continues "the address of".
+
+    row         a state, packed into WORDS words
+    arena       the array of all stored rows, in the order in which they were found
+    table       the hash table that finds a row in the arena, in groups of 8 entries (table.py)
+    level       the rows at one depth, a range of the arena
+    batch       successors that are collected, and then looked up together
+    predicate   a condition to report, such as a violated invariant; a bit in a mask
+    event       a true predicate, a violated step property, a deadlock or an evaluation error
+    memo        the thread's cache for the results of guards and properties
+    plan        the thread's data for computing canonical forms under symmetry
 """
 
 from itertools import count
@@ -41,7 +53,7 @@ DEPTH = next(_index)  # the number of the level
 LAST = next(_index)  # the last level to expand
 WIDE_LEVEL = next(_index)  # the size of a level that the kernel leaves to several threads
 ENDS = next(_index)  # the address of the ends of the levels that the kernel has finished
-ENDED = next(_index)  # the number of these
+ENDED = next(_index)  # the number of these levels
 
 # buffers
 OUT = next(_index)  # the address of the successors of one state
@@ -61,7 +73,7 @@ NEXT_RECORD = next(_index)  # where this thread stages its next row (search/para
 # results
 STATS = next(_index)  # the address of the number of transitions of each action
 EVENT = next(_index)  # of the events of one expansion (event_fields.py)
-EVENT_STATES = next(_index)  # of the least state + 1 of each event
+EVENT_STATES = next(_index)  # of a word per event: 1 + the number of its least row, or 0
 HAS_EVENT = next(_index)  # whether any event is recorded
 TRANSITIONS = next(_index)  # the transitions so far
 BUDGET = next(_index)  # the transitions left for this call

@@ -1,7 +1,13 @@
-"""Numba intrinsics for raw memory.
+"""Numba intrinsics for raw memory: the primitives from which the search's inner loops are written.
+
+Those loops, the *kernels*, are Python that Numba compiles. They get addresses as plain integers,
+but Numba has no pointers, atomic operations or vector instructions. Each function here supplies one
+such operation by emitting its LLVM IR with llvmlite. A kernel calls it without the `builder`:
+`get(base, 3)` compiles to one load, of the word at the address `base + 24`.
 
 They cover loads, stores, prefetches, comparisons of several words at once, a 128-bit
-multiplication, and calls of C functions by their address.
+multiplication, and calls of C functions by their address. The hashes and the `match_*` functions
+serve the hash table of states (table.py).
 """
 
 from __future__ import annotations
@@ -21,7 +27,7 @@ from .fields import PARENTS_AT_ONCE
 P = ParamSpec("P")
 I1, I8, I32, I64, I128 = (ir.IntType(bits) for bits in (1, 8, 32, 64, 128))
 BLOCK_WORDS = 12  # most words that are compared or hashed without a loop
-# the same on every machine
+# The key of `hash_block`: pseudo-random, but the same on every machine.
 _NH_KEY = list(struct.unpack("<24i", shake_128(b"spectrace").digest(8 * BLOCK_WORDS)))
 
 
@@ -112,7 +118,7 @@ def put32(builder: Any, base: Any, index: Any, value: Any) -> None:
 
 @instruction(void(int64, int64, int64))
 def fill32(builder: Any, base: Any, index: Any, value: Any) -> None:
-    """`put32` to PARENTS_AT_ONCE consecutive indices."""
+    """Stores a 32-bit number at PARENTS_AT_ONCE consecutive indices, with one vector store."""
     copies = splat(builder, builder.trunc(value, I32), PARENTS_AT_ONCE)
     target = builder.bitcast(point_to(builder, base, index, I32), copies.type.as_pointer())
     builder.store(copies, target, align=4)
@@ -188,6 +194,7 @@ def count_bits(builder: Any, word: Any) -> Any:
 @instruction(int64(uint64))
 def count_bytes(builder: Any, word: Any) -> Any:
     """How many bytes a number takes: 0 to 8."""
+    # (significant bits + 7) // 8
     return builder.lshr(builder.sub(I64(71), builder.ctlz(word, I1(0))), I64(3))
 
 
@@ -290,7 +297,7 @@ def match_vacant(builder: Any, group: Any) -> Any:
 
 @instruction(int64(int64, uint64))
 def match_tag_or_vacant(builder: Any, group: Any, hashed: Any) -> Any:
-    """`match_tag` | `match_vacant`, from one load, since another thread may add an entry."""
+    """Bit i is set if tag i matches or is 0. It loads once, as other threads may add entries."""
     tags = _load_tags(builder, group)
     matches = _compare_tags(builder, tags, hashed)
     return to_mask(builder, builder.or_(matches, _compare_tags(builder, tags, I64(0))))

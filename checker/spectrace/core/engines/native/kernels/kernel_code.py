@@ -1,9 +1,13 @@
 """Calls functions that Numba has compiled, without Numba.
 
-The kernels of a file are C functions. Their LLVM IR is kept in the folder `generated`
-beside it, so only the choice of instructions is left to do on the user's machine, and the object
-code is cached (base/cache.py). That takes seconds for all functions, so a run compiles only those
-that it uses. Numba is needed only after a change of the sources.
+The inner loops of the native engine, its *kernels*, are Python functions marked with `@kernel`.
+kernel_compiler.py turns those of a file into C functions. Their LLVM IR is kept in the folder
+`generated` beside it, so only the choice of instructions is left to do on the user's machine, and
+the object code is cached (base/cache.py). That takes seconds for all functions, so a run compiles
+only those that it uses: `get_kernels("search/bfs").explore` compiles `explore` and what it calls.
+
+The first line of a generated file has a hash of its sources, the imported files included. Numba is
+needed only if that hash is stale, after a change of the sources.
 """
 
 from __future__ import annotations
@@ -79,7 +83,10 @@ def kernel(signature: str) -> Callable[[Callable[..., Any]], KernelDefinition]:
 
 
 def to_words(arguments: tuple[Any, ...]) -> list[int]:
-    """An array is passed as its address and shape, and a named tuple as its fields."""
+    """Flattens the arguments of a kernel to the integers that its C function takes.
+
+    An array is passed as its address and shape, and a named tuple as its fields.
+    """
     words: list[int] = []
     for argument in arguments:
         if isinstance(argument, np.ndarray):
@@ -98,7 +105,8 @@ class KernelModule:
         self._source = source
         self._engine: Any = None
         self._linked: set[str] = set()  # the functions in the engine
-        self._wanted: list[str] = []  # a limit may interrupt linking, and the next call finishes it
+        # The functions yet to be linked. A limit may interrupt that, and the next call finishes it.
+        self._wanted: list[str] = []
         self._addresses: dict[str, int] = {}
         self._lock = threading.Lock()
 
@@ -113,7 +121,7 @@ class KernelModule:
         return call
 
     def bind(self, name: str, *args: Any) -> Callable[[], int]:
-        """A call that is cheap to repeat. The caller keeps the arrays alive."""
+        """Returns a call of a kernel that is cheap to repeat. Keep the arrays alive for it."""
         function = ctypes.CFUNCTYPE(ctypes.c_int64)(self.address(name))
         words = list(map(ctypes.c_int64, to_words(args)))
         return lambda: int(function(*words))
@@ -195,7 +203,7 @@ class _SplitModule:
 
 
 def _make_once(key: str, make: Callable[[], bytes]) -> bytes:
-    """An entry of the cache. Of the processes that miss it, one makes it and the others wait."""
+    """Returns a cache entry. Of the processes that miss it, one makes it and the others wait."""
     if data := cache.read(key):
         return data
     with cache.lock_entry(key):

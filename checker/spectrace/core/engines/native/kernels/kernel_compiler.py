@@ -1,6 +1,7 @@
 """Compiles kernels with Numba to LLVM IR for any processor.
 
-Only developers need this module: the IR is in the repository (kernel_code.py).
+*Kernels* are the inner loops of the native engine, written in Python and marked with `@kernel`.
+Only developers need this module: the IR is in the repository, where kernel_code.py finds it.
 
 In Numba's own calling convention a function takes a result pointer, an exception pointer, and seven
 words for each array. A wrapper turns each kernel into a C function of 64-bit integers. All other
@@ -139,6 +140,8 @@ def _write_wrapper(name: str, native: str, kinds: Sequence[Any]) -> str:
             for d in range(kind.ndim - 1, 0, -1):
                 lines.append(f"%s{i}.{d} = mul i64 {shape[d]}, {strides[0]}")
                 strides.insert(0, f"%s{i}.{d}")
+            # Numba's array: owner, Python object, size (all left empty), item size, data, shape
+            # and strides.
             args += [
                 "ptr null",
                 "ptr null",

@@ -1,7 +1,18 @@
 """An allocator for NumPy that puts large arrays into a mapped file (../searching/paging.py).
 
-In Python, Ctrl-C or a time limit could raise in the middle of it. Like NumPy's own allocator, it
-relies on the GIL. Invariant: outside its extents the file has holes, which read as zero.
+A check that needs all states at once, as for liveness, may not fit in memory. Linux can page out
+arrays that lie in a file. The four kernels at the end (functions that Numba compiles to C
+functions) stand in for `malloc`, `calloc`, `realloc` and `free`, and pass small arrays on to those.
+They are compiled because in Python, Ctrl-C or a time limit could raise in the middle of one. Like
+NumPy's own allocator, they rely on the GIL.
+
+`allocator` is the address of the allocator's words (paging_fields.py). They end with a sorted list
+of *extents*, the address ranges that are in use, with an entry of 16 bytes for each: start and end.
+A new array takes the first gap that is large enough. `fallocate` reserves its space on disk, and
+`madvise(MADV_REMOVE)` gives that back.
+
+Invariant: outside its extents the file has holes, which read as zero. So a new array needs no
+clearing.
 """
 
 from . import paging_fields as fields
@@ -14,7 +25,7 @@ INT_MASK = 0xFFFFFFFF  # the defined bits of the result of a C function that ret
 
 @called
 def owns_file(allocator):
-    """A forked process shares the file, and must leave it alone."""
+    """Did this process make the file? A forked process shares it, and must leave it alone."""
     return call_at(load(allocator, fields.GETPID), 0) & INT_MASK == load(allocator, fields.PROCESS)
 
 
@@ -35,7 +46,8 @@ def find_extent(allocator, address):
 
 @called
 def add_extent(allocator, wanted):
-    """Takes the first gap that is large enough. Returns its address, or 0."""
+    """Reserves `wanted` bytes in the first gap that has room. Returns their address, or 0."""
+    # The next multiple of ALIGNMENT above `wanted`.
     size = wanted + fields.ALIGNMENT & -fields.ALIGNMENT
     start = load(allocator, fields.START)
     entry = allocator + 8 * fields.EXTENTS
@@ -60,6 +72,7 @@ def add_extent(allocator, wanted):
 
 @called
 def remove_extent(allocator, entry):
+    """Frees an extent, and makes it a hole again. If that fails, it stays in the list."""
     start = load(entry, 0)
     size = load(entry, 1) - start
     if (
@@ -100,7 +113,7 @@ def allocate_zeroed(allocator, count, size):
 
 @kernel("int64(int64, int64, int64)")
 def reallocate(allocator, address, size):
-    """This is rare, so the array just leaves the file."""
+    """Resizes an array. This is rare, so an array in the file simply moves to ordinary memory."""
     entry = find_extent(allocator, address)
     if not entry:
         return call_at(load(allocator, fields.REALLOC), address, size)

@@ -1,10 +1,20 @@
-"""Rows of words, and the hash table that finds them.
+"""The visited set of the native search: packed states, and the hash table that finds them.
 
-`TABLE` uses open addressing and maps rows to their numbers; an entry is (upper half of the hash |
-number + 1). Entries are in groups of eight, filled from the front, which one vector instruction
-compares; a full group overflows into the next one. The *upper* bits of the hash select the group,
-so a table can be doubled in place, in one pass, without reading the arena. Invariant: each row is
-in the arena once, and the table finds it. Rows are equal if their words are, not only their tags.
+A *row* is a state packed into 64-bit words. All stored rows lie in one array, the *arena*, and a
+row's number is its index there. Numba compiles these functions, which take raw addresses
+(instructions.py). `search` is the array of fields that fields.py names.
+
+The table uses open addressing and maps rows to their numbers. An entry is one word, or 0 if empty:
+
+    upper half: the *tag*, which is the upper half of the hash | lower half: the number + 1
+
+Entries are in groups of eight, filled from the front, whose tags one vector instruction compares; a
+full group overflows into the next one. The *upper* bits of the hash select the group. They are in
+the tag, so a table can be doubled in place, in one pass, without reading the arena: the entries of
+group g go to the groups 2g and 2g + 1.
+
+Invariant: each row is in the arena once, and the table finds it. Rows are equal if their words are,
+not only their tags.
 """
 
 from collections.abc import Callable
@@ -87,7 +97,7 @@ def hash_row(row, words):
 
 @inlined
 def differ(a, b, words):
-    """0 if two rows are equal."""
+    """Returns 0 if two rows are equal, and another number if not."""
     different = np.int64(0)
     i = 0
     if words >= 4:
@@ -151,7 +161,7 @@ def add_entry(table, bits, entry):
 
 @inlined
 def entry_count(group):
-    """Entries in the group at this address."""
+    """Counts the entries in the group at this address."""
     return lowest_bit(match_vacant(group) | 1 << GROUP)
 
 
@@ -171,6 +181,7 @@ def split_group(table, bits, group):
         if entry == 0:
             break
         put(old, i, EMPTY)
+        # 0 or 1 if the entry's new home is one of the two groups.
         odd = np.int64(entry >> np.uint64(64 - bits)) - 2 * group
         fill = in_even + (in_odd - in_even) * (odd & 1)  # a branch would be mispredicted
         if odd < 0 or odd > 1 or fill == GROUP:  # overflowed from another group, or into the next
@@ -187,7 +198,7 @@ def split_group(table, bits, group):
 
 @kernel("int64(int64[::1], int64, int64)")
 def split_groups(search, first, last):
-    """Does the work of `double_table` for the groups first..last-1. Returns as `split_group`.
+    """Does the work of `double_table` for the groups first..last-1. Returns the greatest distance.
 
     If the group before each bound is not full, no entry crosses a bound, in the old table or in the
     new one. So threads can take such ranges at once, when the groups from 2 * first on have moved.
@@ -230,7 +241,7 @@ def double_table(search, groups, spill, spill_words):
 
 @called
 def seek(table, bits, arena, words, compared, row, hashed):
-    """The number of the row with this hash, or -1."""
+    """Returns the number of a stored row, or -1. Only its first `compared` words count."""
     mask = (GROUP_BYTES << bits) - 1
     offset = home_group(hashed, bits)
     while True:

@@ -1,9 +1,22 @@
-"""Renames identities by moving groups of bits, many at once.
+"""Emits code that renames identities in a packed state by moving groups of bits, many at once.
 
-A renaming reorders the entries of a map over a sort, and the bits of a mask whose elements have a
-field of that sort. The places of one identity lie a fixed stride after those of the one before. So
-all places of a word with the same stride are moved by one shift for each identity. Moves within an
-entry and moves of whole entries commute, since all entries have the same layout.
+A *sort* is a set of interchangeable *identities*, such as servers. Symmetry reduction permutes them
+for every successor (symmetry.py). Unpacking and rebuilding each value for that would be slow.
+
+A renaming reorders the entries of a map over a sort. It also reorders the bits of a *mask*, a set
+with one bit for each possible element, if the elements have a field of that sort. The position of
+an element's bit is its *rank*, a mixed-radix number with a digit for each field. For a set of pairs
+(server, flag) with three servers, the rank is `server + 3 * flag`:
+
+    bit      5  4  3  2  1  0
+    server   2  1  0  2  1  0      stride 1; server 0 has the bits 0b001001
+
+The places of one identity lie a fixed *stride* after those of the one before. So all places of a
+word with the same stride are moved by one shift for each identity i:
+
+    result |= ((word >> (i * stride)) & bits_of_identity_0) << (new_index[i] * stride)
+
+Moves within an entry and moves of whole entries commute, since all entries have the same layout.
 """
 
 from __future__ import annotations
@@ -83,7 +96,11 @@ class Moves:
                     self.add(part, shift + slot.shift)
 
     def _add_digits(self, t: types.Type, stride: int, elements: int, shift: int) -> None:
-        """Adds a part of the elements of a mask, whose rank counts `stride` times in theirs."""
+        """Adds the moves for one field, of type t, of the elements of a mask.
+
+        stride: the weight of that field's digit in the rank of an element.
+        elements, shift: the number of bits of the mask, and its first bit.
+        """
         if not has_identities(t):
             return
         if isinstance(t, types.Record | types.Tuple):
@@ -94,7 +111,7 @@ class Moves:
         sort = t.elem if isinstance(t, types.Option) else t
         assert isinstance(sort, types.Sort)
         radix = types.card(t)
-        first = radix - types.card(sort)  # after `none`
+        first = radix - types.card(sort)  # the digit of identity 0; in an option, `none` is before
         mask = sum(1 << rank for rank in range(elements) if rank // stride % radix == first)
         self._add_mask(sort, stride, mask << shift)
 

@@ -1,8 +1,18 @@
 """Compiles `refine`, which adds a hash of each identity's role in the state to its signature.
 
-kernels/search/canon.py uses it for colour refinement. It reads the cheap variables first, and
-returns as soon as all signatures differ. In most states the variables of the processes suffice, so
-the messages are not read.
+Symmetry reduction renames interchangeable *identities*, such as servers, into a canonical order. To
+avoid trying all permutations, kernels/search/canon.py orders them by *colours*: hashes that do not
+depend on their names. It improves these by colour refinement, and `refine(src, colours, sig)` is
+one round of that. For each place where an identity occurs in the state `src`, it adds a hash to
+that identity's *signature* in `sig`. The hash covers the variable, the position in its type (by a
+constant, the *salt*), and the enclosing element or entry, in which identities count only by their
+colours. So the sender of a message gets another signature than its receiver. A collision costs only
+time.
+
+The function begins with a *sketch* of each identity: a cheaper hash, of such things as its own
+variables and the sizes of its sets. It then reads the cheap variables first, and returns as soon as
+all signatures differ. In most states the variables of the processes suffice, so the messages are
+not read.
 
 Invariant: renaming the state and its colours renames the signatures. Optimised and unoptimised code
 compute the same signatures. If you change them, increase `CANONICAL_VERSION` in jit/compiled.py.
@@ -134,7 +144,7 @@ class _RoleHasher:
         self.fn.increment("%sig", index, by=self._combine(3, *sketches))
 
     def _tabulate(self, value: Val, me: Val, compute: Callable[[Val], Num]) -> Num:
-        """`compute(value)`. For a small value it is looked up in a table of all results."""
+        """Emits `compute(value)`, or for a small value a look-up in a table of all results."""
         gen = self.gen
         t = value.type
         is_known = isinstance(value.register, int) or layout(t).bits == 0
@@ -150,7 +160,10 @@ class _RoleHasher:
         return self.fn.load(gen.module.add_constant(results), index)
 
     def _sketch(self, value: Val, me: Val, salt: int) -> Num:
-        """A hash of the cheap features of a value. An identity counts only as `me` or not `me`."""
+        """Emits a hash of the cheap features of a value, as seen by the identity `me`.
+
+        An identity in the value counts only as `me` or not `me`.
+        """
         if not has_identities(value.type) and not layout(value.type).wide:
             return encode(self.gen, value)
         return self._tabulate(value, me, partial(self._compute_sketch, me=me, salt=salt))
@@ -292,7 +305,10 @@ class _RoleHasher:
         return self.fn.fold_words("add", layout(value.type).words, hash_word)
 
     def _hash_product(self, value: Val, salt: int) -> Num:
-        """Within one word, all parts without identities are hashed together."""
+        """Emits the hash of a record or tuple.
+
+        Within one word, all parts without identities are hashed together.
+        """
         field_types = part_types(value.type)
         hashes = []
         plain_fields = []

@@ -1,9 +1,15 @@
 """Compiles `permute` and `key`, from which kernels/search/canon.py computes canonical forms.
 
-The identities of all sorts are numbered consecutively, and `permute` renames them. If no fact in a
-state mentions two identities, `key` gives the exact local state of each; otherwise `refine` is
-needed (signatures.py). All three are derived from the types alone, which suffices because specs
-cannot name an identity.
+A *sort* is a set of interchangeable *identities*, such as servers. For symmetry reduction, the
+search renames them in each state so that equivalent states become equal. The identities of all
+sorts are numbered consecutively, and `permute` applies a renaming to a packed state.
+
+The other functions help to choose the renaming. A *fact* is an entry of a map or an element of a
+set. If no fact in a state mentions two identities, `key` packs the exact local state of each into a
+word, and sorting by these keys suffices. That is so for a map from servers to roles, but not for a
+map from servers to the server that each voted for. Then `refine` is needed (signatures.py).
+
+All three are derived from the types alone, which suffices because specs cannot name an identity.
 """
 
 from __future__ import annotations
@@ -136,7 +142,11 @@ def _rename_by_moves(gen: Emitter, identities: Identities, value: Val) -> Val:
 def _rename_bits(
     gen: Emitter, identities: Identities, moves: Moves, raw: Num, bits: int = WORD
 ) -> Num:
-    """Renames the values that are packed into a number. Only a mask has more than one word."""
+    """Emits the renaming of the values that are packed into `raw`, as `moves` describes it.
+
+    The parts that cannot be moved as groups of bits are first renamed one by one. Only a set that
+    is stored as a bit mask has more than one word here.
+    """
     fn = gen.fn
     fields: list[tuple[Num, Num]] = []
     changed = 0

@@ -5,6 +5,12 @@ SSA value). Numbers have 64 bits by default. Constants are equal if their low bi
 -1 are the same.
 
 Invariant: after a terminator (jump, branch, return) the next line is a label.
+
+All generated code of a spec is written through `FunctionBuilder`. A method such as `add` appends an
+instruction and returns the name of its result. If the operands are constants, it returns the value
+instead: `fn.add(2, 3)` is 5, and `fn.add("%x", 0)` is "%x". So the same generator serves a loop and
+its unrolled copies, in which most instructions disappear. Mutable variables are words on the stack,
+which LLVM turns into registers.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""An LLVM module under construction, and the emitter that writes one of its functions."""
+"""An LLVM module under construction, and the emitter that writes one of its functions.
+
+A spec is compiled to LLVM IR as text. `ModuleBuilder` collects what its functions need besides
+their own bodies: constant arrays, helper functions that are generated on first use, and the
+settings of the code generator. `render` joins these to the text that LLVM compiles.
+"""
 
 from __future__ import annotations
 
@@ -25,19 +30,20 @@ class ModuleBuilder:
     shortcuts: Shortcuts = ALL
     unoptimised: bool = False  # LLVM will not optimise the module
 
-    # What another module may define; see ../incremental.py.
+    # What another module may define (../incremental.py): the flag that stops long loops, the
+    # function that checks step properties, and the functions that filter a set in place.
     defines_halt: bool = True
     step_function: str = "check_step"
     linked_filters: dict[ir.Assign, str] = field(default_factory=dict)
 
     constants: dict[str, str] = field(default_factory=dict)  # names of global arrays, by their text
     helpers: dict[tuple[str, Any], FunctionBuilder] = field(default_factory=dict)  # made on demand
-    filters: dict[ir.Assign, FunctionBuilder] = field(default_factory=dict)  # see filters.py
+    filters: dict[ir.Assign, FunctionBuilder] = field(default_factory=dict)  # ../filters.py
     # The bound variables of the quantifiers that cannot be evaluated without branches.
     needs_branches: set[str] = field(default_factory=set)
     iterations: IterationBounds = field(default_factory=IterationBounds)
     polls_halt: bool = False  # some loop reads the global flag `halt`
-    memo_tables: int = 0  # tables for guards that are allocated in the memo
+    memo_tables: int = 0  # the caches for guards that are allocated so far (../memos.py)
 
     def add_constant(self, words: list[int]) -> str:
         """Returns the address of a global array with these words."""

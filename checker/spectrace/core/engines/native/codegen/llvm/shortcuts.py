@@ -1,4 +1,7 @@
-"""Optimisations of the machine code. Switching one off does not change any result."""
+"""Switches for the optimisations of the code generator. None of them changes any result.
+
+All are on by default. tests/engines/test_shortcuts.py switches them off to compare the results.
+"""
 
 from __future__ import annotations
 

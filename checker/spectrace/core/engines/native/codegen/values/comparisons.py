@@ -1,4 +1,9 @@
-"""Equality and order of values, and the choice between two values."""
+"""Emits LLVM code for the equality and order of values, and for the choice between two values.
+
+A `Val` is a typed operand of the generated code, and a `Bit` a condition in it. Equal values of a
+type have equal packed bits (spec/lower/layout.py), so equality compares one word, or all words of a
+*wide* value. Integers are compared as numbers, since their types may have different ranges.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,12 @@
-"""Builds and takes apart compound values: records, tuples, arrays, options and unions.
+"""Emits LLVM code that builds and takes apart records, tuples, arrays, options and unions.
 
-Maps (in the order of their keys), sequences, bags and sparse sets are all stored as arrays.
+Values are packed into bits, and `layout(t)` gives the word and the shift of each part
+(spec/lower/layout.py). A value of at most 64 bits may be in a register, where a part is a bit
+field. A *wide* one is always in memory. Taking a part of a value in memory loads nothing: the
+result is a `Val` with the location of the part, which can also be written to.
+
+Maps (in the order of their keys), sequences, bags and sparse sets are all stored as arrays. All but
+maps also have a length. Other sets are *masks*, with one bit for each possible element.
 """
 
 from __future__ import annotations

@@ -1,4 +1,10 @@
-"""Converts values between types: does a value fit, and how is it stored in the other type?"""
+"""Emits LLVM code that converts values between types, and that tests whether a value fits a type.
+
+The packed bits of a value depend on its type. The number 3 is stored as 3 in `0..9` but as 1 in
+`2..5`, and the layout of a set depends on its capacity. So an assignment to a variable of another
+type must repack the value, part by part. The lowered program first tests it with `fits_type`, and
+reports an evaluation error if that fails. `convert` can therefore assume that the value fits.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +53,7 @@ from spectrace.core.spec.typed.values import Bag
 
 
 def fits_type(gen: Emitter, value: Val, t: types.Type) -> Bit:
-    """Is it a value of type t?"""
+    """Emits the test whether a value fits type t: numbers in range, lengths within capacity."""
     fn = gen.fn
     match value.type, t:
         case types.Int(), types.Int():
@@ -88,7 +94,7 @@ def fits_type(gen: Emitter, value: Val, t: types.Type) -> Bit:
 def _each_common_variant(
     gen: Emitter, union: Val, t: types.Type
 ) -> Iterator[tuple[Val, types.Record]]:
-    """`each_variant` for the variants that t has too. Yields each record with its type in t."""
+    """Emits a case for each variant that t has too. Yields its record, and its type in t."""
     targets = {record.name: record for record in variants(t)}
     names = [record.name for record in variants(union.type) if record.name in targets]
     for name, record in each_variant(gen, union, names):
@@ -122,7 +128,7 @@ def _entries_fit(gen: Emitter, mapping: Val, count: int, t: types.Type) -> Bit:
 
 
 def convert(gen: Emitter, value: Val, t: types.Type) -> Val:
-    """The value, which must fit, as one of type t."""
+    """Emits the conversion of a value to type t, which it must fit."""
     if value.type == t:
         return value
     if isinstance(value.type, types.Unknown):  # this code never runs: the type has no values

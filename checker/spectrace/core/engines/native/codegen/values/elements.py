@@ -1,7 +1,11 @@
-"""Reads the elements of sets, bags and sequences: loops over them, and membership.
+"""Emits LLVM code that reads the elements of sets, bags and sequences: loops, and membership.
 
-A set of few possible elements is a mask with one bit for each. Other sets, and bags, have a length
-and sorted slots; the slots beyond the length are zero.
+A set of few possible elements is a *mask* with one bit for each. The index of an element's bit is
+its *rank*, its position among the values of its type (ranks.py). Other sets, and bags, have a
+length and an array of sorted *slots*; the slots beyond the length are zero. A word holds
+`array.per` slots of `array.bits` bits. A value is *wide* if it takes more than one word.
+
+The loops are context managers: the code that the caller emits inside the `with` is the loop's body.
 """
 
 from __future__ import annotations
@@ -86,7 +90,10 @@ def each_element(gen: Emitter, collection: Val) -> Iterator[tuple[Val, str]]:
 def _each_slot_across_words(
     gen: Emitter, collection: Val, array: Array
 ) -> Iterator[tuple[Val, str]]:
-    """`each_element` for several words of several slots each, without divisions."""
+    """Emits the loop of `each_element` for several words of several slots each.
+
+    It keeps the word and the shift in variables, which saves a division in each iteration.
+    """
     fn = gen.fn
     next_word = fn.variable(collection.location.word)
     next_shift = fn.variable(0)

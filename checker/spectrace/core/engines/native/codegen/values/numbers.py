@@ -1,4 +1,4 @@
-"""Integer arithmetic and comparisons that are exact however large the numbers are.
+"""Emits LLVM code for a spec's integer arithmetic, which is exact however large the numbers are.
 
 Every integer type has bounds, so each number gets a register that is wide enough: 64 bits or a
 multiple. Operations use a register that fits their result, and comparisons one that fits both
@@ -36,7 +36,7 @@ def _are_disjoint(a: types.Type, b: types.Type) -> bool:
 
 
 def locate_in_range(gen: Emitter, value: Val, t: types.Type) -> tuple[Bit, Num]:
-    """Whether an integer lies in type t, and its offset from t's lower bound as 64 bits."""
+    """Emits the test whether an integer lies in type t, and its 64-bit offset from t's start."""
     if _are_disjoint(value.type, t):
         return False, 0
     fn = gen.fn
@@ -91,7 +91,11 @@ def floor_divmod(gen: Emitter, t: types.Type, a: Val, b: Val) -> tuple[Num, Num]
 
 
 def _divide_wide(gen: Emitter, x: Num, y: Num, bits: int) -> Num:
-    """x / y, rounded towards 0. LLVM itself would call a library function that is not linked."""
+    """Emits x / y, rounded towards 0, for numbers of more than one word.
+
+    It calls a generated helper, because LLVM itself would call a library function that is not
+    linked.
+    """
     fn = gen.fn
     name = f"divide{bits}"
     if ("divide", bits) not in gen.module.helpers:

@@ -1,5 +1,10 @@
 """The operands of generated code: typed values in registers and in memory.
 
+When the code generator compiles an expression of a spec to LLVM IR, the result is a `Val`, which
+says where the value will be at run time. Reading a variable emits nothing, and only gives a
+location in the packed state. packed.py emits the loads and stores. A `Num` or `Bit` is a number or
+condition in the IR: a Python constant, or the name of a register.
+
 In a register, a bool is an i1, an integer is its actual number (numbers.py), and everything else is
 its packed bits (spec/lower/layout.py).
 

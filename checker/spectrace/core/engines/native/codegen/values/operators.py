@@ -1,8 +1,13 @@
-"""The primitive operators in machine code.
+"""Emits the LLVM code of the spec language's primitive operators, such as union and concatenation.
 
-The `native` column of the operator table (spec/typed/operators/) gets a `NativeOperators` object,
-because the core cannot import an engine. The methods may assume that their operator is defined on
-the arguments: the lowered program has checked that before.
+Each operator is defined once, in a table (spec/typed/operators/). Its entry `native` says how to
+compile it, as in `lambda g, n, a, b: g.seq_concat(n.type, a, b)`. There `g` is a `NativeOperators`
+object, which is passed in because the core cannot import an engine. The methods may assume that
+their operator is defined on the arguments: the lowered program has checked that before.
+
+Operands are packed values (`Val`). A *narrow* one fits in a word and is mostly computed by shifts;
+a *wide* one is built in memory on the stack. A set is either a *mask* with a bit for each possible
+element, or a length with an array of sorted *slots*.
 """
 
 from __future__ import annotations

@@ -1,6 +1,12 @@
-"""Moves values between registers and memory, and converts them from and to their packed bits.
+"""Emits LLVM code that moves values between registers and memory, and packs and unpacks them.
 
-A value is narrow if it has at most 64 bits, and wide otherwise (spec/lower/layout.py).
+In memory, as in a stored state, a value is a bit field. In a register it has the form that is best
+for computing: a bool is an i1, and an integer is its actual number, whereas its packed bits are the
+offset from the lower bound of its type. Other values keep their packed bits. `decode` and `encode`
+convert between the two forms, and a `Val` (operands.py) says where a value is.
+
+A value is narrow if it has at most 64 bits, and wide otherwise (spec/lower/layout.py). Wide values
+stay in memory, except integers.
 """
 
 from __future__ import annotations
@@ -53,7 +59,10 @@ def as_number(gen: Emitter, value: Val, bits: int) -> Num:
 
 
 def as_word(gen: Emitter, value: Val) -> Num:
-    """An integer that fits in 64 bits, or the packed bits of another narrow value except a bool."""
+    """Returns a narrow value as a 64-bit operand: an integer's number, or else the packed bits.
+
+    The value must not be a bool, and an integer must fit in 64 bits.
+    """
     if isinstance(value.type, types.Int):
         return as_number(gen, value, WORD)
     register = to_register(gen, value).register
@@ -145,7 +154,7 @@ def get_address(gen: Emitter, value: Val) -> str:
 
 
 def allocate(gen: Emitter, t: types.Type, zero: bool = True) -> Val:
-    """A temporary: new words on the stack for a value of this type."""
+    """Reserves a temporary: new words on the stack for a value of this type."""
     words = layout(t).words
     if words >= STACK_WORDS:
         raise UnsupportedError(f"a value of type {types.show(t)} is too large to be computed")

@@ -1,4 +1,18 @@
-"""Converts between values and their ranks: their positions among the values of their type.
+"""Emits LLVM code that converts between values and their ranks.
+
+The *rank* of a value is its position among all values of its type. Generated code needs it as the
+index of a key in a map, as the bit of an element in a set, and as the counter of a loop over a
+type. It must agree with `rank` and `unrank` in spec/lower/packing.py.
+
+    scalar              its packed bits
+    option              0 for none, else 1 + the rank of the value
+    record, tuple, map  a mixed-radix number, with the first part as the lowest digit
+    union, sequence     the variants in order, or the shorter sequences first
+    set as a bit mask   that mask
+    other sets, bags    the index in a table of all values, since there is no formula
+
+So in a pair of `0..2` and bool, (2, true) has the rank 2 + 3 * 1 = 5. Its packed bits differ,
+because there the first part takes two whole bits.
 
 Generated code may convert an invalid rank as long as it does not use the result, which is then
 arbitrary.
@@ -110,7 +124,7 @@ def _read_table(gen: Emitter, i: Num, t: types.Type) -> Val:
 
 
 def look_up_rank(gen: Emitter, i: Num, t: types.Type) -> Val:
-    """`from_rank` for a valid rank. Optimised code uses a table instead of divisions."""
+    """Emits the value of a valid rank. Optimised code uses a table instead of divisions."""
     if gen.module.unoptimised or types.is_scalar(t) or layout(t).wide:
         return from_rank(gen, i, t)
     if not 1 < types.card(t) <= LISTED_RANKS:
@@ -167,7 +181,7 @@ def from_rank(gen: Emitter, i: Num, t: types.Type) -> Val:
 
 
 def _split_rank(gen: Emitter, i: Num, digit_types: Sequence[types.Type]) -> list[Val]:
-    """The inverse of `_combine_ranks`."""
+    """Emits the digits of a mixed-radix number, lowest first, as values of these types."""
     parts = []
     for t in digit_types[:-1]:
         parts.append(from_rank(gen, gen.fn.bin("urem", i, types.card(t)), t))

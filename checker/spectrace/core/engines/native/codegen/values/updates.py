@@ -1,9 +1,16 @@
-"""Changes sets, bags and sequences in memory: insertion, removal and truncation.
+"""Emits LLVM code for insertion, removal and truncation in sets, bags and sequences in memory.
 
-Insertion into sorted slots and removal from them are long, so they become helper functions, one
-for each type.
+A set is stored either as a *mask* with a bit for each possible element, or, like a bag, as a length
+and an array of *slots*. A word holds `array.per` slots of `array.bits` bits. A value is *wide* if
+it takes more than one word.
 
-Invariant: the slots of sets and bags stay sorted, and those beyond the length are zero.
+Invariant: the slots of sets and bags stay sorted, and those beyond the length are zero. So equal
+sets have equal bits, and the search can compare and hash states as plain words.
+
+Insertion into sorted slots and removal from them are long, so they become helper functions, one for
+each type. Where a word has several slots, insertion shifts them together. With three to a word:
+
+    1 3 7 | 8 9 _    insert 5    1 3 5 | 7 8 9    (7 is carried into the next word)
 """
 
 from __future__ import annotations
@@ -96,6 +103,8 @@ def _call_helper(gen: Emitter, operation: str, collection: Val, element: Val) ->
         element = copy_to_stack(gen, element)
     element_ptr = get_address(gen, element)
     location = collection.location
+    # `FunctionBuilder.alloca` names its results %a…. A narrow temporary has its word to itself,
+    # whereas a field of a state must be copied out and back.
     is_temporary = location.ptr.startswith("%a") and location.word == 0 and location.shift == 0
     if layout(collection.type).wide or is_temporary:
         fn.emit_void(f"call void @{name}(ptr {get_address(gen, collection)}, ptr {element_ptr})")
@@ -124,7 +133,7 @@ def _get_helper(module: ModuleBuilder, operation: str, t: types.Type) -> Functio
 
 
 def _insert_sorted(gen: Emitter, collection: Val, element: Val) -> None:
-    """One step of insertion sort. A set stays as it is if it has the element already."""
+    """Emits one step of insertion sort. It does nothing if a set has the element or is full."""
     fn = gen.fn
     array = layout(collection.type).array
     if array and array.per > 1 and array.bits:
@@ -153,7 +162,7 @@ def _insert_sorted(gen: Emitter, collection: Val, element: Val) -> None:
 
 
 def _sorts_before(gen: Emitter, a: Val, b: Val) -> Bit:
-    """The order of slots: by their packed words, of which the last is the most significant."""
+    """Emits `a < b` in the order of slots: by packed words, the last one most significant."""
     fn = gen.fn
     shape = layout(a.type)
     if not shape.wide:
@@ -201,7 +210,7 @@ def _insert_by_words(gen: Emitter, collection: Val, element: Num, array: Array) 
         fn.store(fn.sub(fn.load(remaining), per_word), remaining)
 
     fn.continue_if(fn.icmp("ult", length, array.n), end)
-    set_length(gen, collection, 0)  # it may share the last word
+    set_length(gen, collection, 0)  # the length may share the last word with slots
 
     # Skip the full words whose slots are all less than the element.
     fn.label(head)
@@ -242,13 +251,18 @@ def _insert_by_words(gen: Emitter, collection: Val, element: Num, array: Array) 
 def _find_first_not_less(
     fn: FunctionBuilder, word: Num, element: Num, last: Num, array: Array
 ) -> Num:
-    """The shift of the first slot that is not less than the element, up to slot `last`."""
+    """Emits the shift of the first slot that is not less than the element, up to slot `last`.
+
+    All slots are compared by one subtraction, from a word with the element in every slot. The
+    answer for each ends up in its top bit.
+    """
     top = array.bits - 1
     top_bits = lowest_bits(array) << top
     repeated = fn.mul(element, lowest_bits(array))
     # Compares the slots without their top bits, so that none borrows from the next.
     low_not_less = fn.sub(fn.or_(word, top_bits), fn.and_(repeated, ~top_bits))
     differs = fn.xor(word, repeated)
+    # Where the top bits differ, the slot's own decides; elsewhere the lower bits do.
     not_less = fn.or_(fn.and_(differs, word), fn.and_(fn.invert(differs), low_not_less))
     sentinel = fn.shl(1 << top, fn.mul(last, array.bits))
     return fn.sub(fn.trailing_zeros(fn.or_(fn.and_(not_less, top_bits), sentinel)), top)
