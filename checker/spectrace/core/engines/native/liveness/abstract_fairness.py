@@ -1,4 +1,10 @@
-"""Checks the fairness conditions of abstract specs over the states that a search has found.
+"""Checks the liveness half of a refinement: that the fairness of the abstract spec is implemented.
+
+../refinement.py shows that each step maps to an abstract step, or to none. This module looks for a
+fair behaviour whose image is unfair. From some point on, such a behaviour never takes a step that
+fulfils an abstract fairness *condition*, although that is enabled always (weak fairness) or
+infinitely often (strong). So for each condition, the edges that fulfil it are left out, and
+lassos.py searches the rest of the graph of the stored states for a fair cycle.
 
 There are far fewer abstract states and steps than concrete ones, so the reference interpreter can
 evaluate the fairness conditions once for each distinct one.
@@ -71,7 +77,12 @@ def _drop_symmetric(
 
 
 class AbstractFairnessChecker:
-    """Checks the fairness of one abstract spec."""
+    """Checks the fairness of one abstract spec.
+
+    `states` has the distinct abstract states, and `image` the index among them for each stored
+    state. Likewise, `pairs` has the distinct abstract steps, as source * len(states) + target, and
+    `pair` the index among them for each edge.
+    """
 
     def __init__(self, edges: LivenessGraph, refinement: BoundRefinement) -> None:
         self.edges = edges

@@ -1,4 +1,14 @@
-"""Divides the work on a state graph among threads. The results are those of one thread."""
+"""Divides the work on a state graph among threads. The results are those of one thread.
+
+Liveness checking evaluates conditions in all stored states, and computes all their edges. Threads
+take that work in *chunks* of consecutive items. Work may stop early, as at a time limit or an
+error. The result is then the first item that is not done, and all before it are.
+
+The edges of state n are those from ends[n] to ends[n + 1], in one or more *columns*, such as the
+array of targets. So the place of a chunk's edges is known only when all earlier chunks are done.
+`join_edges` therefore works in *rounds*: the threads collect some chunks in arrays of their own,
+and then copy them to their places. That bounds the extra memory.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +40,8 @@ class EdgeChunk(NamedTuple):
 
 
 def run_in_chunks(pool: Pool, items: range, work: Work) -> int:
-    """Returns the first item that is not done."""
+    """Runs `work` on all items, in the threads of a pool. Returns the first item that is not
+    done."""
     parts = 1 if pool.threads == 1 else CHUNKS_PER_THREAD * pool.threads
     size = max(MIN_CHUNK, -(-len(items) // parts))
     pending = deque(items[first : first + size] for first in range(0, len(items), size))
@@ -84,6 +95,8 @@ def join_edges(
         states = range(start, min(count, start + step))
         run_in_chunks(pool, states, collect_chunk)
         after_round()
+        # Find where each chunk begins and ends in the whole. Only chunks that follow each other
+        # without a gap count, and only as many states as the columns have room for.
         bounds = [start]
         for first, chunk in sorted(chunks.items()):
             if first == bounds[-1]:
@@ -98,7 +111,7 @@ def join_edges(
 
 
 def enlarge(columns: Sequence[Array], length: int) -> list[Array]:
-    """Longer copies, whose further entries are undefined."""
+    """Returns longer copies of some columns, whose further entries are undefined."""
     longer = [np.empty((length, *column.shape[1:]), column.dtype) for column in columns]
     for new, old in zip(longer, columns, strict=True):
         new[: len(old)] = old

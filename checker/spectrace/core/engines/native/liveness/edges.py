@@ -1,8 +1,18 @@
-"""The state graph for liveness checking, rebuilt from the stored states (kernels/liveness/).
+"""The state graph of a spec for liveness checking, rebuilt from the states that a search stored.
 
-Fairness refers to the *label* of a step: its action with the values of its parameters. So the
-actions are compiled again as a labelled program, which writes the label into extra variables after
-each successor's state.
+The search keeps no edges, so the kernels (../kernels/liveness/graph.py) compute the successors of
+each state again, and look them up. properties.py and lassos.py then look for fair cycles in the
+result.
+
+Fairness refers to the *label* of a step: its action with the values of its parameters, such as
+`send(n1)`. The code of the search does not report these. So the actions are compiled again as a
+*labelled program*, which writes the fairness and the label into two extra variables after each
+successor's state. Edges do not store labels; `steps` computes those of one state when they are
+needed.
+
+With symmetry, a stored state stands for all renamings of its *identities*, such as n1 and n2. Each
+edge then records the permutation that made its target canonical, so that a label can be followed
+along a path.
 """
 
 from __future__ import annotations
@@ -52,6 +62,10 @@ class TooManyPermutations(Exception):
 def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple[int, Fairness]]]:
     """Makes the fair steps of a program write their labels.
 
+    An action gets one copy, and one *kind* of label, for each of its fairness conditions. The label
+    is a record of the action's choices (`way`), or an empty one if the condition is `joint`, that
+    is, for all choices together.
+
     Returns the labelled program, its layout including the labels, and for each kind of label the
     index of its action and its fairness.
     """
@@ -86,12 +100,18 @@ def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple
 class LivenessGraph:
     """The graph of the states that a search has found.
 
-    See kernels/liveness/graph.py for what the arrays mean. After a limit, only the expanded states
-    belong to the graph. A step that leaves it still counts as enabled.
+    After a limit, only the expanded states belong to the graph. A step that leaves it still counts
+    as enabled.
+
+    ends: the edges of state n are those from ends[n] to ends[n + 1].
+    targets: the target of each edge; -1 if it leaves the graph.
+    edge_perms: with symmetry, the index of each edge's permutation in `permutations`.
+    idle: for each state, whether it has no fair step, so that a behaviour may stop there.
+    labels: the table of the labels that occur.
     """
 
     def __init__(self, exploration: Exploration, without_faults: bool = False) -> None:
-        """without_faults: build only the edges of actions and handlers, not those of faults."""
+        """Builds the graph; if `without_faults`, with only the edges of actions and handlers."""
         assert exploration.search and exploration.outcome and not exploration.forgetting
         self.exploration = exploration
         self.search = exploration.search
@@ -179,7 +199,7 @@ class LivenessGraph:
     # ── the states ──
 
     def state(self, state: int) -> State:
-        """The values of the variables."""
+        """The values of the variables in a stored state."""
         return unpack_row(self.exploration.compiled.layout, self.partition.rows()[state])
 
     @property

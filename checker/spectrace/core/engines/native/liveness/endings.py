@@ -1,7 +1,25 @@
-"""Finds the cycles of a `StateGraph` that satisfy an ending of a tableau.
+"""Finds the cycles of a state graph in which a counterexample to a temporal formula can end.
+
+formula_search.py uses this for any `StateGraph` (graph.py), such as that of a TLA+ model. The
+tableau of the negated formula (base/temporal/tableau.py) reduces what it demands of a cycle to an
+*ending*, which is made of propositions about states and steps:
+
+    stay     is true at every position of the cycle
+    visits   each is true at some position
+    pairs    each is `taken` at some position, or `enabled` at none, as in strong fairness
+
+A cycle also has to pass an *entry*: a state that a path can reach with the tableau ready for this
+ending. A behaviour may instead stutter at an entry forever, if that satisfies the ending.
 
 Strongly connected components are refined until each satisfies all conditions (E. A. Emerson and
-C.-L. Lei, Modalities for model checking: branching time logic strikes back, 1987).
+C.-L. Lei, Modalities for model checking: branching time logic strikes back, 1987). The graph is
+first restricted to `stay`. A component without an entry, or without one of the visits, is dropped.
+If a pair is never taken in a component, the states that enable it are removed, and the rest is
+split again. In each component that remains, a cycle through all its edges satisfies the ending.
+`search_from` prepares the search for a short one.
+
+Evaluating propositions is the costly part, so `Truths` does that on demand, for arrays of states or
+edges.
 """
 
 from __future__ import annotations
@@ -63,6 +81,7 @@ class EndingCycles:
     # ── components ──
 
     def _find_components(self, entries: Array) -> None:
+        """Fills `component`. Each pass splits the remaining `states`, and accepts or drops some."""
         truths = self.truths
         states = np.arange(truths.count, dtype=np.int32)
         states = states[truths.in_states(self.ending.stay, states)]
@@ -77,6 +96,8 @@ class EndingCycles:
             if not len(states):
                 return
             edges = self._inner_edges(component, is_candidate)
+            # If `stay` is about steps too, remove the edges on which it is false, and split again.
+            # This waits for the first pass, which leaves fewer to evaluate.
             if must_filter_edges:
                 must_filter_edges = False
                 self.targets = self.targets.copy()

@@ -1,7 +1,16 @@
-"""Finds counterexamples to the nested temporal formulas of a spec.
+"""Finds counterexamples to the temporal formulas of a spec that are nested beyond the simple forms.
 
-The tableau finds the stems. The cycles are found as for the simple forms (lassos.py), which follows
-the fairness of actions and the outer `forall` through the renamings of a symmetric graph.
+A counterexample is a *lasso*: a path, its *stem*, followed by a fair cycle. A simple form such as
+`P leads_to Q` needs only marks on the states (lassos.py). A nested one needs the *tableau* of its
+negation (base/temporal/tableau.py), an automaton that reads the stem. Each of its nodes has
+*endings*, which say what the cycle must do: `stay` where one proposition is true, and pass each of
+the `visits`.
+
+product.py runs the tableau along the graph. That gives the *entries*, at which a cycle with an
+ending may begin, and the stems to them. The cycles are then found as for the simple forms, since
+that code follows the fairness of actions and the outer `forall` through the renamings of a
+symmetric graph. A *case* gives values to that `forall`, and a *node* of the graph is a state with a
+case.
 """
 
 from __future__ import annotations
@@ -79,6 +88,8 @@ class NestedSearch:
         marks = np.where(is_entry, g.VISITS, np.uint8(0))
         zone = np.where(stays, np.int32(1), np.int32(-1))
         self.finder.mark_fair(marks, zone, self.edges.targets, self.moves)
+        # Each fair component has a zone of its own, and must contain every visit. A behaviour may
+        # instead stop at an entry without a fair step, if all visits are true there.
         is_recurrent = marks & g.RECURRENT != 0
         can_stop = np.repeat(self.edges.idle, self.walk.cases) != 0
         for visit in visits:

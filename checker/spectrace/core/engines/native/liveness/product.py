@@ -1,4 +1,15 @@
-"""Finds the stems of lassos: the paths of a state graph that a tableau can follow."""
+"""Finds the paths of a state graph that the tableau of a temporal formula can follow.
+
+A counterexample to such a formula is a path, its *stem*, followed by a cycle. The *tableau*
+(base/temporal/tableau.py) is an automaton that reads the stem, one *letter* at a time: the set of
+the formula's atomic conditions (*atoms*) that are true in a state or on an edge. The tableau node
+that it reaches says what the cycle must satisfy.
+
+`Product` searches the pairs of a graph node and a tableau node breadth first
+(../kernels/liveness/product.py). nested.py and formula_search.py ask it where a cycle may begin,
+and for shortest stems to there. A graph node is a state, for a spec together with values for the
+property's outer `forall`. With `count` of them, a pair has the number tableau_node * count + node.
+"""
 
 from __future__ import annotations
 
@@ -34,6 +45,8 @@ def collect_letters(atoms: Sequence[Atom], count: int, truth: Callable[[Atom], A
     numbers = np.zeros(count, np.int32)
     alphabet: list[Letter] = [frozenset()]
     for atom in atoms:
+        # Each letter splits into one without the atom and one with it. Only those that occur are
+        # kept and numbered again, so the alphabet does not grow to all subsets.
         numbers = 2 * numbers + truth(atom)
         occurs = np.zeros(2 * len(alphabet), bool)
         occurs[numbers] = True
@@ -68,6 +81,7 @@ class Product:
         if size > MAX_PAIRS:
             raise MemoryLimitExceeded
         reserve_memory(PAIR_BYTES * size)
+        # For each pair: its predecessor + 1, -1 if it is initial, or 0 if it is not reached.
         self._before = np.zeros(size, np.int32)
         for number, nodes in enumerate(starts):
             for node in nodes:

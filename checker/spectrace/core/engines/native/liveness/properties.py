@@ -1,10 +1,19 @@
-"""Checks liveness and `recoverable` properties on the graph of the stored states.
+"""Checks the liveness and `recoverable` properties of a spec, after the search has stored its
+states.
 
-A counterexample to liveness is a lasso: a path into a fair cycle. For `P leads_to Q`, it passes a
-state with P, and from there on Q is false. Such simple forms need only marks on the states, while
-nested formulas need a tableau. A case is one choice of values for the outer `forall`.
+A counterexample to liveness is a *lasso*: a path into a fair cycle. For `P leads_to Q`, it passes a
+state with P, and from there on Q is false. Such simple forms need only *marks* on the states, which
+say where a counterexample BEGINS, where it STAYS, and what it VISITS infinitely often. This module
+compiles and evaluates the conditions and sets the marks, and lassos.py finds the cycles. Nested
+formulas need an automaton (nested.py).
 
-`recoverable` needs only a backward search from its condition, without the steps of faults.
+A *case* is one choice of values for the outer `forall`. With symmetry, an edge renames the
+identities, such as n1 and n2, and so may turn one case into another. These cases are checked
+together, and `moves[perm, case]` is the case after an edge with that permutation. If tracking the
+renamings costs too much, the states are searched again without symmetry.
+
+`recoverable` says that a condition can be reached from every state without the steps of faults.
+That needs only a backward search from the condition.
 """
 
 from __future__ import annotations
@@ -223,7 +232,7 @@ class LivenessChecker:
             yield [envs[valuations[n]] for n in orbit], moves
 
     def _find_lasso(self, prop: Temporal) -> Trace | None:
-        """A short counterexample."""
+        """Returns a short counterexample to a liveness property in any of its cases, or None."""
         search = self._search_nested if prop.kind == "nested" else self._search_simple
         lassos = (search(prop, envs, moves) for envs, moves in self.cases(prop))
         violations = [x for x in lassos if x is not None]

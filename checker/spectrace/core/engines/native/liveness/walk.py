@@ -1,7 +1,17 @@
-"""Walks through the graph of the states that a search has found.
+"""Turns paths through the graph of the stored states into real behaviours, for liveness traces.
 
-With symmetry a state in the graph stands for its orbit, and identities change their names from step
-to step. A walk undoes these renamings, so it is a real behaviour.
+With symmetry, a stored state stands for all renamings of its *identities*, and each edge has the
+permutation that made its target canonical. If a token passes from n1 to n2, the graph may show an
+edge from "n1 has the token" to itself, with the permutation that swaps them. A path in the graph is
+therefore no behaviour, and a cycle in it may need several laps to close.
+
+A walk undoes these renamings. Its *position* is a stored state together with the real name of each
+identity in it, and with the *case*: the values of the property's outer `forall`. lassos.py searches
+for a cycle among positions, and `trace` replays the result. Without symmetry, a position is just a
+state.
+
+A *label* is an action with the values of its parameters, and determines the fairness condition that
+a step fulfils. A *node* is a state with a case, as the kernels number them.
 """
 
 from __future__ import annotations

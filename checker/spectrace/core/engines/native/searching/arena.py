@@ -1,10 +1,15 @@
-"""The array of rows, whose beginning may be compressed (../kernels/search/packed_rows.py).
+"""The array in which a search stores its states, and whose beginning it may compress to save
+memory.
 
-A search mostly meets recent states again, so those stay as they are. A row keeps its address until
-it is compressed; then its page goes back to the system.
+A state is a *row* of 64-bit words, and rows are in the order in which they were found. A search
+mostly meets recent states again, so those stay as they are. Older ones are compressed in *blocks*
+of consecutive rows (../kernels/search/packed_rows.py), which a `directory` lists.
 
-Rows that wait to be expanded may be compressed too. Kernels read a source at its address, so the
-next sources are written there again: the *window*. It moves on with the search.
+The address space for all rows is reserved at once, so row n is always at the same address. When it
+is compressed, its page goes back to the system.
+
+Rows that wait to be expanded may be compressed too. Kernels read the state that they expand at its
+address, so the next ones are written there again: the *window*. It moves on with the search.
 """
 
 from __future__ import annotations
@@ -107,7 +112,7 @@ class Arena(Region):
             self.directory[b.TOP] = self._blocks[-1].address
 
     def read(self, states: range) -> NDArray[np.uint64]:
-        """The rows of these states. They are a view unless some are compressed."""
+        """Returns the rows of these states, as a view unless some are compressed."""
         old = len(range(states.start, min(states.stop, self.compressed), states.step))
         recent = self._view_rows()[states[old:].start : states.stop : states.step]
         if not old:

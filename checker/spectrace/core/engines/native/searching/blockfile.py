@@ -1,4 +1,10 @@
-"""Append-only files of sorted rows, in blocks that can be read independently.
+"""The files of the search from disk: sorted states, in compressed blocks that are only appended.
+
+A state is a *row* of 64-bit words. `put` packs sorted rows into *blocks*, which can be read
+independently (../kernels/search/blocks.py has the format). It returns their *index*, an array with
+a line for each block: its first and last row, its offset, its size and its number of rows. The
+caller keeps that in memory, and passes it back to read the rows, or to `mark` those of its own rows
+that are stored already. Only blocks whose range can contain one are read for that.
 
 An index that `put` returned stays valid. Several threads may read and add at the same time. The
 index has a checksum of each block, which is verified whenever the block is read.
@@ -131,7 +137,7 @@ class AppendFile:
         os.ftruncate(self.descriptor, size)
 
     def append(self, data: NDArray[Any]) -> int:
-        """Returns the offset of the data."""
+        """Adds data to the end of the file, and returns its offset."""
         if self.spare and shutil.disk_usage(self.path.parent).free < self.spare + data.nbytes:
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(self.path))
         with self._lock:
@@ -159,7 +165,7 @@ class AppendFile:
 
 
 class BlockFile(AppendFile):
-    """A file of blocks."""
+    """A file of blocks of sorted rows, each row with this many `words`."""
 
     def __init__(self, path: Path, words: int, size: int = 0, spare: int = 0) -> None:
         super().__init__(path, size, spare)

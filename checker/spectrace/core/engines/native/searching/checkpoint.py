@@ -1,13 +1,19 @@
-"""Finished levels of a search in a folder, so that a later search can resume from them.
+"""Saves the finished levels of a breadth-first search in a folder, for `--save` and `--resume`.
 
-The files are `states`, the rows, level by level; `parents`, the number of each row's parent; and
-`checkpoint.json`, which records how much of both is valid, and their checksums. The first two are
-append-only; the third is replaced atomically after they have been synced. So however the search
-ends, the folder holds the last levels that were committed.
+`SearchFolder` locks the folder, and refuses to resume if the spec or a setting has changed. All
+kinds of search use it. `Checkpoint` writes the states of a search in memory.
 
-When a capacity grows, the search goes on in the subfolder REPLACEMENT. Its checkpoint counts as
-soon as it has as many levels as the old one, and only then are the old files removed. Its files
-move up when the search ends or, after a crash, when the folder is next used.
+The files are `states`, the *rows* (states packed into words), level by level; `parents`, the number
+of each row's parent; and `checkpoint.json`, the *manifest*, which records how much of both is
+valid, and their checksums. The first two are append-only; the third is replaced atomically after
+they have been synced. So however the search ends, the folder holds the last levels that were
+committed.
+
+A *capacity* is the room that a row has for something without a fixed bound, such as the length of a
+list. When one grows, the layout of all rows changes, and the search goes on in the subfolder
+REPLACEMENT. Its checkpoint counts as soon as it has as many levels as the old one, and only then
+are the old files removed. Its files move up when the search ends or, after a crash, when the folder
+is next used.
 """
 
 from __future__ import annotations
@@ -294,7 +300,10 @@ def _find_manifest(path: Path) -> Path:
 
 
 def _remove_replaced(path: Path) -> None:
-    """The manifest goes last: once it is gone, the files here may be those of the replacement."""
+    """Removes the files of a search that its replacement has overtaken.
+
+    The manifest goes last: once it is gone, the files here may be those of the replacement.
+    """
     if (path / "checkpoint.json").exists():
         for name in reversed(FILES):
             if name != "lock":
@@ -359,10 +368,10 @@ def read_capacities(path: Path) -> dict[str, Any]:
 
 
 class Checkpoint:
-    """An open folder with finished levels. saved: its content when it was opened.
+    """An open folder with finished levels. `saved` is its content when it was opened.
 
-    A background thread writes while the search continues. Its errors are raised by the next call
-    of `due`, `add` or `commit`.
+    `add` writes levels, and `commit` makes them valid. A background thread does that while the
+    search continues. Its errors are raised by the next call of `due`, `add` or `commit`.
     """
 
     def __init__(

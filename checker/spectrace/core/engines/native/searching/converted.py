@@ -1,4 +1,10 @@
-"""The levels of a search on disk, read in the state layout of one with larger capacities."""
+"""Converts the levels of a search from disk to a wider layout, so that they need no second search.
+
+A state is packed into a *row* of words, with a fixed *capacity* for things such as the length of a
+list. When a value exceeds one, the spec is compiled again with more room, and the new search takes
+over the finished levels of the old one. ../carry.py does that for levels in memory, and this module
+for those on disk.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +25,12 @@ if TYPE_CHECKING:
 
 @dataclass
 class ConvertedLevels:
-    """The counterpart of `CarriedLevels`, which explains the fields. It raises CarryFailed."""
+    """The finished levels of a search from disk, as rows in the new layout.
+
+    `convert` is the address of the compiled function that converts a row, and `code` keeps that
+    alive. `saved` has the counters at the end of the last level. The methods raise CarryFailed if a
+    row cannot be converted.
+    """
 
     levels: DiskLevels
     saved: SearchCounters

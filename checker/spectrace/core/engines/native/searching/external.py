@@ -1,12 +1,19 @@
-"""The search from disk, for states that do not fit into memory.
+"""The breadth-first search from disk, for states that do not fit into memory.
 
-Each finished level is sorted and stored in blocks (levels.py). Threads read the last level in
-chunks. Each inserts the successors into its own partition, and writes them to a file as a sorted
-*run* when its memory is full. At the end of the level all runs are merged, and the states of
-earlier levels are dropped.
+A search in memory hands its finished levels over when it is full. From then on there is no hash
+table of all states, and duplicates are dropped once for each level (delayed duplicate detection). A
+state is a *row* of words, and each finished level is a sorted list of rows, stored in blocks
+(levels.py). A level is explored in two phases:
 
-Invariant: counts, events and paths are those of a search in memory. A path is found backwards,
-level by level.
+1. Expand. Threads read the last level in *chunks*. Each has a *partition*, an array of rows with a
+hash table, whose first rows hold the chunk and whose others collect the successors. When its memory
+is full, the thread writes these to a file as a sorted *run*. 2. Merge. All runs are cut at the same
+rows into ranges. A thread merges one range, drops the states of earlier levels, and stores the rest
+as a part of the new level.
+
+Invariant: counts, events (violations, errors and deadlocks) and paths are those of a search in
+memory. No parents are stored, so a path is found backwards, by scanning each level for a
+predecessor. States have no numbers either; only the few that are reported get an id.
 """
 
 from __future__ import annotations
@@ -88,7 +95,7 @@ class LimitReached(Exception):
 
 
 def catch_limits(work: Callable[[], StopCause | None]) -> StopCause | None:
-    """The result of the work, or what stopped it."""
+    """Runs `work`, and returns its result, or the limit or error that stopped it."""
     try:
         return work()
     except LimitReached as limit:
@@ -124,6 +131,7 @@ class FileRun:
         self.firsts = np.ascontiguousarray(index[:, : file.words])
 
     def samples(self, _: int) -> Rows:
+        """The first state of each block."""
         return self.firsts
 
     def split(self, bounds: Rows) -> Iterator[Callable[[], Rows]]:
@@ -314,7 +322,7 @@ class DiskSearch(SpilledSearch):
         )
 
     def _split_index(self, index: Index) -> Iterator[Index]:
-        """The blocks in chunks."""
+        """Divides the index of some blocks into chunks."""
         return (index[i : i + self._blocks] for i in range(0, len(index), self._blocks))
 
     def _run_in_pool(self, work: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
@@ -376,7 +384,10 @@ class DiskSearch(SpilledSearch):
         part.clear(self._chunk, part.bits)
 
     def _has_room_for_indices(self) -> bool:
-        """They stay in memory, with two states for each block, and are copied after the level."""
+        """Do the indices of the blocks fit into memory?
+
+        They stay there, with two states for each block, and are copied after the level.
+        """
         size = sum(index.nbytes for index in (self.levels.index, *self._run_indices))
         return size < SMALL_INDEX_BYTES or 2 * size < available_memory()
 

@@ -1,4 +1,13 @@
-"""What a search finds: events that end it, and the first witness of each watched predicate."""
+"""What a search finds: events that end it, and the first witness of each watched predicate.
+
+The search knows the properties only as numbered *predicates* on states, with one bit each in a
+mask. One in `stop`, such as a violated invariant, ends the search. One in `watch`, such as the goal
+of a `reachable` property, only needs a *witness*: a first state in which it is true.
+
+The kernels note each finding in one array, EVENT_STATES, whose index gives its kind and number.
+`Findings.add` decodes that at the end of a level. A "fault" is an evaluation error, and the *bound*
+is the spec's constraint on which states are explored.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,12 @@
-"""The finished levels of a search, for a later one that continues with another state layout."""
+"""Keeps the finished levels of a search in memory, so that one with a wider layout can go on there.
+
+A state is packed into a *row* of words, with a provisional *capacity* for sizes that the spec
+leaves open, such as the length of a sequence. If a value outgrows one, the spec is compiled again
+with more room. Starting over would waste a long search, so the new search converts the rows of the
+old one's finished levels, and *carries* them over. ../carry.py says why that is sound.
+
+`FinishedLevels` is what the old search leaves behind, and `CarriedLevels` what the new one reads.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +34,7 @@ class CarryFailed(Exception):
 
 
 def convert_rows(convert: int, worker: Worker, rows: Rows, out: Rows) -> bool:
-    """Calls the function of `CarriedLevels.convert`. Were all rows converted?"""
+    """Converts rows with the function `CarriedLevels.convert`, and returns whether all were."""
     buffers = address_of(rows), len(rows), address_of(out)
     canonical = int(worker.p[k.CANON]), int(worker.p[k.PLAN])
     return wrap_function(convert, 6)(*buffers, *canonical, address_of(worker.halt)) == len(rows)

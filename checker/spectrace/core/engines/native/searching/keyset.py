@@ -1,10 +1,14 @@
 """An exact set of byte strings on disk, which takes a bounded amount of memory.
 
+The TLA+ search from disk (../tla/disk.py) keeps a *key* for each state here, to recognise the
+states that it has seen, and to find their numbers. The inner loops are in
+../kernels/search/keys.py.
+
 The file `keys` has the keys with their numbers. An *entry* is the hash of a key and its offset
 there. The latest entries are in a hash table; when that is full, they are merged into the *index*,
 a file that is sorted by hash. For each *bucket* of hashes, memory has its place in the index and a
-Bloom filter. A key is found only if its bytes are in the file, so neither a collision nor a damaged
-index can lose a state.
+Bloom filter, so a new key mostly needs no read. A key is found only if its bytes are in the file,
+so neither a collision nor a damaged index can lose a state.
 """
 
 from __future__ import annotations
@@ -37,7 +41,9 @@ MERGED_ENTRIES = 1 << 16  # at once
 
 
 class KeySet:
-    """Threads may call `find` while one calls `add`. No key may be a prefix of another.
+    """A set of numbered keys, none of which may be a prefix of another.
+
+    Threads may call `find` while one calls `add`.
 
     memory: the bytes for the table; the buckets take a quarter as much.
     expected: the number of keys that will be added at first.
@@ -70,10 +76,10 @@ class KeySet:
         return numbers
 
     def add(self, keys: Records, first: int) -> Cells | None:
-        """Adds different keys that were absent at some time since the last merge.
+        """Adds distinct keys, each of which `find` has missed at some time since the last merge.
 
-        Returns the positions of those that are still new, which are numbered from `first` on; None
-        if a merge has to make room.
+        So only the table has to be searched. Returns the positions of those that are still new,
+        which are numbered from `first` on; None if a merge has to make room.
         """
         if self._count + len(keys) > MAX_LOAD * len(self._table):
             self._refused = len(keys)
@@ -116,6 +122,7 @@ class KeySet:
     def _merge_entries(self, total: int) -> Iterator[Rows]:
         """All entries in order, for some buckets at a time."""
         sort(self._table)
+        # Empty slots are zero, so they have been sorted to the front.
         latest = self._table[len(self._table) - self._count :]
         count = len(self._buckets) - 1
         step = max(1, count * MERGED_ENTRIES // (total + 1))

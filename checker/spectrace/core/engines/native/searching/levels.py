@@ -1,8 +1,12 @@
-"""The finished levels of a search on disk, each sorted, and the checkpoint to resume from.
+"""The finished levels of the search from disk (external.py), which are also its checkpoint.
 
-Files: `sorted`, the states in blocks; `index`, the index of these blocks; and `checkpoint.json`,
-which records how much of both is valid, and their checksums. The first two are append-only; the
-third is replaced atomically after they have been synced.
+A level is the states at one depth. Each is sorted and stored in compressed blocks (blockfile.py).
+The *index* has a line for each block: its first and last state, its offset, its size and its number
+of states. It stays in memory, so the search reads only the blocks that it needs.
+
+Files: `sorted`, the blocks; `index`; and `checkpoint.json`, which records how much of both is
+valid, and their checksums. The first two are append-only; the third is replaced atomically after
+they have been synced. So `--resume` finds the last committed levels, however the search has ended.
 """
 
 from __future__ import annotations

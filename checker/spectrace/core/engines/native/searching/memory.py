@@ -1,5 +1,10 @@
 """Memory for the search: address space that grows in place, and how much of it to use.
 
+The arrays of states may fill most of the memory, so they cannot be copied to grow, and machine code
+holds their addresses. A `Region` therefore reserves address space for its greatest size, and takes
+pages only as it grows. If a check runs with a *pager* (paging.py), a large region continues in
+files that the system can page out.
+
 Invariant: bytes of a region that were never written are zero, and growing keeps every byte written.
 """
 
@@ -21,7 +26,7 @@ UNCOUNTED_BYTES = 192 << 20  # for what a search does not count: compilers, the 
 
 
 class Backing(Protocol):
-    """See `Pager` in paging.py."""
+    """What a region needs of a pager, which provides files as its memory (`Pager` in paging.py)."""
 
     memory: int
     room: int
@@ -126,7 +131,7 @@ class Region:
 
 
 def allocate_private(count: int) -> NDArray[np.int64]:
-    """Zeroed words for one thread. They share no cache line with what another one writes."""
+    """Allocates zeroed words for one thread, which share no cache line with other data."""
     return _allocate_aligned(8 * count).view(np.int64)
 
 

@@ -1,7 +1,16 @@
-"""How the levels of a search get into memory, and out of it.
+"""The half of the search in memory that loads, saves and hands over whole levels.
 
-The first ones are the initial states, or come from a checkpoint. Finished ones go to a checkpoint,
-to a search from disk, or to one with larger capacities. search.py finds the levels in between.
+A *level* is the states at one depth of the breadth-first search. The first levels are the initial
+states, or come from a checkpoint (`--resume`). Finished ones go to one of three places:
+
+- a checkpoint (checkpoint.py), from time to time and when the search is stopped;
+- a search from disk (external.py), when the memory is full;
+- a search with larger *capacities* (finished.py), when a value has outgrown its room in a state.
+
+`MemorySearch` (search.py) extends this class, and finds the levels in between. A state is a *row*
+of words. `partition` holds the rows, their parents and their hash table, and `_ends` has the number
+of states up to the end of each finished level. A *witness* is the first state in which a watched
+predicate is true.
 """
 
 from __future__ import annotations
@@ -63,9 +72,9 @@ class MemoryLevels(Search):
     # -- the first levels
 
     def initial_states(self) -> Rows | None:
-        """The initial states within the bound, without a search.
+        """Returns the initial states within the spec's bound, without a search.
 
-        None if they are too many, or if there is an evaluation error in one.
+        The result is None if they are too many, or if there is an evaluation error in one.
         """
         self._end = None
         rows, event = self._generate_initial()

@@ -1,4 +1,13 @@
-"""Keeps large regions and NumPy arrays in files without a name, which Linux can page out.
+"""Keeps the large arrays of a check in files without a name, which Linux can page out.
+
+Some checks, such as those of liveness, need all states at once, so the search from disk is of no
+use to them. If they run out of memory, they are repeated with a `Pager` (checking/paging.py). The
+code of the check stays the same; only its memory comes from elsewhere:
+
+- A `Region` (memory.py), such as the array of states, calls `back` to continue in a file.
+- NumPy gets an allocator (../kernels/paging.py) that puts large arrays into one sparse, mapped
+  file. `_words` is the state of that allocator (../kernels/paging_fields.py).
+- A thread evicts the mapped pages whenever the process exceeds its memory limit.
 
 Invariant: the disk has reserved every byte that is in use, so a full disk raises MemoryError and
 never sends SIGBUS.
@@ -44,7 +53,10 @@ CAPSULE_NAME = b"mem_handler"
 
 
 class Pager:
-    """memory: the bytes that should be resident. spare: the share of the free disk to leave free.
+    """Provides memory in files within a folder.
+
+    memory: the bytes that should be resident.
+    spare: the share of the free disk to leave free.
 
     Raises OSError if the folder is of no use, and NotImplementedError for an unknown NumPy.
     """
@@ -120,7 +132,8 @@ class Pager:
             self._arrays.close()
 
     def _make_allocator(self) -> object:
-        """A capsule with a PyDataMem_Handler."""
+        """Returns a capsule with a PyDataMem_Handler, the C struct in which NumPy takes an
+        allocator."""
         names = "allocate", "allocate_zeroed", "reallocate", "deallocate"
         addresses = ctypes.addressof(self._words), *map(KERNELS.address, names)
         handler = ctypes.create_string_buffer(struct.pack("127sB5P", b"spectrace", 1, *addresses))

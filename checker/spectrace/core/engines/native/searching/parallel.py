@@ -17,6 +17,10 @@ faster, and stages (1, C) and (1, B). The other thread stages (0, A), finds B in
 replaces its record by (0, B). In the order of their parents, A, B and C become states 2, 3 and 4.
 
 The sizes of rounds and chunks depend on measured times, but the order of the states does not.
+
+A *record* is a staged state with its parent, and the *arena* is the array of all stored states.
+Threads allocate records in *pages*, each of which belongs to one chunk. So sorting the pages by
+their first parent puts all records in order.
 """
 
 from __future__ import annotations
@@ -45,7 +49,11 @@ def count_workers(store: Partition, threads: int) -> int:
 
 
 class Rounds:
-    """The workers of a search. The first one is the store, which also collects their counters."""
+    """Runs the rounds of one search, with a *worker* for each thread: its buffers and counters.
+
+    The first worker is `store`, which also has the states, and collects the counters of the others.
+    `_r` has the words that the kernels share (../kernels/search/round_fields.py).
+    """
 
     def __init__(self, store: Partition) -> None:
         self.store = store
@@ -123,7 +131,11 @@ class Rounds:
         return k.RUNNING
 
     def _divide(self, items: range, threads: int) -> None:
-        """Large chunks come first, for locality, and small ones last, so threads end together."""
+        """Divides items into chunks for the next phase.
+
+        Large chunks come first, for locality, and small ones last, so that the threads end
+        together.
+        """
         sizes = np.repeat(0.5 ** np.minimum(np.arange(HALVINGS + 1), HALVINGS - 1), threads)
         ends = np.cumsum(sizes) / sizes.sum() * len(items)
         bounds = sorted({0, *ends.astype(np.int64).tolist(), len(items)})
@@ -144,7 +156,10 @@ class Rounds:
                 worker.undo_if_halted(events)
 
     def _expand(self, workers: list[Worker]) -> int:
-        """Returns RUNNING if each chunk that was begun is finished."""
+        """Runs the first phase, and makes room whenever it needs more.
+
+        Returns RUNNING if each chunk that was begun is finished, and else the status of a limit.
+        """
         store = self.store
         while True:
             statuses = self._run_phase("expand_chunks", workers)
@@ -193,6 +208,8 @@ class Rounds:
         return self._page_table[:pages, s.FILL] - self._page_table[:pages, s.REPLACED]
 
     def _commit(self, workers: list[Worker]) -> None:
+        """Runs the second phase: numbers the staged states in order, and moves them to the
+        arena."""
         store = self.store
         pages = self._page_table[: self._r[s.PAGES]]
         order = np.argsort(pages[:, s.FIRST_PARENT], kind="stable")

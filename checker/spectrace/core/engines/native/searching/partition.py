@@ -1,4 +1,16 @@
-"""Stored states with the buffers of a thread, and how they grow within a limit.
+"""The stored states of a search and their hash table, and how these grow within a memory limit.
+
+A *partition* has three arrays: the *arena*, with each state as a *row* of words, in the order
+found; the parent of each row; and a hash table of 2**bits *groups* of slots (../kernels/table.py).
+A search in memory has one partition, and a search from disk has one for each thread.
+
+The kernels (../kernels/search/bfs.py) fill these arrays, but cannot allocate. They return
+ARENA_FULL at CAPACITY rows, and `grow` then doubles the table. If a larger table would not fit, it
+allows a higher load instead. Old rows may be compressed (arena.py); those that are expanded next
+are then restored in a *window*.
+
+A partition is also a `Worker`, with the buffers of one thread. So `put(COUNT=...)` writes a field
+that the kernels share (../kernels/fields.py), and `self.count` reads it.
 
 Invariant: a partition stays within its memory limit, and keeps all rows, parents and hash table
 entries when it grows.
@@ -124,7 +136,10 @@ class Partition(Worker):
         self._resize()
 
     def restore_sources(self, needed: int) -> int:
-        """Lets kernels expand at least so many of the next states. Returns where that ends."""
+        """Restores at least so many of the next states to expand, if they are compressed.
+
+        Returns the first state that kernels cannot read afterwards, or NO_LIMIT.
+        """
         arena = self.arena
         first = self.source
         if first >= arena.compressed:
@@ -179,7 +194,12 @@ class Partition(Worker):
         self.put(ARENA=self.arena.address, COUNT=len(kept), COMPRESSED=0)
 
     def _double_table(self) -> None:
-        """The threads move the upper half of the groups, then half of the rest, and so on."""
+        """Doubles the hash table in place.
+
+        The threads move the upper half of the groups, then half of the rest, and so on. A share
+        begins only after a group that is not full, since a full one may have overflowed into the
+        next.
+        """
         groups = 1 << self.bits
         last_slots = self.table.view(np.uint64, k.GROUP * groups)[k.GROUP - 1 :: k.GROUP]
         distances = []

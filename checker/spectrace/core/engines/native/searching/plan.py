@@ -1,4 +1,11 @@
-"""The input of kernels/search/canon.py: the functions of a spec, its sorts, and scratch memory."""
+"""Sets up the memory with which one thread computes canonical forms (../kernels/search/canon.py).
+
+With symmetry, the search stores one canonical state for all that differ by a renaming within the
+*sorts*, the sets of interchangeable identities. The kernel for that cannot allocate. So it gets a
+*plan*: one block of words that begins with its fields (../kernels/search/plan_fields.py), such as
+the sizes and the addresses of the spec's compiled functions, and continues with its scratch arrays.
+A state is a *row* of `words` words.
+"""
 
 from collections.abc import Sequence
 

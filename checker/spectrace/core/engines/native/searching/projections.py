@@ -1,4 +1,13 @@
-"""Counts how many different rows remain if some of their bits are ignored."""
+"""Measures how much each variable adds to the number of states, for `check --profile`.
+
+For each variable, it counts its different values, and the states that still differ if it is
+ignored. A variable without which few states remain is what makes the search large.
+
+A stored state is a *row* of packed words, and a variable is a mask of its bits. So both numbers are
+counts of different rows under a mask. Sets of these rows would take as much memory as the search,
+so only the least hashes are kept, which give an estimate. The hash of a row is a sum over its
+words, so that for a variable only the words with its bits are hashed again.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +25,11 @@ ALL_BITS = (1 << 64) - 1
 
 
 class DistinctCounter:
-    """Estimates the number of different hashes from the least ones (Bar-Yossef et al., 2002)."""
+    """Estimates the number of different hashes from the least ones (Bar-Yossef et al., 2002).
+
+    Hashes are spread evenly. So if the k-th least is the fraction x of their range, there are about
+    (k - 1) / x.
+    """
 
     def __init__(self) -> None:
         self._least: Rows = np.empty(0, np.uint64)

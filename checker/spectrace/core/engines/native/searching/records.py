@@ -1,4 +1,9 @@
-"""Lists of byte strings, in memory and in files."""
+"""Lists of byte strings, in memory and in files: the serialised states of a TLA+ search from disk.
+
+These states differ in length, and there are too many for a Python object each. So a list of
+*records* is one array of bytes with their bounds and their hashes, which the kernels
+(../kernels/search/keys.py) read directly. `RecordFile` stores the states in the order found.
+"""
 
 from __future__ import annotations
 
@@ -74,10 +79,11 @@ class Records:
 
 
 class RecordFile:
-    """States and their parents, by number. Threads may read while one adds. Raises OSError.
+    """The states of a search on disk, and their parents, by number. Threads may read while one
+    adds.
 
     The file `records` has the states, and `links` three words for each: its end, its parent, and a
-    checksum, which is verified whenever the state is read.
+    checksum, which is verified whenever the state is read. The methods raise OSError.
 
     count, size: the states and their bytes to keep of what the folder has.
     """

@@ -1,6 +1,12 @@
-"""What the search in memory and the one from disk have in common while they run.
+"""The base class of the search in memory (search.py) and the one from disk (external.py).
 
-Both count transitions, collect findings, report progress and switch to faster code in the same way.
+Both count transitions, collect findings, report progress and switch to faster code in the same way,
+and both return a `SearchOutcome`.
+
+A `Kernel` is the spec's compiled functions. A search may begin with code that is quick to compile,
+and *upgrade* to optimised code if enough work remains to repay that. The properties are known only
+as numbered *predicates*, and an *event* is a violation, an evaluation error or a deadlock. The
+*bound* is the spec's constraint on which states are explored.
 """
 
 from __future__ import annotations
@@ -152,7 +158,11 @@ class Search(StateStore):
         self._at_upgrade = self._distinct, self._measure_spent()
 
     def _measure_spent(self) -> float:
-        """On a busy machine the clock would overrate the search, and with threads the CPU time."""
+        """Returns the seconds that the search has taken: the lesser of the CPU time and the
+        clock's.
+
+        On a busy machine the clock would overrate the search, and with threads the CPU time would.
+        """
         return min(time.process_time() - self._cpu, perf_counter() - self._began)
 
     def _guess_remaining_share(self) -> float:

@@ -1,4 +1,9 @@
-"""A sample of rows that depends only on which rows there are, and not on their order."""
+"""A sample of the stored states that depends only on which there are, and not on their order.
+
+`check --profile` times the spec on it. A state is a *row* of words, and the sample is the rows with
+the least hashes. So it is the same in memory and from disk, and samples of parts of the states can
+be combined by sampling them again.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,7 @@ MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)
 
 
 def sample_rows(blocks: Iterable[Rows], words: int, count: int) -> Rows:
-    """The `count` rows with the least hashes, in the order of these."""
+    """Returns the `count` rows with the least hashes, in the order of their hashes."""
     factors = np.cumprod(np.full(words, MULTIPLIER), dtype=np.uint64)
     chosen = np.empty((0, words), np.uint64)
     threshold = np.iinfo(np.uint64).max

@@ -1,14 +1,23 @@
-"""The breadth-first search in memory.
+"""The breadth-first search in memory: drives the kernels level by level, within the limits.
+
+The search knows a spec only as a `Kernel`, the addresses of its compiled functions, and a state
+only as a *row* of words. The rows, their parents and their hash table are in one `Partition`. The
+inner loops are machine code (../kernels/search/), which returns often, so that this class can check
+the limits, report progress, save, compress old rows, and switch to optimised code.
+
+That work comes in *slices* of one thread, or in *rounds* of several (parallel.py) if a level has
+enough of it. Both number the states in the same order.
 
 Invariant: the `SearchOutcome` is the same for any number of threads, unless a limit ended a level
-early. Events are handled at the end of a level, and of equal events the one with the least row is
-reported.
+early. *Events* (violations, evaluation errors and deadlocks) are handled at the end of a level, and
+of equal events the one with the least row is reported.
 
-The search proceeds in *slices* of one thread, or in rounds of several (parallel.py) if a level has
-enough work. Both number the states in the same order.
+A counterexample must also be the same as in the searches that store no parents, such as the one
+from disk. So in the first, *narrow* levels a path follows the stored parents, which those can find
+by a small search of their own. From the first wide level on, it takes the predecessor with the
+least row.
 
-In the first, narrow levels a path follows the stored parents. From there on it takes the
-predecessor with the least row, as the searches that store no parents do.
+The first levels may be *carried* over from a search whose rows had too little room (finished.py).
 """
 
 from __future__ import annotations
@@ -288,7 +297,10 @@ class MemorySearch(MemoryLevels):
         return NO_LIMIT if max_states is None else max(self._distinct, max_states)
 
     def _compress(self, expanded: int) -> None:
-        """Compresses all but the newest rows, if that is worth its time. So many are expanded."""
+        """Compresses all but the newest rows, if that is worth its time.
+
+        `expanded` is the number of states that have been expanded.
+        """
         part = self.partition
         width = 8 * part.words
         end = part.count - int(NEWEST_SHARE * (part.count - expanded))
@@ -397,6 +409,7 @@ class MemorySearch(MemoryLevels):
         frontier = self._frontier
         if frontier < PARALLEL_LEVEL and len(self._workers) == 1 and spent < NARROW_SECONDS:
             return None
+        # The frontier is divided into equal rounds that fit a budget of time and one of memory.
         # Early rounds are short, so that optimised code is soon used.
         seconds = min(self.threads * ROUND_SECONDS, 2 * SLICE_SECONDS + spent / 8)
         by_time = seconds / self._seconds_per_state if self._seconds_per_state else PARALLEL_LEVEL
@@ -411,7 +424,8 @@ class MemorySearch(MemoryLevels):
         return self._rounds.run(workers, sources, int(sources * self._new_per_state))
 
     def _run_slice(self) -> int:
-        """The kernel continues into the next levels, unless this one is LAST."""
+        """Expands states in one thread. The kernel goes on to further levels, unless this is
+        LAST."""
         part = self.partition
         has_event = any(worker.has_event for worker in self._workers)
         must_return = has_event or (self._checkpoint and self._checkpoint.due())

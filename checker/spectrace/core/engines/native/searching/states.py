@@ -1,4 +1,14 @@
-"""Queries of the stored states of a search. In memory, a state's id is its position."""
+"""The stored states of a search, and the queries that later checks make of them.
+
+After the search, other code needs its states: to print a counterexample, to check liveness or
+refinement, or to warn of actions that were never enabled. `StateStore` is the base class of all
+searches. It answers for a search in memory, and the one from disk overrides what differs.
+
+A state is a *row* of words; in memory, its id is its position in breadth-first order. A *partition*
+has the rows and their hash table. A *predicate* is a compiled condition on a state, with one bit in
+a mask. Queries run machine code, which only a flag can stop (halt.py). So long ones run within
+`halting()`, and call `check_halt` before they trust a result.
+"""
 
 from __future__ import annotations
 
@@ -138,7 +148,7 @@ class StateStore:
         return fields
 
     def has_deadlock(self, terminal_address: int, depth: int | None) -> bool:
-        """Does an expanded state up to this depth have only stuttering steps and is not terminal?
+        """Is there an expanded state up to this depth that is not terminal, and can only stutter?
 
         Raises TimeLimitExceeded.
         """
@@ -175,7 +185,7 @@ class StateStore:
 
     @property
     def plain_partition(self) -> Partition:
-        """For kernels that read the arena."""
+        """The partition, for kernels that read rows directly and so need them uncompressed."""
         assert not self.partition.compressed
         return self.partition
 

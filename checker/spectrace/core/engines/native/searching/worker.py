@@ -1,4 +1,15 @@
-"""A compiled spec, and the buffers and counters with which one thread runs it."""
+"""A compiled spec, and the buffers and counters with which one thread runs it.
+
+A `Kernel` is all that the search knows of a spec: the addresses of its compiled functions. These
+work on *rows*, which are states packed into 64-bit words. A *predicate* is a condition on a row,
+such as a violated invariant, with one bit in a mask. An *event* is a true predicate, a violated
+step property, an evaluation error or a deadlock.
+
+A `Worker` owns the memory that the search's inner loops (../kernels/search/) use in one thread.
+That includes a cache of *recent* successors, which drops duplicates early, and a *memo*, in which
+the spec's functions cache results. The loops find all of it through the array `p`, whose fields
+../kernels/fields.py names. `put(CAP=n)` writes a field, and `worker.cap` reads it.
+"""
 
 from __future__ import annotations
 
@@ -158,7 +169,7 @@ class Worker:
             self._prepare_memo(self)
 
     def __getattr__(self, name: str) -> int:
-        """The fields, in lower case."""
+        """Reads a field of `p` by its name in lower case."""
         if name in INDICES:
             return int(self.p[INDICES[name]])
         raise AttributeError(name)

@@ -1,4 +1,7 @@
-"""Runs the units of a TLA+ model over ids, and gives the search its successors and invariants.
+"""Runs the machine code of a TLA+ model, and gives the search its successors and invariants.
+
+A value is a 32-bit *id* in a heap that stores each value once, and a state is a list of ids. The
+*reference evaluator* is the interpreter in Python.
 
 A *unit* is a term with machine code of its own (../../tla/units.py). It has *general* code, and
 perhaps *flat* code, which assumes that values keep the shapes seen so far. Code that meets anything

@@ -1,8 +1,29 @@
 """Kernels that find fair cycles in the state graph (graph.py), and paths to them.
 
-A property of the form `forall x` is checked for all its cases at once. A node is a state with one
-case, and has the number state * cases + case. It has one successor for each edge of its state:
-moves[perm, case] is the case after an edge with that permutation.
+A liveness property is violated if a fair behaviour can stay forever among certain states.
+../../liveness/lassos.py marks these (graph_fields.py), and drives the search:
+
+1. `components` finds the strongly connected components of one *zone*, a numbered subset of nodes.
+2. `mark_fair` examines each. If a weakly fair action is enabled throughout and never taken, no
+cycle in the component is fair. If a strongly fair action is never taken, the nodes that enable it
+are removed, and the rest goes back to step 1 as a new zone. Otherwise the component is fair. 3.
+`nearest` finds short paths to the fair components, for the counterexample.
+
+Fairness applies to a *label*: an action with the values of its parameters, such as `send(n1)`.
+Edges do not store labels, so step 2 computes the successors of each state again.
+
+With symmetry, a stored state stands for all its renamings, and each edge has a permutation that
+renames the identities, such as n1 and n2. That has two consequences:
+
+- A *case* gives values to the outer `forall x` of a property, and an edge may change it:
+  moves[perm, case] is the case after an edge with that permutation. So the cases are checked
+  together. A *node* is a state with one case, and has the number state * cases + case.
+- A cycle may return to its first state with n1 and n2 exchanged. A behaviour that repeats it then
+  takes `send(n1)` and `send(n2)` in turns. Labels that the cycles of a component rename to each
+  other form a *class*. It counts as taken if one of them is, and as enabled throughout if all of
+  them are.
+
+Without symmetry there is one case at a time, a node is a state, and each label is its own class.
 
 E. A. Emerson and A. P. Sistla, Utilizing symmetry when model checking under fairness assumptions,
 1995.
@@ -75,6 +96,9 @@ def components(graph, found, stack, own_zone, todo):
         depth = 1
         low[start] = index
         index += 1
+        # An iterative depth-first search. low[node] is 0 before its visit, and then the least index
+        # known to be reachable from it. Once its component is complete, it is the number of that.
+        # These numbers count down from the top, so they exceed all indices in use.
         while depth:
             node = np.int64(path[depth - 1])
             edge = next_edges[depth - 1]
@@ -114,6 +138,8 @@ def components(graph, found, stack, own_zone, todo):
                 low[members[i]] = number
             index -= filled - first
             number -= 1
+            # A single node is dropped unless it has an edge to itself. Stuttering steps are no
+            # edges, so in the graph of a spec only a renaming gives one.
             if filled - first == 1 and not (
                 len(edge_perms) and has_self_loop(ends, targets, edge_perms, moves, node)
             ):
@@ -126,10 +152,12 @@ def components(graph, found, stack, own_zone, todo):
 
 # fairness
 #
-# A label is an action with the values of its parameters. With symmetry, each edge renames the
-# identities in it. `frames` maps the identities of each node of a component to those of its first
-# node. A cycle may rename one label to another. Such labels form a class, and fairness treats them
-# alike.
+# To be compared, the labels of all nodes of a component are renamed to the identities of its first
+# node. frames[node] is that renaming, followed by a flag that says whether it is known yet. `facts`
+# has a row for each label, and holds the classes as a union-find forest.
+#
+# A permutation is applied to a label as a series of swaps of adjacent identities. So one table
+# serves all permutations: exchanged[label, i] is the label with identities i and i + 1 swapped.
 
 
 @inlined
@@ -192,9 +220,9 @@ def merge_classes(facts, exchanged, swaps, count):
 
 @called
 def was_merged(names, merged, component):
-    """Was `merge_classes` already called for this permutation in this component?
+    """Was `merge_classes` already called for the permutation `names` in this component?
 
-    Adds it to the cache `merged`.
+    It also enters the permutation into `merged`, the cache that answers this.
     """
     if len(names) > MAX_PACKED:
         return False
@@ -210,7 +238,13 @@ def was_merged(names, merged, component):
 
 @called
 def find_classes(graph, found, label_classes, nodes, component):
-    """Computes the frames of a component's nodes, and its classes of labels."""
+    """Computes the frames of a component's nodes, and its classes of labels.
+
+    A breadth-first search gives each node the frame of the first path to it. Any other edge to that
+    node may give another frame. The two differ by a permutation that a cycle of the component
+    applies, so each label is merged with its image under it. Classes cannot be larger than orbits,
+    so merging ends when there are as few.
+    """
     ends, targets, edge_perms, moves = graph
     zone, low, _, _ = found
     facts, permutations, exchanged, orbit_count, frames, merged, queue, scratch = label_classes
@@ -260,8 +294,9 @@ def find_classes(graph, found, label_classes, nodes, component):
 def count_enabled(graph, found, steps, classes, nodes, progress):
     """Counts where each class of labels is enabled in a component, and notes whether it is taken.
 
-    Without strong fairness, it stops as soon as every class is taken, or disabled somewhere.
-    Returns a status.
+    A step is taken if its edge stays in the component. MISSED gets the number of classes that are
+    enabled throughout and never taken, which make the component unfair. Without strong fairness, it
+    stops as soon as every class is taken, or disabled somewhere. Returns a status.
     """
     ends, targets, edge_perms, moves = graph
     zone, low, _, _ = found
@@ -305,6 +340,8 @@ def count_enabled(graph, found, steps, classes, nodes, progress):
             if facts[label, fields.COMPONENT] != component:
                 reset(facts, label, component)
             root = find_class(facts, label)
+            # ENABLED counts pairs of a label and a node. Below SIZE * i, the class was disabled in
+            # an earlier node, which satisfies weak fairness.
             if facts[root, fields.TAKEN] or (
                 fair == fields.WEAK and facts[root, fields.ENABLED] < facts[root, fields.SIZE] * i
             ):
@@ -320,6 +357,8 @@ def count_enabled(graph, found, steps, classes, nodes, progress):
             facts[root, fields.TAKEN] = (
                 target >= 0 and zone[target] == zone[node] and low[target] == low[node]
             )
+        # Of the classes that are enabled in the first node, LISTED keeps those that have been
+        # enabled in all nodes so far, and not taken.
         kept = 0
         for j in range(progress[fields.CLASSES] if i == 0 else missed):
             root = facts[j, fields.FOUND] if i == 0 else facts[j, fields.LISTED]

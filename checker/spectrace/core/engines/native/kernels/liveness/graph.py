@@ -114,10 +114,10 @@ def merge(first, table, count, numbers):
 
 @called
 def canonise(search, program, row, edge, slot, edge_perms, permutations, progress):
-    """The address of the canonical form of a successor.
+    """Returns the address of the canonical form of a successor, and records the edge's permutation.
 
-    Returns 0 if an earlier edge has the same successor; ROWS then refers to that edge. Returns -1
-    if the table of permutations is full.
+    Returns 0 if an earlier edge has the same successor; ROWS then has -1 - that edge. Returns -1 if
+    the table of permutations is full.
     """
     words = search[WORDS]
     recent = program[fields.RECENT] + (
@@ -233,7 +233,8 @@ def find_edges(search, program, begin, graph, idle, labels, permutations, progre
 def mark_reaching(ends, targets, marks, starts, sources, queue):
     """Marks as RECURRENT each state that can reach one marked VISITS, and returns their number.
 
-    The reversed edges are built in `starts` and `sources`.
+    This backward search checks `recoverable` properties. The reversed edges are built in `starts`
+    and `sources`, in the form of `ends` and `targets`.
     """
     n = len(marks)
     for edge in range(ends[n]):

@@ -1,4 +1,15 @@
-"""The constants and the named arguments that graph.py and cycles.py share with their callers."""
+"""The constants and named arguments that the liveness kernels share with their Python callers.
+
+graph.py builds the edges between the stored states, and cycles.py looks for fair cycles in them. A
+constant from `next(_index)` is an index into an array of 64-bit words. The terms:
+
+    label       an action with the values of its parameters, to which fairness applies
+    labelled    said of the spec's actions when compiled to write a label after each successor
+    node        a state together with a *case*: values for the outer `forall` of a property
+    component   a strongly connected component of nodes
+    class       labels that fairness treats alike, since with symmetry the cycles of a component
+                rename them to each other
+"""
 
 from itertools import count
 from typing import Annotated, Any, NamedTuple
@@ -77,7 +88,11 @@ Long = Annotated[int, "int64"]
 
 
 class Graph(NamedTuple):
-    """The edges of each state are those from ends[state] to ends[state + 1]."""
+    """The edges of each state are those from ends[state] to ends[state + 1].
+
+    With symmetry, edge_perms[edge] is the number of the permutation that made its target canonical,
+    and moves[perm, case] is the case after such an edge.
+    """
 
     ends: Longs
     targets: Ints
@@ -104,7 +119,7 @@ class Components(NamedTuple):
 
 
 class Stack(NamedTuple):
-    """Of a depth-first search for components."""
+    """The arrays of the depth-first search for components."""
 
     pending: Ints
     """The visited nodes that are in no component yet."""

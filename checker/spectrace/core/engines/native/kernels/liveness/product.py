@@ -1,7 +1,13 @@
-"""The kernel that explores the product of a state graph and a tableau (base/temporal/tableau.py).
+"""The kernel that explores the product of a state graph and a tableau, breadth first.
 
-The nodes of the graph are those of cycles.py. With `count` of them, the pair of a node and a node
-of the tableau has the number tableau_node * count + node. The product's edges are not stored.
+A tableau is an automaton for the behaviours that violate a temporal formula
+(base/temporal/tableau.py). It reads one *letter* in each step: the set of atomic conditions that
+are true there. ../../liveness/product.py uses the pairs that are reached, and their predecessors,
+to find where the cycle of a counterexample may begin, and a shortest path there.
+
+A *node* of the graph is a state with a *case*, which gives values to the outer `forall` of the
+property (cycles.py). With `count` of them, the pair of a node and a node of the tableau has the
+number tableau_node * count + node. The product's edges are not stored.
 """
 
 import numpy as np

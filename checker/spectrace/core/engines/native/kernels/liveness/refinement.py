@@ -1,8 +1,17 @@
 """The kernel that checks refinement: does each step map to a step of the abstract spec?
 
-The finished search has kept only states, so their successors are computed again. `search` describes
-the states, and `specs` the functions of both specs with their buffers. Abstract steps that were
-confirmed are kept in a hash table.
+../../refinement.py calls it after a search. That has kept only states, each as a *row* of words, so
+`check_steps` computes their successors again. The compiled refinement mapping gives the abstract
+rows of both ends of a step. The step is fine if these are equal, or if the second is among the
+abstract spec's successors of the first.
+
+Two shortcuts save most of the work. A step that changes no bit that the mapping reads is skipped.
+And many steps map to the same abstract step, so those that were confirmed are kept in a hash table,
+`slots`.
+
+`search` describes the stored states (../fields.py), and `specs` the functions of both specs with
+their buffers (refinement_fields.py). A kernel cannot allocate. So it returns a status when a buffer
+is full, and the next call resumes from `progress`.
 """
 
 import numpy as np

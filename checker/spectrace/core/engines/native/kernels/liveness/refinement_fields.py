@@ -1,4 +1,9 @@
-"""Constants that the kernels in refinement.py share with their callers."""
+"""The indices of the arguments of the refinement kernels (refinement.py), and their statuses.
+
+These kernels check that each step between stored states maps to a step of an abstract spec. They
+take two arrays of 64-bit words, which ../../refinement.py fills. A *row* is a state packed into
+words, and its *abstract row* is its image under the refinement mapping.
+"""
 
 from itertools import count
 

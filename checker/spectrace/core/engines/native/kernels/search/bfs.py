@@ -1,10 +1,17 @@
-"""The inner loops of the native search with one thread.
+"""The inner loops of the breadth-first search with one thread, which ../../searching/ calls.
 
-Every kernel takes an array `search` of the fields in fields.py: addresses, sizes and counters. It
-returns to Python when its budget is spent, a level ends, or it needs more memory.
+A state is a *row* of `WORDS` words. `ARENA` holds all rows in breadth-first order, and is also the
+queue: the rows from `SOURCE` to `END` are the rest of the current level. `PARENTS` holds the number
+of each state's predecessor. `TABLE` finds rows (../table.py).
 
-A state is a row of `WORDS` words. `ARENA` holds all rows in breadth-first order, and is also the
-queue. `PARENTS` holds the number of each state's predecessor. `TABLE` finds rows (table.py).
+Every kernel takes an array `search` of the fields in ../fields.py: addresses, sizes and counters.
+The spec is present only as the addresses of compiled functions, which `call_at` calls.
+
+`explore` is the main loop. It fills a batch with successors (expansion.py) and inserts it
+(insertion.py). It returns to Python when its budget of work is spent, it needs more memory, or a
+level ends at which there is something to do, such as an *event*: a violation, an error or a
+deadlock. The other kernels answer queries about stored states, and find the paths of
+counterexamples.
 """
 
 import numpy as np
@@ -51,7 +58,11 @@ def save_counters(search):
 
 @called
 def next_level(search):
-    """Starts the next level, unless Python has to act first. Returns a status."""
+    """Starts the next level, unless Python has to act first. Returns a status.
+
+    Python acts if the level is wide enough for several threads, after an event or a halt, at the
+    end of the search or its depth limit, and if the list of finished levels is full.
+    """
     if (
         search[fields.COUNT] - search[fields.END] >= search[fields.WIDE_LEVEL]
         or search[fields.HAS_EVENT]
@@ -130,9 +141,9 @@ def predecessor(search, n, target):
 
 @kernel("int64(int64[::1], int64, int64, int64, int64)")
 def least_predecessor(search, rows, count, target, least):
-    """The least of the rows at an address that has a step to `target` and is less than `least`.
+    """Finds the least of `count` rows that has a step to `target` and is less than `least`.
 
-    -1 and -2 mean the same as for `predecessor`.
+    Returns its position; -1 and -2 mean the same as for `predecessor`.
     """
     words = search[fields.WORDS]
     out = search[fields.OUT]

@@ -1,4 +1,8 @@
-"""Constants that the kernels in blocks.py share with their callers, which do not import Numba."""
+"""Constants that the kernels in blocks.py share with their callers, which do not import Numba.
+
+The search from disk sorts its states, each a *row* of 64-bit words, and stores them in compressed
+*blocks*. An *index* has an entry for each block of a file.
+"""
 
 DIGITS = 256  # the radix of the sort
 SHORT_RUN = 24  # up to this many rows are sorted by insertion

@@ -1,9 +1,21 @@
-"""Sorted rows, and their blocks on disk: the inner loops of ../../searching/external.py.
+"""Sorts, merges and compresses states for the search from disk (../../searching/external.py).
 
-Rows are sorted lexicographically by words. A block stores each word as its XOR with the same word
-of the previous row, without leading zero bytes: first all lengths, in half a byte each, then the
-bytes. For each block, the index has its first and last row, its offset in the file, its size in
-bytes, and its number of rows.
+That search has no hash table of all states. It sorts the successors of a level, and drops those
+that occur in the sorted files of earlier levels (`candidate_blocks`, `mark_known`, `drop`). A state
+is a *row* of `words` 64-bit words, and rows are sorted lexicographically. Arguments such as `rows`,
+`out` and `index` are addresses.
+
+A file consists of *blocks* of rows that can be read independently. Sorted neighbours begin alike,
+so a block stores each word as its XOR with the same word of the previous row, without leading zero
+bytes: first all lengths, in half a byte each, then the bytes. For rows of one word:
+
+    rows      0x1200    0x1207    0x1307
+    XOR       0x1200    0x07      0x0100
+    length    2         1         2
+
+For each block, the *index* has its first and last row, its offset in the file, its size in bytes,
+and its number of rows (block_fields.py). So a block that cannot contain any of the wanted rows is
+never read.
 """
 
 import numpy as np
@@ -66,7 +78,7 @@ def insertion_sort(rows, n, words, spare):
 def group_by_digit(rows, n, words, digit, ends, cursors):
     """Groups rows in place by one byte, and writes the ends of the groups to `ends`.
 
-    False if all rows agree in it.
+    Returns False, and moves nothing, if all rows agree in that byte.
     """
     width = 8 * words
     for d in range(fields.DIGITS):
@@ -207,6 +219,7 @@ def pack_block(rows, n, words, out):
 def unpack_word(sizes, k, cursor):
     """Word number k of a block, and how many bytes it has."""
     size = get_byte(sizes + (k >> 1)) >> (k & 1) * 4 & 15
+    # The mask takes two shifts, since a single one by 64 bits would be undefined.
     half = np.uint64(4 * size)
     return get_unaligned(cursor) & ((ONE << half << half) - ONE), size
 

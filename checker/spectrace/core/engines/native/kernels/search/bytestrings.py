@@ -1,4 +1,9 @@
-"""Hashes, compares and copies bytes, a word at a time. So a word beyond them must be usable."""
+"""Hashes, compares and copies strings of bytes, such as the serialised states of a TLA+ search.
+
+These functions work on whole words of 8 bytes. So they may read up to a word beyond the end of a
+string, and `copy_bytes` may write there: a buffer needs that much padding. `n & -8` is the number
+of bytes in whole words.
+"""
 
 import numpy as np
 
@@ -14,7 +19,7 @@ def read_tail(address, n):
 
 @inlined
 def hash_bytes(address, n):
-    """An odd, positive number. Saved searches have it as a checksum."""
+    """Returns an odd, positive hash of `n` bytes. Saved searches also use it as a checksum."""
     hashed = fold_multiply(SEED ^ np.uint64(n), MULTIPLIER)
     for at in range(address, address + (n & -8), 8):
         hashed = fold_multiply(hashed ^ get_unaligned(at), MULTIPLIER)

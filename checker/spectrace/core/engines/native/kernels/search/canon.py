@@ -1,18 +1,33 @@
 """The exact canonical form of a state under symmetry, without trying all n! permutations.
 
+The search stores one state for all that differ only by a renaming of identities, such as the
+servers n1, n2 and n3. These are the *elements*, and a *sort* is a set of interchangeable ones. A
+state is a *row* of words, which only compiled functions of the spec can read: PERMUTE applies a
+permutation, and REFINE sums up for each element the facts that mention it, given the colours of the
+others.
+
 If no fact mentions two elements, each element has a `key`, and sorting by keys suffices. Otherwise
-this is McKay's scheme: colour refinement, then a search tree of individualised elements, whose
-leaves are permuted states. The least leaf is the canonical form.
+this is McKay's scheme for graphs:
+
+1. *Refine*: give each element a *colour*, a hash of its role in the state, until that tells no more
+of them apart. A *cell* is the elements of one colour. If each cell has one element, the order of
+the colours is the permutation. That is the fast path. 2. Otherwise choose a *target* cell, and try
+each of its elements in turn: *individualise* it with a new colour, and refine again. That gives a
+search tree, whose leaves are permuted states. The least leaf is the canonical form.
+
+For example, in the ring n1 -> n2 -> n3 -> n1 all elements have one colour. Once n1 is
+individualised, refinement tells its successor from its predecessor, which gives a leaf.
 
 A branch is pruned only if an automorphism maps it to an earlier one. That is either a swap of two
-elements that changes nothing (twins), or the quotient of two leaves with the same image. Colours
-are hashes that only order the tree, so a collision costs time, not exactness.
+elements that changes nothing (*twins*), or the quotient of two leaves with the same image, such as
+a rotation of the ring. Colours only order the tree, so a collision costs time, not exactness.
 
 Invariant: each step depends on the state only up to renaming. Numbers of elements break ties only
 between equivalent branches.
 
-`canonical(row, out, plan)` is a C function, and `out` may be `row`. Each thread has its own plan
-(../../searching/plan.py).
+`canonical(row, out, plan)` is a C function, and `out` may be `row`. Each thread has its own `plan`:
+the address of those functions and of scratch arrays (plan_fields.py, ../../searching/plan.py). With
+`--reduce`, FORGET (forget.py) is applied first.
 """
 
 import numpy as np
@@ -150,7 +165,7 @@ def find_twins(plan, row):
 def choose_cell(plan, depth):
     """Chooses the target cell of this node: the first smallest cell that is not all twins.
 
-    False if the node is a leaf.
+    Returns False if there is none, so that the node is a leaf.
     """
     n = load(plan, fields.ELEMENTS)
     best = load(plan, fields.ELEMENTS) + 1
@@ -235,7 +250,7 @@ def join_orbits(plan, depth, leaf):
 def set_permutation(plan, order):
     """Sets PERM to the permutation that puts the elements in this order.
 
-    False if that is the identity.
+    Returns False if that is the identity.
     """
     moved = 0
     for s in range(load(plan, fields.SORTS)):

@@ -1,4 +1,15 @@
-"""Expands states into a batch of hashed successors, for bfs.py and parallel.py."""
+"""The first half of the search's inner loop: expands states into a batch of hashed successors.
+
+A state is a *row* of words, and `search` holds the fields in ../fields.py. A lookup in the table of
+all states mostly misses the processor's caches. So `expand_batch` collects the successors of
+several states, the *sources*, and prefetches their places in the table. bfs.py or parallel.py then
+inserts the whole batch.
+
+Commuting steps soon lead to the same state again. So two small direct-mapped caches of *recent*
+rows drop many duplicates early. RECENT_RAW saves computing the canonical form under symmetry, and
+RECENT saves the lookup, for narrow rows only. A row that they have forgotten is still found in the
+table, so they affect only the speed.
+"""
 
 import numpy as np
 
@@ -162,6 +173,8 @@ def expand_batch(search):
             status = fields.BUFFER_FULL
             break
         cut = load(event, CUT) - cut
+        # The first word of the memo counts steps that have no row, such as stuttering ones. `cut`
+        # counts those that the spec's bound has excluded.
         steps = n + load(memo, 0)
         transitions += steps + cut
         work += steps + 1

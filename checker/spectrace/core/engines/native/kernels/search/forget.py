@@ -1,8 +1,18 @@
-"""Replaces a row by the representative of all rows with the same future.
+"""The kernels of `--reduce`: replaces a state by the representative of all with the same future.
 
-For each process, a hash table maps its local state to a representative, and to the messages that it
-can still use. Messages that no process can use are removed. The tables are built in
-../../reduction_tables.py.
+States that differ only in what can have no further effect, such as a message that every process
+would ignore, need to be explored only once. An analysis before the search finds that out, and
+../../reduction_tables.py turns its result into tables (forget_fields.py). `forget` applies them to
+each successor, which it sees as a *row* of packed words:
+
+1. For each process, a hash table maps its local state, which is some bits of the row, to a
+representative, and to a mask of the messages that it can still use. 2. The masks are united in
+`kept`, and the messages that no process can use are removed. Most messages have a bit of their own
+in the row. Those of a network that is stored as a list are looked up in another hash table, and the
+list is compacted.
+
+A local state that is not in its table keeps all messages. A `record` is the address of the fields
+of one process or one list.
 """
 
 import numpy as np

@@ -1,4 +1,10 @@
-"""The fields of the tables that ../../reduction_tables.py builds and forget.py reads."""
+"""The layout of the tables for `--reduce`, which ../../reduction_tables.py builds for forget.py.
+
+The tables map the local state of each process to a representative with the same future, and say
+which messages it can still use; the others are removed from the state. A state is a *row* of 64-bit
+words, and a *mask* has a bit for each message. The constants are indices of words. In their
+comments, "of ..." continues "the address of ...".
+"""
 
 from itertools import count
 

@@ -1,6 +1,21 @@
-"""Inserts a batch of rows, and evaluates the properties in the new ones.
+"""The second half of the search's inner loop: stores the new states of a batch, and checks them.
 
-The kernels in bfs.py call these functions; `search` holds the fields in ../fields.py.
+The kernels in bfs.py call `insert_batch`; `search` holds the fields in ../fields.py. A state is a
+*row* of words in one array, the *arena*, whose oldest rows may be compressed (packed_rows.py). A
+hash table finds the rows (../table.py). It has *groups* of eight *slots*, and a slot has the number
+of a row + 1 and a *tag*, the upper half of its hash.
+
+The time goes into cache misses and mispredicted branches. So a batch passes through several short
+loops, instead of one lookup after another:
+
+1. `prefetch_rows` guesses for each row the stored one that it equals, by the tag, and fetches it.
+2. `insert` compares each row with that *candidate*, without branches. The rows that differ get a
+bit in a mask. Only these take the full lookup, so a wrong guess costs only time. 3. `evaluate`
+evaluates the *wanted* predicates, such as violated invariants, in the new states. A predicate is
+skipped if the step from the parent has changed nothing that it reads.
+
+A true predicate, a violated step property, an evaluation error or a deadlock is an *event*. It is
+only recorded here, since the search always finishes its level.
 """
 
 import numpy as np
@@ -100,7 +115,8 @@ def hash_all(search, rows, n, words, compared):
     hashes = search[fields.HASHES]
     table = search[fields.TABLE]
     bits = search[fields.BITS]
-    # here LLVM removes the branches and loops of `hash_row`
+    # Both branches are the same on purpose. In the first, LLVM knows the range of `compared`, and
+    # removes the branches and loops of `hash_row`.
     if fields.NARROW_WORDS < compared <= BLOCK_WORDS:
         for j in range(n):
             put(hashes, j, hash_row(rows + j * 8 * words, compared))
@@ -182,7 +198,7 @@ def match_compressed(search, rows, n):
 
 @inlined
 def is_state(search, state, row):
-    """Is this the row of a stored state?"""
+    """Does `row` equal the stored state with this number?"""
     if state >= search[fields.COMPRESSED]:
         return not differ(
             search[fields.ARENA] + 8 * search[fields.WORDS] * state, row, search[fields.COMPARED]
@@ -272,7 +288,8 @@ def insert(search, rows, parents, n, words, compared):
 def evaluate(search, first, last):
     """Evaluates the wanted predicates in the states first..last-1.
 
-    A SCREEN other than CHECK calls TOUCHED itself.
+    SUSPECTS, if the spec has it, picks the rows that need it. TOUCHED gives the predicates that a
+    step may have changed; a SCREEN other than CHECK calls it itself.
     """
     width = 8 * search[fields.WORDS]
     for start in range(first, last, MASK_ROWS):

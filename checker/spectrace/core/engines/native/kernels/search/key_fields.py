@@ -1,4 +1,10 @@
-"""The fields of a set of keys on disk, shared by keys.py and by ../../searching/keyset.py."""
+"""The indices of the words that describe a set of keys on disk, for its kernels (keys.py).
+
+A *key* is a string of bytes that identifies a state. The set (../../searching/keyset.py) keeps the
+keys in one file. It finds them by *entries*, of which the latest are in a hash table in memory, and
+the others in the *index*, a file sorted by hash. A *bucket* is a range of hashes; memory has its
+start in the index, and a Bloom filter of one word.
+"""
 
 from itertools import count
 

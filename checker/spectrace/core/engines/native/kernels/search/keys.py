@@ -1,7 +1,19 @@
-"""The inner loops of ../../searching/records.py and keyset.py.
+"""The inner loops of an exact set of byte strings on disk (../../searching/keyset.py).
 
-Record i is the bytes from `bounds[i]` to `bounds[i + 1]` at the address `data`. `keyset` has the
-fields of key_fields.py, and `buffer` is the address of room for any of the keys with its number.
+The TLA+ search from disk keeps the *keys* of its states there, to recognise those that it has seen.
+One file has the keys, each after its number. An *entry* is the hash of a key and its offset in that
+file. A lookup tries two places:
+
+1. A hash table in memory, which has the latest entries. 2. The *index*, a file of the other
+entries, sorted by hash. For each *bucket* of hashes, memory has its start in the index and a Bloom
+filter of one word. So a new key mostly needs no read.
+
+An entry with the right hash counts only if the file has the same bytes, so a collision cannot lose
+a state.
+
+Keys come as lists of *records* (../../searching/records.py): record i is the bytes from `bounds[i]`
+to `bounds[i + 1]` at the address `data`. `keyset` has the fields of key_fields.py, and `buffer` is
+the address of room for any of the keys with its number.
 """
 
 import numpy as np
@@ -38,12 +50,16 @@ def locate(table, bits, hashed):
 
 @inlined
 def filter_bits(hashed):
+    """The two bits that a hash sets in its bucket's Bloom filter. Bit 0 of a hash is always 1."""
     return 1 << (hashed >> 1 & 63) | 1 << (hashed >> 7 & 63)
 
 
 @inlined
 def is_stored_at(keyset, offset, key, size, buffer):
-    """If so, the buffer starts with the key's number. No key is a prefix of another."""
+    """Does the file have this key at an offset? If so, `buffer` starts with the key's number.
+
+    No key is a prefix of another, so the length of the stored one need not be known.
+    """
     read = call_at(
         keyset[fields.READ], keyset[fields.KEY_FILE], buffer, fields.NUMBER_BYTES + size, offset
     )

@@ -1,8 +1,12 @@
-"""The words that describe compressed rows (packed_rows.py).
+"""The layout of states that are compressed in memory, for packing.py and packed_rows.py.
 
-The directory has log2 of the rows in a block, the address at which the next block will be written,
-and the address of each block. A block has the bytes of a row, the offset of the rows, a descriptor
-for each column, the dictionaries, and the rows.
+A state is a *row* of 64-bit words, and a *column* is the same word of all rows. A *block* of
+consecutive rows has a dictionary of the values in each column, and stores a row as its positions in
+these. The constants are indices of words.
+
+The *directory* has log2 of the rows in a block, the address at which the next block will be
+written, and the address of each block. A block has the size of a compressed row in bytes, the
+offset of the rows, a descriptor for each column, the dictionaries, and the rows.
 """
 
 BLOCK_BITS, TOP, ADDRESSES = range(3)  # in the directory

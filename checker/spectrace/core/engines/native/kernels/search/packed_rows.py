@@ -1,9 +1,14 @@
-"""Reads rows that are compressed in memory.
+"""Reads states that are compressed in memory, so that the search can still compare with them.
 
-A block has consecutive rows. For each column of words it has a dictionary of the values that occur,
-and a row is its positions in these, with as few bits as each needs. Neighbours in breadth-first
-order share most of their words. Unlike the tables of tree compression, blocks are independent, so
-threads write them without synchronisation and within the processor's cache.
+To save memory, the search compresses its older states (../../searching/arena.py, packing.py). A
+state is a *row* of 64-bit words, and a *block* has consecutive rows. For each column of words it
+has a dictionary of the values that occur, and a row is its positions in these, with as few bits as
+each needs. So the rows (A, X), (A, Y), (A, X) have the dictionaries [A] and [X, Y], and take one
+bit each: 0, 1, 0. packed_fields.py has the layout, and that of the `directory` of blocks.
+
+That pays because neighbours in breadth-first order share most of their words. Unlike the tables of
+tree compression, blocks are independent, so threads write them without synchronisation and within
+the processor's cache.
 """
 
 import numpy as np

@@ -1,4 +1,13 @@
-"""Compresses rows to the blocks of packed_rows.py, and restores them."""
+"""Compresses the older states of a search in memory, and restores them (../../searching/arena.py).
+
+A state is a *row* of 64-bit words in one array, the `arena`. It is compressed in *blocks* of
+consecutive rows. For each column of words, a block has a dictionary of the values that occur. A row
+is then stored as its *codes*, the positions of its words in these, with as few bits as each column
+needs. A column with one value takes none.
+
+packed_fields.py has the layout of a block and of the `directory` that lists the blocks, and
+packed_rows.py reads single rows. Several threads may pack different blocks at once.
+"""
 
 import numpy as np
 
@@ -11,9 +20,9 @@ from .packed_rows import locate_row, read_word
 
 @called
 def encode_column(column, words, dictionary, codes, slots):
-    """Lists the values of the column at an address, and the code of each row. Returns their number.
+    """Writes the distinct values of a column to `dictionary`, and the code of each row to `codes`.
 
-    slots: a hash table of codes + 1.
+    Returns the number of these values. `slots` is scratch for a hash table of codes + 1.
     """
     for slot in range(len(slots)):
         slots[slot] = 0

@@ -1,12 +1,27 @@
 """The inner loops of the search with several threads (../../searching/parallel.py).
 
-All threads share one table, which they fill by compare-and-swap (Laarman, van de Pol and Weber,
-2010). A new row is first *staged* as a record: a word with its parent and its slot, and then the
-row. If an earlier parent reaches the same state, its record takes the slot, and the other one gets
-NO_PARENT. So a slot keeps its tag and its state, and ends with the first step to that state.
+States must get the numbers and parents that one thread would give them, so that counterexamples do
+not depend on timing. So a *round* has two phases. In `expand_chunks`, the threads expand *chunks*
+of consecutive states, and only *stage* the new successors. In `commit_chunks`, they move these to
+the *arena*, the array of all states, in the order of their parents.
 
-A thread takes chunks of sources in increasing order, and writes records to pages that belong to one
-chunk. So its caches of recent rows only drop steps that come after an equal one.
+A state is a *row* of words. All threads share one hash table (../table.py), which they fill by
+compare-and-swap (Laarman, van de Pol and Weber, 2010). A *slot* of it has a *tag*, the upper half
+of the hash, and the number of a stored state + 1, or FIRST_RECORD + the number of a record. A
+*record* is a staged row: a word with its parent and its slot, and then the row.
+
+If an earlier parent reaches the same state, its record takes the slot, and the other one gets
+NO_PARENT, so that it is not committed. For example, if state 1 has staged B, and state 0 then finds
+B too, the record (0, B) replaces (1, B). So a slot keeps its tag and its state, and ends with the
+first step to that state.
+
+A thread takes chunks in increasing order, and writes records to *pages* that belong to one chunk.
+So sorting the pages sorts the records, and a thread's caches of recent rows (expansion.py) only
+drop steps that come after an equal one.
+
+`search` has one thread's fields (../fields.py), and `shared` those of the round (round_fields.py).
+As in insertion.py, a batch of rows is first compared without branches with the *candidates* in
+PLACES, the rows that they probably equal.
 """
 
 import numpy as np
@@ -79,7 +94,10 @@ def update_max_probe(search, slot, tag):
 
 @called
 def prefetch_candidates(search, shared, n):
-    """As `prefetch_rows`, but a row may also be in a record; then its address in PLACES is odd."""
+    """Finds and prefetches the candidate of each row of the batch, like `prefetch_rows`.
+
+    A candidate may also be in a record; then its address in PLACES is odd.
+    """
     arena = search[fields.ARENA]
     table = search[fields.TABLE]
     hashes = search[fields.HASHES]
@@ -99,6 +117,7 @@ def prefetch_candidates(search, shared, n):
         number = acquire(slot, 0) & NUMBER
         stored = arena + (number - 1 & mask_if_less(compressed, number)) * width
         staged = first_staged + (number - round_fields.FIRST_RECORD) * (width + 8)
+        # This is `staged if number > count else stored`, without a branch.
         row = stored ^ (staged ^ stored) & mask_if_less(count, number)
         store(slots, j, slot)
         store(places, j, row)

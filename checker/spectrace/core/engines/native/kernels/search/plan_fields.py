@@ -1,4 +1,13 @@
-"""The fields of a plan (../../searching/plan.py): the data and scratch space of canon.py."""
+"""The layout of a *plan*: the data and scratch space with which canon.py canonises a state.
+
+Under symmetry, the *elements* of each *sort*, such as the servers, are interchangeable. canon.py
+finds the permutation of them that gives a state's canonical form. It gives each element a *colour*,
+a hash of its role in the state; a *cell* is the elements of one colour. If a cell has several, a
+search tree *individualises* each in turn by a new colour, and its leaves are permutations.
+
+../../searching/plan.py allocates a plan for each thread. The constants are indices of its 64-bit
+words, and a *row* is a state packed into such words.
+"""
 
 from itertools import count
 
@@ -8,10 +17,10 @@ SORTS = next(_index)  # the number of sorts
 ELEMENTS = next(_index)  # the number of elements of all sorts
 
 # The addresses of functions; 0 if one is absent.
-REFINE = next(_index)
-PERMUTE = next(_index)
-KEY = next(_index)
-FORGET = next(_index)
+REFINE = next(_index)  # hashes the facts about each element, given the colours
+PERMUTE = next(_index)  # applies a permutation to a row
+KEY = next(_index)  # gives final colours at once, if no fact mentions two elements
+FORGET = next(_index)  # the reduction of `--reduce` (forget.py)
 TABLES = next(_index)  # the address of the tables for FORGET
 
 # From here on, each field is the address of an array.

@@ -1,7 +1,13 @@
-"""Hands calls to the sleeping threads of a pool (../../searching/pool.py).
+"""Hands calls of machine code to the sleeping threads of a pool (../../searching/pool.py).
 
 In Python, each thread would take the GIL before and after its call, one at a time. With many
-threads that takes as long as a round of the search.
+threads that takes as long as a round of the search. So the threads stay in `serve`, and never
+return to Python between calls.
+
+The first thread, which is the caller, writes a function and a list of *tasks*, the arguments of
+each call, to the words at `pool` (pool_fields.py). Each other thread sleeps on a lock of its own,
+and is woken by its release. Of n threads, thread i runs the tasks i, i + n, and so on. The last of
+the others to finish releases the lock of the first.
 """
 
 from ..instructions import call_at, fetch_add, load, store
@@ -14,7 +20,10 @@ BLOCKING = 1
 
 @called
 def run_share(pool, thread):
-    """A function ignores the arguments beyond its own."""
+    """Runs one thread's tasks, and stores each result in place of the first argument.
+
+    Each call gets 12 arguments, since a C function ignores those beyond its own.
+    """
     for task in range(thread, load(pool, fields.COUNT), load(pool, fields.THREADS)):
         t = load(pool, fields.TASKS) + 8 * fields.TASK_WORDS * task
         first = load(t, 0), load(t, 1), load(t, 2), load(t, 3), load(t, 4), load(t, 5)

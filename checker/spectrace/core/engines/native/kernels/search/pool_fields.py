@@ -1,4 +1,8 @@
-"""The words that the threads of a pool share (pool.py), at the address `pool`."""
+"""The indices of the 64-bit words through which a pool's threads get calls of machine code.
+
+../../searching/pool.py writes them, and the kernels in pool.py read them. The *first* thread is the
+caller. In the comments, "of ..." continues "the address of ...".
+"""
 
 from itertools import count
 

@@ -1,4 +1,11 @@
-"""The words that the threads of parallel.py share during a round, at the address `shared`."""
+"""The indices of the 64-bit words that the threads of parallel.py share, at the address `shared`.
+
+In a *round* of the parallel search, the threads expand *chunks* of consecutive states. They first
+*stage* each new successor as a *record*, which has its parent and its words (its *row*), and enter
+that into the hash table of states. Records are allocated in *pages*. Afterwards the pages are
+sorted by parent, so that the states get the numbers that one thread would give them. In the
+comments, "of ..." continues "the address of ...".
+"""
 
 from itertools import count
 

@@ -1,6 +1,9 @@
-"""Constants that the kernel in random_steps.py shares with its callers.
+"""Constants that the kernel of plain random walks (random_steps.py) shares with its callers.
 
-The first ones are the indices of the fields of its array `walker`.
+The first ones are the indices of the fields of its array `walker`, which ../../random_walks.py
+fills. In their comments, "of ..." continues "the address of ...". A *predicate* is a condition on a
+state, such as a violated invariant or the goal of a `reachable` property, and has one bit in a
+mask.
 """
 
 from itertools import count

@@ -3,6 +3,11 @@
 First an action is chosen among those that can change the state, by weight, then one of its steps
 that do. So an action with many parameter values is not chosen more often. Walk number n depends
 only on the seed and n.
+
+The array `walker` (random_fields.py) has the addresses of those functions, the buffers and the
+current walk, so a call can resume after Python has enlarged a buffer. A state is a *row* of words.
+In each state the spec's *predicates* are evaluated, one bit each: those in STOP, such as a violated
+invariant, end the walks, and for those in WATCH only the fewest steps to them are recorded.
 """
 
 import numpy as np
@@ -59,12 +64,14 @@ def choose(walker):
         put(sums, i, total)
         put(stats_union, i, get(stats_union, i) | get(stats, i))
         steps = get(stats, i) & LOW
+        # The shifted negation is a mask of ones if the action has a step, and else 0.
         total += steps | (get(weights, i) & ((np.uint64(0) - steps) >> HALF)) << HALF
     if total >> HALF == 0:
         return np.int64(-1)
     drawn = mix_bits(np.uint64(walker[fields.RANDOM]) + GOLDEN)
     walker[fields.RANDOM] = np.int64(drawn)
     point = np.uint64(random_below(drawn >> HALF, total >> HALF)) << HALF | LOW
+    # The chosen action is the last one whose sum is not above the point.
     action = np.int64(-1)
     for i in range(actions):
         action += np.int64(get(sums, i) <= point)

@@ -1,4 +1,19 @@
-"""A spec with packed states, as swarm walks see it (EXPAND, JUDGE, DESCRIBE and COMPARE)."""
+"""Adapts a spec with bit-packed states to swarm walks, the random walks that seek new coverage.
+
+The walks (swarm_walks.py) know no language. They call four kernels, which swarm_ids.py provides for
+TLA+ and this file for the specs that are compiled to *rows* of packed words:
+
+    expand_bits     lists the successors of a row, and reports an error or a deadlock
+    judge_bits      evaluates the *predicates*, one bit each: failures (STOP) and goals (WATCH)
+    describe_bits   lists the *facts* of a row: hashes of its details, which measure coverage
+    compare_bits    finds the features and groups in which two rows differ
+
+A *feature* is a variable, or a field of one, such as `votes`. A *group* is what belongs to one
+process. A *part* says which bits of a row hold a piece of a feature, such as `votes[n1]`. A part
+that is a bit mask has a fact for each bit that is set, and any other has one for its value, unless
+that is 0. Its *salt* goes into these hashes, and stands for its name. ../../swarm/bits.py lists the
+parts, and swarm_fields.py has the fields of `walker` and the statuses.
+"""
 
 import numpy as np
 
@@ -129,6 +144,11 @@ def describe_bits(walker, row, features):
 
 @kernel("int64(int64[::1], int64, int64)")
 def compare_bits(walker, row, other):
+    """Returns the mask of the groups in which two rows differ; CHANGED gets that of the features.
+
+    For each word, READERS has triples: some of its bits, and the features and groups that they
+    hold.
+    """
     features = np.int64(0)
     groups = np.int64(0)
     ends = walker[fields.READER_ENDS]

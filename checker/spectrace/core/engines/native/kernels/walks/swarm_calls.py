@@ -1,4 +1,13 @@
-"""What the kernels of swarm walks have in common: random numbers, and calls of the spec."""
+"""What the kernels of swarm walks have in common: random numbers, and calls of the spec.
+
+Swarm walks (swarm_walks.py) are random walks that seek new coverage, and swarm_shorten.py minimises
+their counterexamples. Both work for either spec language, since they reach the spec only through
+four kernels (swarm_bits.py, swarm_ids.py), whose addresses are in the thread's array `walker`
+(swarm_fields.py). Such a kernel takes an array as its address and its length.
+
+A state is a *row* of words. A *fact* is a hash of one detail of a state. Its *place* names the
+*feature*, a variable or a field of one, and the *group*, or process, that it is about.
+"""
 
 import numpy as np
 
@@ -28,19 +37,24 @@ def draw_below(walker, generator, n):
 
 @inlined
 def expand(walker, row):
+    """Writes the successors of a row to OUT, and returns a status."""
     status = call_at(walker[fields.EXPAND], np.int64(walker.ctypes.data), len(walker), row)
     return fields.HALTED if load(walker[fields.HALT], 0) else status
 
 
 @inlined
 def judge(walker, row, before):
-    """`before` is 0, or a predecessor that has been judged."""
+    """Evaluates the properties in a row, and returns a status.
+
+    `before` is 0, or a predecessor that has been judged.
+    """
     status = call_at(walker[fields.JUDGE], np.int64(walker.ctypes.data), len(walker), row, before)
     return fields.HALTED if load(walker[fields.HALT], 0) else status
 
 
 @inlined
 def describe(walker, row, features):
+    """Writes the facts of a row about a mask of features to FACTS, and returns their number."""
     return call_at(
         walker[fields.DESCRIBE], np.int64(walker.ctypes.data), len(walker), row, features
     )
@@ -48,6 +62,8 @@ def describe(walker, row, features):
 
 @inlined
 def compare(walker, row, other):
+    """Returns the mask of the groups in which two rows differ; CHANGED gets that of the
+    features."""
     return call_at(walker[fields.COMPARE], np.int64(walker.ctypes.data), len(walker), row, other)
 
 

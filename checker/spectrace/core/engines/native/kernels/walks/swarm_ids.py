@@ -1,6 +1,22 @@
-"""A TLA+ model with rows of ids, as swarm walks see it (EXPAND, JUDGE, DESCRIBE and COMPARE).
+"""Adapts a TLA+ model to swarm walks, the random walks that seek new coverage.
 
-Ids depend on the order in which threads build values, so facts are hashes of contents.
+The walks (swarm_walks.py) know no language. They call these four kernels, or those of
+swarm_bits.py:
+
+    expand_ids      lists the successors of a state by action, and reports an error or a deadlock
+    judge_ids       checks the invariants, and hashes the state
+    describe_ids    lists the *facts* of a state: hashes of its details, which measure coverage
+    compare_ids     finds the features and groups in which two states differ
+
+A *feature* is a variable, or a field of one, and a *group* is what belongs to one process. A *part*
+says where a feature is: a variable, and then a path of positions in nested functions. For the
+second field of the record `node[n]`, that is (node, EACH, 1, END), where EACH stands for all n,
+each in its own group. swarm_fields.py has the fields of `walker`, and the statuses.
+
+A state is a *row* with a 32-bit id for each variable, perhaps after a key (../heap/heap_fields.py).
+`value & 3` is true for a number or an atom, and false for a set or function. The ids of the latter
+depend on the order in which threads build values, so facts are hashes of their contents. Otherwise
+a seed would not reproduce its walks.
 """
 
 import numpy as np
@@ -22,7 +38,7 @@ def is_halted(context):
 
 @inlined
 def sort_by_action(walker, row, n):
-    """Fills COUNTS and ORDER with those of the n successors that change the state."""
+    """Fills COUNTS and ORDER with the successors that change the state, by a counting sort."""
     context = walker[fields.CONTEXT]
     heap = load(context, heap_fields.HEAP)
     labels = walker[fields.LABELS]

@@ -1,9 +1,21 @@
-"""Shortens a counterexample by local search.
+"""Shortens the counterexample of a swarm walk by local search, as a random walk is mostly detours.
 
-A trial drops, moves or replaces some steps, and imitates the others. The code of a spec names only
-the action of a step, so a step is recognised by what it changes: the imitation is the step of the
-same action whose changes are most similar. Steps that cannot be imitated are dropped or postponed.
-A trial that fails in no more steps becomes the counterexample.
+The counterexample, PATH, has a *record* for each step: its action, its changes, and the state after
+it. A *trial* starts with a *plan*, the list of these steps, and drops, moves or replaces some at
+random. It then runs the plan, and if that fails too, in no more steps, it becomes the
+counterexample.
+
+After a change the states differ, so the remaining steps cannot simply be replayed. And the code of
+a spec names only the action of a step, not its parameters. So a step is *imitated*: the trial takes
+the step of the same action whose changes are most similar. Steps that cannot be imitated are
+dropped or postponed.
+
+Changes are compared by *sketches*. A state is described by *facts*, hashes of its details, each in
+the *group* of one process or in COMMON. A sketch has a word for each group, in which each fact
+flips two bits. The XOR of the sketches before and after a step thus depends only on the facts that
+it changes, and the distance of two steps is the number of bits in which these XORs differ.
+
+`walker` has the fields of swarm_fields.py, and a *row* is a state. swarm_calls.py calls the spec.
 """
 
 import numpy as np
@@ -24,7 +36,7 @@ WINDOW = 8  # a trial lets fewer steps than this wait until they can be imitated
 
 @inlined
 def find_record(walker, path, index):
-    """Record 0 has the initial state."""
+    """The address of a record of PATH or TRIAL. Record 0 has the initial state."""
     return walker[path] + 8 * index * (fields.RECORD_ROW + walker[fields.WORDS])
 
 
@@ -49,7 +61,7 @@ def sketch(walker, row, words):
 
 @inlined
 def sketch_changes(walker, row, changes):
-    """What distinguishes a row from the state that the first of SKETCHES describes."""
+    """Writes the XOR of a row's sketch with the first of SKETCHES, which is its predecessor's."""
     sketch(walker, row, changes)
     for group in range(walker[fields.GROUPS]):
         store(changes, group, load(changes, group) ^ load(walker[fields.SKETCHES], group))
@@ -76,7 +88,10 @@ def find_first(walker, action):
 
 @called
 def imitate(walker, model, record, tolerance):
-    """Writes the record of the step that is nearest to a model, unless it is beyond a tolerance."""
+    """Finds the successor whose step is nearest to the record `model`, and writes its `record`.
+
+    Returns False if none has a distance below the tolerance.
+    """
     action = load(model, fields.RECORD_ACTION)
     first = find_first(walker, action)
     changes = walker[fields.SKETCHES] + 8 * fields.MAX_GROUPS
@@ -167,7 +182,11 @@ def draw_length(walker, most):
 
 @called
 def mutate(walker, size):
-    """Changes the plan at random. Returns its new size."""
+    """Changes the plan at random, and returns its new size.
+
+    It drops one step, a range of steps, or some steps of one process; trades a step for a random
+    one; or moves a step.
+    """
     plan = walker[fields.PLAN]
     position = draw_below(walker, fields.RANDOM, size)
     entry = load(plan, position)

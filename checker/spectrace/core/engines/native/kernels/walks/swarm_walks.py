@@ -1,11 +1,25 @@
-"""The hot loop of swarm walks.
+"""The hot loop of swarm walks: random walks that hunt for bugs too deep for a full search.
 
-Each walk draws its own weights for the actions, and leaves some out (Groce et al., *Swarm testing*,
-2012). A run of walks maps their states to cells, by random projections to some variables, and
-keeps the nearest state of each cell as a checkpoint. Walks restart from the checkpoints of cells
-that were rarely visited (Ecoffet et al., *First return, then explore*, 2021).
+Uniform walks rarely pass a long series of rare events. Two ideas help:
 
-A run depends only on the seed and the number of its first walk.
+- Each walk draws its own weights for the actions, and leaves some out (Groce et al., *Swarm
+  testing*, 2012).
+- Walks restart from states that were rarely visited (Ecoffet et al., *First return, then explore*,
+  2021). Nearly every whole state is new, so coverage is measured in random *projections*. One keeps
+  the values of some *features* (variables, or fields of them), and the sizes of others. The states
+  that look alike in it form a *cell*, and the one nearest to an initial state is the cell's
+  *checkpoint*. A walk ends when it has found no new cell for a while.
+
+The kernels see a state as a *row* of words, and as *facts*: hashes of its details, each about one
+feature and one *group*, which is a process. A cell ignores the order of the groups. swarm_calls.py
+calls the spec, and swarm_fields.py has the fields of `walker`.
+
+No paths are stored. A checkpoint has its state and a *span*: the checkpoint at which its walk
+began, that walk's seeds, and its distance from the initial state. `retrace` runs these walks again
+to get a counterexample.
+
+A *run* is a series of walks that share their coverage. It depends only on the seed and the number
+of its first walk.
 """
 
 import numpy as np
@@ -29,7 +43,7 @@ PATIENCE_SCALES = 10
 
 @inlined
 def has_luck(walker, n):
-    """True in one of n cases."""
+    """Returns True with the probability 1/n."""
     return draw_below(walker, fields.PLANNING, n) == 0
 
 
@@ -175,7 +189,7 @@ def list_features(projection):
 
 @inlined
 def draw_feature(walker, features):
-    """One of these features. Those that a property reads are more likely."""
+    """Draws one feature from a mask. Those that a property reads are more likely."""
     while True:
         feature = draw_below(walker, fields.PLANNING, walker[fields.FEATURES])
         if features >> feature & 1 and (
@@ -188,8 +202,8 @@ def draw_feature(walker, features):
 def draw_projection(walker, projection):
     """Chooses the features of an empty projection.
 
-    They have a budget of changes. So it gets all features that change rarely, such as decisions,
-    and a few of the others.
+    Each feature costs the number of steps that have changed it, and the projection has a random
+    budget. So it gets all features that change rarely, such as decisions, and a few of the others.
     """
     budget = walker[fields.STEPS] * (4 + draw_below(walker, fields.PLANNING, 4)) // 8
     budget >>= draw_below(walker, fields.PLANNING, BUDGET_SCALES)

@@ -1,4 +1,10 @@
-"""The words of a walker, which takes one thread's walks through a TLA+ model (tla_walks.py)."""
+"""The indices of the 64-bit words of a *walker*, which takes one thread's random walks in TLA+.
+
+../../tla/walker.py fills them for the kernels in tla_walks.py. An *instance* is an action with
+values for its bound names, such as `Send(n1)`. A step draws a *group* of instances by weight, and
+tries them until one *offers* a successor that the walk may take. A *register* is a word that the
+spec reads with `TLCGet`. In the comments, "of ..." continues "the address of ...".
+"""
 
 from itertools import count
 
@@ -60,5 +66,6 @@ WORDS = next(_index)
 # The record of an instance. Its bindings are pairs of a word of the context and an id.
 UNIT, ACTION, ACTION_NAME, BINDING_COUNT, BINDINGS = range(5)
 
-# outcomes
+# The outcomes of a step: it was taken; there is none; the heap exceeds MAX_HEAP; the walks were
+# halted; an instance exceeds MAX_WIDTH; there is a violation, an error or a deadlock.
 MOVED, ENDED, PAUSED, HALTED, TOO_WIDE, WRONG = range(6)

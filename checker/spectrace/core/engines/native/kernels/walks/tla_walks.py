@@ -1,7 +1,19 @@
-"""The hot loop of a TLA+ simulation (../../tla/walker.py).
+"""The hot loop of a TLA+ simulation: random walks that check each state (../../tla/walker.py).
 
-A step tries the instances of the actions in random order, until one has a successor. The code of an
-instance calls `offer` with each successor, which checks it and keeps a random one.
+A walk needs only one successor, so it does not compute them all. An *instance* is an action with
+values for its bound names, such as `Send(n1)`, and has machine code that can run alone. A step of
+`advance` goes like this:
+
+1. `choose_step` draws a *group* of instances by weight, and `attempt_group` tries these in random
+order, until one has a successor. If none has, the next group is drawn. 2. The code of an instance
+calls `offer` with each successor. That checks the properties and the constraints, and keeps a
+random one of the allowed states in CHOSEN. 3. If the machine code gives up, `attempt` has the
+reference evaluator in Python offer the states of that instance again, with the same random numbers.
+
+Instance 0 is the initial predicate. A state is a list of 32-bit ids of values. `walker` is the
+address of the words of tla_fields.py, which also has the outcomes, and `context` that of the
+thread's data for evaluation (../heap/heap_fields.py). The spec can read statistics with `TLCGet`,
+so these are kept up to date in its *registers*.
 """
 
 import numpy as np
@@ -28,6 +40,7 @@ def draw_below(walker, bound):
 
 @inlined
 def read_shared(walker, field):
+    """Reads a field of the heap, which all threads share."""
     return acquire(load(load(walker, fields.CONTEXT), heap_fields.HEAP), field)
 
 
@@ -52,7 +65,11 @@ def note_action(walker):
 
 @inlined
 def check_successor(walker, state_formula, step_formula):
-    """Evaluates two formulas, which are given as fields of the heap."""
+    """Are a state formula and a step formula true of SUCCESSOR? They are given as fields of the
+    heap.
+
+    While the first is evaluated, the statistics count the step as taken.
+    """
     context = load(walker, fields.CONTEXT)
     source = load(context, heap_fields.SOURCE)
     state = load(context, heap_fields.SUCCESSOR)
@@ -166,7 +183,10 @@ def draw_stride(walker, size):
 
 @called
 def attempt_group(walker, group):
-    """Tries its instances as TLC does: from a random one, with a random stride."""
+    """Tries the instances of a group as TLC does: from a random one, with a random stride.
+
+    The stride has no common divisor with their number, so each is tried once.
+    """
     first = load(load(walker, fields.GROUP_STARTS), group)
     size = load(load(walker, fields.GROUP_STARTS), group + 1) - first
     index = draw_below(walker, size)
