@@ -5,10 +5,11 @@ to satisfy the assumption, which is usually the spec's fairness, and the negated
 has three steps:
 
 1. The *tableau* (base/temporal/tableau.py) is an automaton for these lassos. It reads a stem one
-*letter* at a time, which is the set of atomic conditions that are true at a position. Each of its
-nodes has *endings*: conditions that the cycle must then satisfy. 2. product.py runs the tableau
-along the graph. That gives the states at which a cycle with each ending may begin, and shortest
-stems to them. 3. endings.py finds the cycles that satisfy an ending and pass such a state.
+   *letter* at a time, which is the set of atomic conditions that are true at a position. Each of
+   its nodes has *endings*: conditions that the cycle must then satisfy.
+2. product.py runs the tableau along the graph. That gives the states at which a cycle with each
+   ending may begin, and shortest stems to them.
+3. endings.py finds the cycles that satisfy an ending and pass such a state.
 
 Of the lassos that are tried, the shortest is returned.
 """

@@ -11,11 +11,10 @@ counterexample to "P leads to Q" BEGINS where P holds, and STAYS where Q does no
 RECURRENT for the nodes of fair components, and STOPS for those in which no fair action is enabled,
 so that a behaviour may stutter there. The *stem* is the path to such a node.
 
-The cycle of a counterexample must also pass a node marked VISITS. The `zone` of a node
-numbers the subgraph that it is still searched in; in the end, each fair component has a negative
-zone of its own. With symmetry, edges rename identities: `moves` says how that changes the case, and
-`GraphWalk` (walk.py) turns a path into a real behaviour. The loops are in
-../kernels/liveness/cycles.py.
+The cycle of a counterexample must also pass a node marked VISITS. The `zone` of a node numbers the
+subgraph that it is still searched in; in the end, each fair component has a negative zone of its
+own. With symmetry, edges rename identities: `moves` says how that changes the case, and `GraphWalk`
+(walk.py) turns a path into a real behaviour. The loops are in ../kernels/liveness/cycles.py.
 """
 
 from __future__ import annotations

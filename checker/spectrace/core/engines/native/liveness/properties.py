@@ -1,5 +1,4 @@
-"""Checks the liveness and `recoverable` properties of a spec, after the search has stored its
-states.
+"""Checks the liveness and `recoverable` properties of a spec on the states of a search.
 
 A counterexample to liveness is a *lasso*: a path into a fair cycle. For `P leads_to Q`, it passes a
 state with P, and from there on Q is false. Such simple forms need only *marks* on the states, which

@@ -1,5 +1,4 @@
-"""The array in which a search stores its states, and whose beginning it may compress to save
-memory.
+"""The array in which a search stores its states, and compresses old ones to save memory.
 
 A state is a *row* of 64-bit words, and rows are in the order in which they were found. A search
 mostly meets recent states again, so those stay as they are. Older ones are compressed in *blocks*

@@ -6,10 +6,10 @@ state is a *row* of words, and each finished level is a sorted list of rows, sto
 (levels.py). A level is explored in two phases:
 
 1. Expand. Threads read the last level in *chunks*. Each has a *partition*, an array of rows with a
-hash table, whose first rows hold the chunk and whose others collect the successors. When its memory
-is full, the thread writes these to a file as a sorted *run*. 2. Merge. All runs are cut at the same
-rows into ranges. A thread merges one range, drops the states of earlier levels, and stores the rest
-as a part of the new level.
+   hash table, whose first rows hold the chunk and whose others collect the successors. When its
+   memory is full, the thread writes these to a file as a sorted *run*.
+2. Merge. All runs are cut at the same rows into ranges. A thread merges one range, drops the states
+   of earlier levels, and stores the rest as a part of the new level.
 
 Invariant: counts, events (violations, errors and deadlocks) and paths are those of a search in
 memory. No parents are stored, so a path is found backwards, by scanning each level for a

@@ -9,10 +9,10 @@ which is why `compare` is sometimes called for its effect alone.
 Most operators have the same three steps:
 
 1. Look for the result in a cache, by the ids of two operands and a *tag* for the operator. The
-*quick* cache is a smaller one, for operators that are cheaper than a read from main memory. 2. Push
-the ids of the result's items on the thread's stack, from the address `first` on: elements in TLC's
-order, or values in the order of the domain. 3. `intern` them (store.py), which pops them and
-returns the id of the whole, and cache that.
+   *quick* cache is a smaller one, for operators that are cheaper than a read from main memory.
+2. Push the ids of the result's items on the thread's stack, from the address `first` on: elements
+   in TLC's order, or values in the order of the domain.
+3. `intern` them (store.py), which pops them and returns the id of the whole, and cache that.
 
 A kernel with the parameter `first` gets items that its caller has pushed, and pops them.
 """

@@ -1,13 +1,13 @@
 """Kernels that find fair cycles in the state graph (graph.py), and paths to them.
 
 A liveness property is violated if a fair behaviour can stay forever among certain states.
-../../liveness/lassos.py marks these (graph_fields.py), and drives the search:
+These come with marks (graph_fields.py), and ../../liveness/lassos.py drives the search:
 
 1. `components` finds the strongly connected components of one *zone*, a numbered subset of nodes.
 2. `mark_fair` examines each. If a weakly fair action is enabled throughout and never taken, no
-cycle in the component is fair. If a strongly fair action is never taken, the nodes that enable it
-are removed, and the rest goes back to step 1 as a new zone. Otherwise the component is fair. 3.
-`nearest` finds short paths to the fair components, for the counterexample.
+   cycle in the component is fair. If a strongly fair action is never taken, the nodes that enable
+   it are removed, and the rest goes back to step 1 as a new zone. Otherwise the component is fair.
+3. `nearest` finds short paths to the fair components, for the counterexample.
 
 Fairness applies to a *label*: an action with the values of its parameters, such as `send(n1)`.
 Edges do not store labels, so step 2 computes the successors of each state again.

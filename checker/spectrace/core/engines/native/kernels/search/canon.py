@@ -10,10 +10,11 @@ If no fact mentions two elements, each element has a `key`, and sorting by keys 
 this is McKay's scheme for graphs:
 
 1. *Refine*: give each element a *colour*, a hash of its role in the state, until that tells no more
-of them apart. A *cell* is the elements of one colour. If each cell has one element, the order of
-the colours is the permutation. That is the fast path. 2. Otherwise choose a *target* cell, and try
-each of its elements in turn: *individualise* it with a new colour, and refine again. That gives a
-search tree, whose leaves are permuted states. The least leaf is the canonical form.
+   of them apart. A *cell* is the elements of one colour. If each cell has one element, the order of
+   the colours is the permutation. That is the fast path.
+2. Otherwise choose a *target* cell, and try each of its elements in turn: *individualise* it with a
+   new colour, and refine again. That gives a search tree, whose leaves are permuted states. The
+   least leaf is the canonical form.
 
 For example, in the ring n1 -> n2 -> n3 -> n1 all elements have one colour. Once n1 is
 individualised, refinement tells its successor from its predecessor, which gives a leaf.

@@ -6,10 +6,10 @@ would ignore, need to be explored only once. An analysis before the search finds
 each successor, which it sees as a *row* of packed words:
 
 1. For each process, a hash table maps its local state, which is some bits of the row, to a
-representative, and to a mask of the messages that it can still use. 2. The masks are united in
-`kept`, and the messages that no process can use are removed. Most messages have a bit of their own
-in the row. Those of a network that is stored as a list are looked up in another hash table, and the
-list is compacted.
+   representative, and to a mask of the messages that it can still use.
+2. The masks are united in `kept`, and the messages that no process can use are removed. Most
+   messages have a bit of their own in the row. Those of a network that is stored as a list are
+   looked up in another hash table, and the list is compacted.
 
 A local state that is not in its table keeps all messages. A `record` is the address of the fields
 of one process or one list.

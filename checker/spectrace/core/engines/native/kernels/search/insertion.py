@@ -10,9 +10,9 @@ loops, instead of one lookup after another:
 
 1. `prefetch_rows` guesses for each row the stored one that it equals, by the tag, and fetches it.
 2. `insert` compares each row with that *candidate*, without branches. The rows that differ get a
-bit in a mask. Only these take the full lookup, so a wrong guess costs only time. 3. `evaluate`
-evaluates the *wanted* predicates, such as violated invariants, in the new states. A predicate is
-skipped if the step from the parent has changed nothing that it reads.
+   bit in a mask. Only these take the full lookup, so a wrong guess costs only time.
+3. `evaluate` evaluates the *wanted* predicates, such as violated invariants, in the new states. A
+   predicate is skipped if the step from the parent has changed nothing that it reads.
 
 A true predicate, a violated step property, an evaluation error or a deadlock is an *event*. It is
 only recorded here, since the search always finishes its level.

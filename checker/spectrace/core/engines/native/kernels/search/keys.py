@@ -4,9 +4,9 @@ The TLA+ search from disk keeps the *keys* of its states there, to recognise tho
 One file has the keys, each after its number. An *entry* is the hash of a key and its offset in that
 file. A lookup tries two places:
 
-1. A hash table in memory, which has the latest entries. 2. The *index*, a file of the other
-entries, sorted by hash. For each *bucket* of hashes, memory has its start in the index and a Bloom
-filter of one word. So a new key mostly needs no read.
+1. A hash table in memory, which has the latest entries.
+2. The *index*, a file of the other entries, sorted by hash. For each *bucket* of hashes, memory has
+   its start in the index and a Bloom filter of one word. So a new key mostly needs no read.
 
 An entry with the right hash counts only if the file has the same bytes, so a collision cannot lose
 a state.

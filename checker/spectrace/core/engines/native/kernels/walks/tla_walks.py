@@ -5,10 +5,11 @@ values for its bound names, such as `Send(n1)`, and has machine code that can ru
 `advance` goes like this:
 
 1. `choose_step` draws a *group* of instances by weight, and `attempt_group` tries these in random
-order, until one has a successor. If none has, the next group is drawn. 2. The code of an instance
-calls `offer` with each successor. That checks the properties and the constraints, and keeps a
-random one of the allowed states in CHOSEN. 3. If the machine code gives up, `attempt` has the
-reference evaluator in Python offer the states of that instance again, with the same random numbers.
+   order, until one has a successor. If none has, the next group is drawn.
+2. The code of an instance calls `offer` with each successor. That checks the properties and the
+   constraints, and keeps a random one of the allowed states in CHOSEN.
+3. If the machine code gives up, `attempt` has the reference evaluator in Python offer the states of
+   that instance again, with the same random numbers.
 
 Instance 0 is the initial predicate. A state is a list of 32-bit ids of values. `walker` is the
 address of the words of tla_fields.py, which also has the outcomes, and `context` that of the
