@@ -1,9 +1,21 @@
-"""Follows the requests and replies of other implementations, for `drive` and for bindings.
+"""Checks the requests and replies of a user's implementation against a spec's `.run.toml`.
 
-Our own records say which call has caused each step, and have one state at each moment. Other code
-says less, so its checker keeps several candidate states, each with its own `OpenCalls`. This module
-applies the runtime's `PendingRequests` and `History` to those, so the settings mean the same for
-all code. `spectrace/core/models/requests.py` defines the terms, and documents the methods.
+That settings file declares the requests of clients: the action that each causes, and when and with
+what it is answered. `drive`, and `validate` with a binding (a mapping from log lines to steps),
+report each request, step and reply of the code to `FollowedService`. It raises WrongCall at a reply
+that the settings do not allow, and at the end checks the linearizability of the history.
+
+A *call* is one request at one node. It is *waiting* until the node takes its action, then *running*
+(it has `progress`), and then due (it has `endings`, the replies that are allowed). A request
+without an action is a *read*.
+
+The records of our own runtime say which call has caused each step, and have one state at each
+moment. Other code says less: if two equal requests wait and the node takes their action, either may
+be the cause. So the checker keeps several candidate states, each with its own `OpenCalls`, and
+`follow` returns one for each cause. This module applies the runtime's `PendingRequests` and
+`History` to those, so the settings mean the same for all code.
+
+`Service` in `spectrace/core/models/requests.py` documents the public methods.
 """
 
 from __future__ import annotations
@@ -41,7 +53,7 @@ from spectrace_impl.settings import parse_run_file, read_run_file
 
 STATUS_NAMES = dict(zip((Status.OK, Status.REFUSED, Status.UNKNOWN), STATUSES, strict=True))
 STATUS_BY_NAME = {name: status for status, name in STATUS_NAMES.items()}
-KEY = ("", 0)  # of a call that is evaluated by itself
+KEY = ("", 0)  # the key of a call that is alone in a temporary `PendingRequests`
 
 
 class FollowedService:
@@ -71,6 +83,7 @@ class FollowedService:
         # An action needs no call if a request that is not followed may have caused it.
         self.called = {(x.process, x.action) for x in self.requests.values()}
         self.called -= {(x.process, x.action) for x in others}
+        # Without these requests the history is incomplete, and is not checked.
         self._missing = [x.name for x in others if x.action and x.in_history]
         self._answered: set[str] = set()
         self._linearizable: set[Hashable] = set()
@@ -91,7 +104,7 @@ class FollowedService:
         return self.requests[call.name].process, call.me
 
     def _read_variables(self, call: Call, state: State) -> State:
-        """The variables of the node of a call, as that node has them."""
+        """Returns the variables of a call's node, as that node has them."""
         process, me = self._locate(call)
         own = (x for x in self.instance.vars.values() if x.process == process)
         visible = (x for x in own if not (x.hidden or x.ghost))
@@ -140,6 +153,7 @@ class FollowedService:
         choices = [pair for pair in step.arguments if pair[0] != "self"]
         bound = dict(name_values(action, (), (message, message[-1]), choices))
         name = action.name
+        # The waiting calls that may have caused this step. None stands for a step without a call.
         causes: list[Call | None] = [] if (action.process, name) in self.called else [None]
         for call in _drop_repeated(opened.waiting):
             is_its_action = self._locate(call) == node and self.requests[call.name].action == name
@@ -183,7 +197,8 @@ class FollowedService:
         return call._replace(is_taken=True) if call.has_reply and not call.expects_reply else call
 
     def _run(self, call: Call, step: str, bound: State, before: State, after: State) -> Call:
-        """A call after a step of its node. If the call was waiting, that step is its action."""
+        """Returns a call after a step of its node. If the call was waiting, that step is its
+        action."""
         request = self.interface.requests[call.name]
         pending = PendingRequests(self.interface, call.me)
         pending[KEY] = Pending(request, *map(dict, call.progress or [call.arguments]))
@@ -235,7 +250,7 @@ class FollowedService:
         raise WrongCall(f"`{self.describe(call)}` is {done}, but {self._explain(opened, call)}")
 
     def _explain(self, opened: OpenCalls, call: Call) -> str:
-        """What the settings expect of a call now."""
+        """Says what the settings expect of a call now, for the message about a wrong reply."""
         request = self.interface.requests[call.name]
         if call.endings:
             return f"its reply should be {' or '.join(map(self._show, call.endings))}"
@@ -260,7 +275,11 @@ class FollowedService:
     def _extend_history(
         self, opened: OpenCalls, call: Call, ending: Ending | None, position: int
     ) -> Any:
-        """Links the begin or the end of a call to the history, if that will be checked."""
+        """Returns the history with the begin or the end of a call, if the history will be checked.
+
+        It is a linked list of pairs (earlier events, event), so that candidates can share its
+        start.
+        """
         is_operation = self.interface.object and self.interface.requests[call.name].in_history
         if self._missing or not is_operation:
             return opened.past

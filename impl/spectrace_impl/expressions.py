@@ -1,4 +1,10 @@
-"""Expressions of the spec language that a settings file has about one node, compiled to Python."""
+"""Compiles the expressions in a spec's settings file (`NAME.run.toml`) to Python functions.
+
+The settings tell `spectrace run` what the spec leaves open, in the spec's own language. For
+example, `done = "rm_state in {committed, aborted}"` says when an operation is over. A running node
+evaluates such an expression on its own variables, so it must be *local*: it may not read those of
+other nodes, or a ghost variable, which exists only for checking. Otherwise NotLocal is raised.
+"""
 
 from __future__ import annotations
 
@@ -22,10 +28,10 @@ Fields = Mapping[str, types.Type]
 
 
 class Expression:
-    """A function of the variables and the identity of a node, and of further names.
+    """A compiled function of the variables and the identity of a node, and of further names.
 
-    `names`: the types of these in the model. `records`: names whose values are given as dicts.
-    Raises NotLocal and DomainTooLarge.
+    `names`: the types of those further names in the model. `records`: names whose values are given
+    as dicts. Raises NotLocal and DomainTooLarge.
     """
 
     def __init__(
@@ -58,7 +64,10 @@ class Expression:
         self.function = writer.module.execute()["expression"]
 
     def __call__(self, state: State, me: Value = None, given: State | None = None) -> Value:
-        """Raises EvaluationError."""
+        """Evaluates the expression at the node `me`. Raises EvaluationError.
+
+        given: the values of the further names.
+        """
         values = [self._look_up(name, given or {}) for name in self.names]
         try:
             return self.function(state, me, values)
@@ -76,7 +85,7 @@ class Expression:
 def compile_text(
     instance: Instance, process: str, text: str, names: Fields, records: Mapping[str, Fields]
 ) -> Expression:
-    """An expression in the scope of a process. Raises SpecErrors, NotLocal and DomainTooLarge.
+    """Compiles a text in the scope of a process. Raises SpecErrors, NotLocal and DomainTooLarge.
 
     records: more names, each with its fields. A variable or another name hides one.
     """
@@ -91,7 +100,7 @@ def compile_text(
 
 
 def compile_definition(instance: Instance, definition: Def, anybody: bool = False) -> Expression:
-    """A definition of a process that has no parameters.
+    """Compiles a definition of a process that has no parameters.
 
     Raises NotLocal if it reads more than the node has; with `anybody`, also if it reads `self`.
     """
@@ -110,5 +119,6 @@ def list_variables(instance: Instance, process: str) -> Fields:
 
 
 def _plain_name(variable: str) -> str:
-    """A variable without the process, which its name has if several processes use it."""
+    """Strips the process from a variable's name, which has it if several processes use that
+    name."""
     return variable.rpartition(".")[2]

@@ -1,8 +1,10 @@
-"""The local instance, which a cluster runs.
+"""Prepares a spec for `spectrace run`, in which each node executes the steps of its own process.
 
-Limits that only exploration needs do not apply: the network is not a variable with a capacity,
-faults have no budget, and parameters may be huge. Global actions and variables belong to no
-process, so a spec that has them cannot run (`find_obstacles`).
+To *bind* a spec is to give its parameters values, which makes an *instance*. The *local* instance
+built here differs from the one that a search explores, since limits that only exploration needs do
+not apply: the network is not a variable with a capacity, faults have no budget, and parameters may
+be huge. The classes below override those parts of the usual binder. Global actions and variables
+belong to no process, so a spec that has them cannot run (`find_obstacles`).
 
 For each process P there are two more actions: "start P" gives every variable its initial value;
 "restart P", after a crash, does so for the volatile ones and runs `on restart`.
@@ -62,7 +64,7 @@ def find_obstacles(model: Model) -> list[tuple[str, Node]]:
 def bind_local(
     model: Model, name: str | None = None, overrides: dict[str, Value] | None = None
 ) -> Instance:
-    """The local instance of this name. Raises NotRunnable, BindError, AssumptionFails."""
+    """Returns the local instance of this name. Raises NotRunnable, BindError, AssumptionFails."""
     return RECENT_INSTANCES.get(
         model, (name, overrides), lambda: _bind_uncached(model, name, overrides)
     )
@@ -95,7 +97,10 @@ def find_discards(instance: Instance) -> list[DiscardRule]:
 
 
 def _lists_huge_map(e: Expr) -> bool:
-    """Does an expression build a map over data or a lifted bound, which cannot be `Sparse`?"""
+    """Does an expression build a map with too many keys to list, as over data or a huge parameter?
+
+    One with the same value for all keys does not count if it can be stored as `Sparse`.
+    """
     if isinstance(e, Mapping) and isinstance(e.type, MapOf):
         is_constant = is_sparse(e.type) and e.name not in free_names(e.body)
         if card(e.type.key) > MAX_INITIAL_DOMAIN and not is_constant:

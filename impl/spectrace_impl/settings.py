@@ -1,4 +1,9 @@
-"""Reads the tables of a settings file, so that a mistake is reported with its line."""
+"""Reads a spec's settings file `NAME.run.toml`, so that a mistake is reported with its line.
+
+That *run file* adds what `spectrace run` needs and the spec leaves open, such as timers and the
+requests of clients. `Table` checks the types and names in it, and compiles its expressions. What
+the keys mean is up to the callers.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""The sweep commands `run --simulate` and `compare`: their settings and figures."""
+"""Makes `run --simulate` and `compare` available to `spectrace sweep`.
+
+A sweep repeats a command over many settings, and gives a row of *figures* (measured values) for
+each run. A `RunKind` tells it which settings a command takes, which figures it has, and how to
+measure one run. The sweep's registry loads `RUN` and `COMPARE` by name, since `spectrace` must not
+import this package.
+"""
 
 from __future__ import annotations
 

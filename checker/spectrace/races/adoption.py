@@ -1,8 +1,18 @@
-"""Schedules threads that are older than the run, such as the workers of a pool made at import.
+"""Brings threads under the scheduler that are older than the race test, such as a pool's workers.
 
-Such a thread sleeps in a real wait. A scheduled thread that is about to wake it invites it, and it
-accepts at the next patched function that it calls. Between schedules it is parked at its gate, and
-after the run it is released.
+The scheduler (scheduler.py) runs threads one at a time, and normally knows each from its start. A
+worker that was started at import is unknown to it, and sleeps in a real wait. If a call gave it a
+job, it would run freely, and the schedule could not be repeated. So it is *adopted* when it is
+woken:
+
+1. A scheduled thread is about to release a lock or fill a queue. It searches the stacks of the
+   unknown threads for those that wait there, and offers them one `Task`, the scheduler's record
+   of a thread.
+2. It does the release, and waits in real time until one of them has taken the offer.
+3. The woken thread takes it at the next patched function that it calls (`accept_invitation`). It
+   then blocks on its *gate*, the lock that the scheduler opens to give it a turn.
+
+Between schedules the thread stays *parked* at its gate, and after the test it is released.
 """
 
 from __future__ import annotations
@@ -29,20 +39,22 @@ from spectrace.races.tasks import (
     uncontrolled,
 )
 
-ARRIVAL_SECONDS = 2.0
+ARRIVAL_SECONDS = 2.0  # for a woken thread to accept, after which the offer is withdrawn
 
 INVITED: dict[int, list[Task]] = {}
-"""By the ids of threads. Those that wait for one queue share a list, with a task for the first."""
+"""The offers by thread id. The waiters of one queue share a list, whose task the first one pops."""
 
 
 def list_other_threads(known: Iterable[Task]) -> dict[int, threading.Thread]:
+    """Returns the threads that are neither scheduled nor spectrace's own, by their ids."""
     own = {threading.current_thread(), threading.main_thread(), *(task.thread for task in known)}
     others = (x for x in threading.enumerate() if x not in own and not hasattr(x, OWN_MARK))
     return {thread.ident: thread for thread in others if thread.ident}
 
 
 def adopt_waiter(task: Task, awaited: object, wake: Callable[[], object]) -> None:
-    """Calls `wake`, which releases a lock or fills a queue."""
+    """Calls `wake`, which releases a lock or fills a queue, and adopts an unknown thread that waits
+    for it."""
     if others := task.scheduler.other_threads:
         frames = {ident: x for ident, x in sys._current_frames().items() if ident in others}
         if waiters := [ident for ident, frame in frames.items() if _waits_for(frame, awaited)]:
@@ -52,10 +64,13 @@ def adopt_waiter(task: Task, awaited: object, wake: Callable[[], object]) -> Non
 
 
 def _waits_for(frame: FrameType, awaited: object) -> bool:
+    """Does a thread whose innermost frame is `frame` seem to wait for this lock or queue?"""
     if frame.f_globals.get("__package__") == __package__:  # it is in a patched method
         return any(value is awaited for value in frame.f_locals.get("args", ()))
     if frame.f_code is threading.Condition.wait.__code__:
         return frame.f_locals.get("waiter") is awaited
+    # `SimpleQueue.get` is native and has no frame, so look for the queue among what its caller
+    # names.
     if not isinstance(awaited, queue.SimpleQueue) or "get" not in frame.f_code.co_names:
         return False
     attributes = getattr(frame.f_locals.get("self"), "__dict__", {})
@@ -66,6 +81,7 @@ def _waits_for(frame: FrameType, awaited: object) -> bool:
 def adopt(host: Task, idents: list[int], wake: Callable[[], object]) -> None:
     """Schedules the one of these threads that `wake` wakes."""
     scheduler = host.scheduler
+    # The number and the thread are placeholders. The thread that accepts puts itself in.
     task = Task(scheduler, MAIN, host.thread, is_lasting=True, is_relaying=True)
     offer = [task]
     INVITED.update(dict.fromkeys(idents, offer))
@@ -91,7 +107,10 @@ def _take(offer: list[Task]) -> Task | None:
 
 
 def accept_invitation() -> Task | None:
-    """Returns when this thread is first chosen; at once with None if it is not invited."""
+    """Takes a pending offer, waits for the first turn, and returns this thread's task.
+
+    A thread that is not invited gets None at once.
+    """
     if task := _take(INVITED.get(threading.get_ident(), [])):
         task.thread = threading.current_thread()
         acquire(task.gate)

@@ -1,8 +1,9 @@
-"""Keeps threads on one CPU while they hand over to each other.
+"""Speeds up race tests by keeping threads on one CPU while they hand the turn to each other.
 
-Only one of them runs, but Linux wakes the next on another CPU, whose caches are cold. That adds a
-third to a short schedule. A thread is pinned only while it waits in the scheduler, since the
-code may count its CPUs, and its own threads and processes would inherit the restriction.
+The scheduler (scheduler.py) runs only one thread at a time, but Linux wakes the next on another
+CPU, whose caches are cold. That adds a third to a short schedule. A thread is pinned only while it
+waits in the scheduler, since the code under test may count its CPUs, and its own threads and
+processes would inherit the restriction.
 """
 
 from __future__ import annotations
@@ -35,7 +36,10 @@ def unpin_thread(cpus: set[int] | None) -> None:
 
 @contextmanager
 def restoring_cpus() -> Iterator[None]:
-    """An interrupt may come just after `pin_thread`, or just before `unpin_thread`."""
+    """Gives this thread its CPUs back at the end of the block.
+
+    An interrupt just after `pin_thread`, or just before `unpin_thread`, would leave it pinned.
+    """
     cpus = pin_thread()
     unpin_thread(cpus)
     try:

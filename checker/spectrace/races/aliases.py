@@ -1,7 +1,11 @@
-"""Patches the references to a function that the code has taken before the run.
+"""Patches the references to a built-in function that the code has taken before a race test.
 
-To replace `time.monotonic` does not change `from time import monotonic as now`, or a default as in
-`def __init__(self, timer=time.monotonic)`. The garbage collector knows where those are.
+A race test replaces clocks, file functions and the like, to make time virtual and to switch threads
+there. But to replace `time.monotonic` does not change `from time import monotonic as now`, or a
+default as in `def __init__(self, timer=time.monotonic)`. Such code would escape the scheduler.
+
+The garbage collector knows where those references are. `ALIASES` is a context that points each of
+them to a patched function, and restores them at its end.
 """
 
 from __future__ import annotations
@@ -22,7 +26,7 @@ from spectrace.races.files import list_functions
 from spectrace.races.patching import Replacement, wrap_for_tasks
 from spectrace.races.primitives import start_raw_thread
 
-# They need the originals, or have patches of their own.
+# These modules need the originals, or have patches of their own.
 EXEMPT_MODULES = {
     *("spectrace", "time", "fcntl", "_thread", "threading"),
     *("builtins", "io", "_io", "os", "posix"),
@@ -30,7 +34,7 @@ EXEMPT_MODULES = {
 
 
 def _find_holders(functions: list[Any]) -> Iterator[Any]:
-    """Dicts, classes, the cells of closures, and functions with defaults."""
+    """Yields the dicts, classes, closure cells and functions with defaults that refer to these."""
     parts = []
     holders = gc.get_referrers(*functions)
     if gc.get_freeze_count():  # it does not find frozen objects, so search at least the modules
@@ -54,6 +58,7 @@ def _find_holders(functions: list[Any]) -> Iterator[Any]:
 
 
 def _replace(holder: Any, new_by_id: dict[int, Any]) -> None:
+    """Replaces each value in `holder` whose id is a key of `new_by_id`."""
     if isinstance(holder, FunctionType):
         holder.__defaults__ = tuple(new_by_id.get(id(x), x) for x in holder.__defaults__ or ())
     elif isinstance(holder, CellType):

@@ -1,10 +1,16 @@
-"""Plays a schedule of a driver with async actions. Its callers post their calls to one event loop.
+"""Plays one schedule of a race test whose driver (the user's test class) has async actions.
 
-The loop runs in the thread of `setup`, and lasts as long as that, since the pools and locks of a
-module belong to the loop that has first used them.
+threads.py gives each *caller* a thread that makes its calls. Here that thread only posts each call
+as an asyncio task to one event loop, and waits for it. So the calls interleave at their `await`s,
+as in an async server. loops.py puts the loop under the scheduler.
 
-Blocking statements cannot interleave on one loop, but they do between threads and workers. So in
-half of the scenarios, an action that makes several in a row runs in the thread of its caller.
+The loop runs in the thread of the driver's `setup`, and lasts as long as that thread, since the
+pools and locks of a module belong to the loop that has first used them.
+
+Blocking statements, such as two queries without an `await` between them, cannot interleave on one
+loop, but they do between the threads and workers of a server. So an action that makes several in a
+row is noted in `Findings.blocking`. In half of the *scenarios* (the lists of calls that are drawn
+from the spec), it then runs in the thread of its caller.
 """
 
 from __future__ import annotations
@@ -34,11 +40,11 @@ DJANGO_GUARD = "DJANGO_ALLOW_ASYNC_UNSAFE"
 # The bits of a scenario's seed decide what a schedule does not record.
 IN_THREADS = 0b01  # actions with blocking statements run in their callers' threads
 GOES_FIRST = 0b10  # the task of the first call precedes the ready ones; higher bits for later calls
-ORDERED_CALLS = 16  # that have such a bit of their own
+ORDERED_CALLS = 16  # how many calls have such a bit of their own
 
 
 class _DriverLoop(asyncio.SelectorEventLoop):
-    """Also has what `self.now`, `self.tick` and `self.kill` need."""
+    """The loop of the calls, with what a driver's `self.now`, `self.tick` and `self.kill` need."""
 
     _ready: Any
     _scheduled: Any
@@ -72,6 +78,7 @@ class _DriverLoop(asyncio.SelectorEventLoop):
         return min((self.now + delay for delay in delays), default=None)
 
     def turn(self) -> None:
+        """Runs one iteration of the loop."""
         with without_running_loop():
             self.stop()
             self.run_forever()
@@ -93,7 +100,7 @@ class _DriverLoop(asyncio.SelectorEventLoop):
 
 class _Controls(controls.Scheduler):
     def patch_time(self) -> None:
-        """The clocks follow the scheduler already."""
+        """Does nothing, since the clocks follow the scheduler already."""
 
 
 _loops = threading.local()
@@ -116,7 +123,11 @@ class AsyncRun(ThreadRun):
         self._scheduler.findings.blocking |= self._scheduler.loops.blocking
 
     def _complete(self, function: Callable[[], Any]) -> Any:
-        """A plain method may start tasks, and still use Django's ORM."""
+        """Runs `setup`, `observe` or `teardown` to its end, whether it is async or not.
+
+        A plain method may start tasks, so the loop is marked as running. Django's ORM refuses to
+        work then, unless `DJANGO_GUARD` is set.
+        """
         asyncio._set_running_loop(self._loop)
         lifts_guard = "django.db" in sys.modules and DJANGO_GUARD not in os.environ
         try:
@@ -138,6 +149,8 @@ class AsyncRun(ThreadRun):
         return result
 
     def _call(self, task: Task, position: int) -> None:
+        """Posts a call to the loop and waits for its end, or else makes it in the caller's
+        thread."""
         scheduler, loop = self._scheduler, self._loop
         name = self.scenario.calls[position][1].name
         if name in scheduler.findings.blocking and self.scenario.seed & IN_THREADS:
@@ -156,7 +169,7 @@ class AsyncRun(ThreadRun):
         task.wait(lambda: call.done() and not call.cancelled() and call.result())
 
     async def _await_call(self, position: int, name: str) -> bool:
-        """False if the call has not ended."""
+        """Makes a call on the loop and records its outcome. Returns False if it was cut short."""
         if self._is_judged:
             return False
         ACTION.set(name)
@@ -182,7 +195,11 @@ class AsyncRun(ThreadRun):
         return True
 
     def _perform(self, step: Input) -> Any:
-        """Outside the driver's loop."""
+        """Makes a call in the caller's thread, outside the driver's loop.
+
+        A single loop would not let the statements overlap, so a failure may get an excuse, which
+        makes the verdict inconclusive.
+        """
         excuse = Limit(
             f"fails if the blocking statements of `{step.action}` overlap, as with several workers",
             "on one event loop they cannot overlap. To test several workers, make all actions "
@@ -202,6 +219,7 @@ class AsyncRun(ThreadRun):
             return runner.run(result)
 
     def _tear_down(self) -> None:
+        """Runs `teardown`, and then cancels the tasks that are left on the loop."""
         super()._tear_down()
         for _ in range(CANCEL_ROUNDS):
             futures = self._scheduler.loops.futures

@@ -1,9 +1,10 @@
-"""Makes the clocks of scheduled threads show the real time plus all that was skipped.
+"""Makes the clocks in a race test show the real time plus all that the scheduler has skipped.
 
-A scheduled thread that calls `time.sleep(60)` does not really sleep: the scheduler skips that time.
-Code that measures it must still see a minute pass, or its leases would never expire. So the skipped
-seconds are added to the clocks of `time` and `datetime`, and to the times of files that are written
-afterwards. Other threads see the real clocks, and CPU time is never shifted.
+A thread under the scheduler (one with a `local.task`) that calls `time.sleep(60)` does not really
+sleep: the scheduler skips that time. Code that measures it must still see a minute pass, or its
+leases would never expire. So the skipped seconds are added to the clocks of `time` and `datetime`,
+and to the times of files that are written afterwards. Other threads see the real clocks, and CPU
+time is never shifted.
 
 The monotonic clocks keep their lead, since they must not go back. The date normally starts each
 schedule without one.
@@ -28,6 +29,8 @@ from spectrace.races.tasks import local
 
 
 class _Skipped:
+    """The seconds by which the monotonic clocks and the date are ahead of the real ones."""
+
     monotonic = 0.0
     wall = 0.0
     """Each schedule starts at the real date, with which fixtures, files and servers agree."""
@@ -80,6 +83,8 @@ def _format(original: Callable[..., str], form: str, *moment: Any) -> str:
 
 
 def _shift_date(original: Any) -> object:
+    """Returns a replacement for `datetime.now`, `datetime.utcnow` or `date.today`."""
+
     def read(kind: Any, *args: Any, **kwargs: Any) -> Any:
         real = original.__get__(None, kind)(*args, **kwargs)
         if local.task is None or not SKIPPED.wall:
@@ -92,7 +97,7 @@ def _shift_date(original: Any) -> object:
 
 
 def shift_file_times(status: os.stat_result) -> os.stat_result:
-    """The status with the virtual time of the last change, or a new file would look old."""
+    """Returns the status with the virtual time of the last change, or a new file would look old."""
     ahead = SKIPPED.files.get((status.st_dev, status.st_ino))
     if not ahead:
         return status
@@ -106,6 +111,7 @@ def shift_file_times(status: os.stat_result) -> os.stat_result:
 
 
 def wrap_clocks() -> dict[str, Replacement]:
+    """Returns the replacements for the functions of `time`, by name."""
     wrappers: dict[str, Callable[..., Any]] = {"sleep": _sleep, "strftime": _format}
     wrappers |= dict.fromkeys(("gmtime", "localtime", "ctime"), _convert)
     wrappers |= dict.fromkeys(

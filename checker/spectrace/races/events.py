@@ -1,9 +1,12 @@
 """Finds out on whose behalf a thread acts: for which call, and at which line of the application.
 
+A race test overlaps *calls* of the code, each made by a *caller* thread. Its report shows the
+*events* of a schedule, such as queries and locks, in one column for each caller.
+
 The innermost frame of a query is in psycopg, called by SQLAlchemy, called by a view, which FastAPI
-runs in a worker thread. The report needs the view's line, in the lane of the caller whose request
-it serves. The line is on the stack. The caller is in a context variable, since frameworks pass
-those on to their workers.
+runs in a worker thread. The report needs the view's line, in the column of the caller whose request
+it serves. The line is on the stack. The caller is in the context variable `CALL`, since frameworks
+pass those on to their workers.
 """
 
 from __future__ import annotations
@@ -26,8 +29,9 @@ class CallContext:
     """What the threads and tasks that work for one call have in common."""
 
     events: list[Event]
-    """Those of the whole schedule."""
+    """The events of the whole schedule, which all calls share."""
     thread: int
+    """The number of the caller."""
     action: str = ""
     has_request: bool = False
     responded_at: int = 0
@@ -35,9 +39,9 @@ class CallContext:
     served_at: int = 0
     """The position at which work after a response has ended."""
     is_late: bool = False
-    """Is such work expected now, and not yet held back?"""
+    """Is work after the response expected now, and not yet offered to be delayed?"""
     attributes: dict[tuple[object, str], object] = field(default_factory=dict)
-    """Its own values for the attributes of test clients."""
+    """The call's own values for the attributes of test clients (clients/web_requests.py)."""
     opened: ExitStack | None = None
     """What is closed when it ends. Most calls have nothing, and a stack is slow to make."""
 
@@ -65,7 +69,7 @@ OWN_PACKAGE = os.path.join(sys.modules["spectrace"].__path__[0], "")
 
 
 def make_event(thread: int, kind: Kind, text: str, place: Place | None, is_wait: bool) -> Event:
-    """Must be called by the thread or task that acts."""
+    """Makes an event with its caller and its lines. The thread or task that acts must call this."""
     call = CALL.get(None)
     origin = (place and _make_own_origin(place)) or find_origin(sys._getframe(1))
     return Event(call.thread if call else thread, kind, text, place, origin, is_wait)
@@ -73,7 +77,10 @@ def make_event(thread: int, kind: Kind, text: str, place: Place | None, is_wait:
 
 @cache
 def _make_own_origin(place: Place) -> Origin:
-    """A report shows a place in the project itself, so the stack need not be read for it."""
+    """Returns a place in the user's project as its own origin, which saves reading the stack.
+
+    For a place in a library, the result is empty.
+    """
     return (Frame(*place, ""),) if classify_file(place.file) == "project" else ()
 
 
@@ -81,7 +88,8 @@ make_place = cache(Place)  # each switch needs one, and to look it up is faster 
 
 
 def find_origin(innermost: FrameType | None) -> Origin:
-    """The innermost frames of the user's project, and then the innermost one of a library."""
+    """Returns the innermost frames of the user's project, and then the innermost one of a
+    library."""
     own: Origin = ()
     installed: Origin = ()
     for frame in _walk_outwards(innermost):
@@ -99,7 +107,10 @@ def find_origin(innermost: FrameType | None) -> Origin:
 
 
 def _walk_outwards(frame: FrameType | None) -> Iterator[FrameType]:
-    """The async sessions of SQLAlchemy work in a greenlet, which has a stack of its own."""
+    """Yields a frame and its callers, and then those of the parent greenlet.
+
+    The async sessions of SQLAlchemy work in a greenlet, which has a stack of its own.
+    """
     module = sys.modules.get("greenlet")
     parent = module.getcurrent().parent if module and hasattr(module, "getcurrent") else None
     for current in (frame, parent.gr_frame if parent else None):
@@ -128,7 +139,8 @@ def is_standard(file: str) -> bool:
 
 @cache
 def find_package(file: str) -> str | None:
-    """None for a file of the user's project."""
+    """Returns the top-level package of a library's file, or None for a file of the user's
+    project."""
     for folder in (f"site-packages{os.sep}", f"dist-packages{os.sep}", STANDARD_FOLDER):
         if folder in file:
             return file.rpartition(folder)[2].partition(os.sep)[0].removesuffix(".py")

@@ -1,4 +1,17 @@
-"""Switches at files that the code changes, and at the locks of the operating system.
+"""Lets a race test switch threads at file operations, and at the locks of the operating system.
+
+Two calls that each read a counter file and write it back can lose an update. To find that, the
+scheduler (scheduler.py) must be able to run another thread between those steps. So `open`, the
+functions of `os` and the methods of files are wrapped, and call `task.switch`. A wrapper gets the
+`Task` of the current thread, the original function, and then that function's arguments.
+
+A change to a file is always a switch, and adds its path to `Findings.written`. A read is a switch
+only if its path is in there, since no race can involve a file that the code never changes. For
+`spectrace.race`, every read is one once a call has changed any file.
+
+A thread must not block while it has the turn, so `flock` and the semaphores of multiprocessing are
+tried without blocking, and retried. The wrappers also keep the times of files in step with the
+virtual clock (clocks.py), and pass pipes on to children.py.
 
 The functions are patched one by one. An audit hook would see more of them, but it cannot be
 removed, and would slow the process down for good.
@@ -40,7 +53,10 @@ FILE_METHODS = "read readline readinto readall write seek truncate flush close"
 
 
 def _switch_at_paths(task: Task, verb: str, names: Iterable[Any], changes: object = False) -> bool:
-    """No race can involve a file that the code never changes, so reading it is no switch."""
+    """Switches before an operation on these paths if it may race, and returns whether it did.
+
+    changes: is the operation a write? Then its paths and their folders count as written.
+    """
     findings = task.scheduler.findings
     written = findings.written
     if task.is_in_client or not (written or changes):
@@ -62,11 +78,13 @@ def _switch_at_paths(task: Task, verb: str, names: Iterable[Any], changes: objec
 
 
 def _has_moved_folder(path: str, written: set[object]) -> bool:
+    """Is the path below a folder that was moved? `written` has those with a trailing separator."""
     folders = accumulate(name + os.sep for name in path.split(os.sep))
     return not written.isdisjoint(folders)
 
 
 def _note_change(file: Any) -> None:
+    """Notes how far the virtual date is ahead, so that `stat` can shift the file's time by that."""
     if SKIPPED.wall:
         SKIPPED.files[identify(file)] = SKIPPED.wall
 
@@ -135,7 +153,10 @@ def _open_descriptor(
 def _use_file(
     task: Task, original: Callable[..., Any], file: Any, /, *args: Any, **kwargs: Any
 ) -> Any:
-    """The layers below must not switch, since a buffer holds a native lock meanwhile."""
+    """Wraps a method of a file object.
+
+    The layers below it must not switch, since a buffer holds a native lock meanwhile.
+    """
     operation = partial(original, file, *args, **kwargs)
     name, verb = None, original.__name__
     with suppress(AttributeError, ValueError):  # it is no file, or detached
@@ -158,7 +179,8 @@ def _use_file(
 
 @uncontrolled()
 def _name_descriptor(task: Task, fd: int) -> Any:
-    """None for a pipe, and for output that pytest captures."""
+    """Returns the path of a descriptor, or "a file". It is None for a pipe and for captured
+    output."""
     key = identify(fd)
     is_file = key and stat.S_ISREG(os.fstat(fd).st_mode) and key not in map(identify, (1, 2))
     return task.scheduler.findings.descriptors.get(key, "a file") if is_file else None
@@ -186,7 +208,10 @@ def _write_descriptor(task: Task, original: Any, /, *args: Any, **kwargs: Any) -
 
 
 def _use_memory(task: Task, original: Any, memory: mmap.mmap, /, *args: Any) -> Any:
-    """A map that is closed in the function that makes it is gone when the profiler looks."""
+    """Notes a writable `mmap`, whose accesses are no switch, when it is closed.
+
+    The profiler of native_code.py misses a map that is closed in the function that makes it.
+    """
     if not memory.closed and not memoryview(memory).readonly:
         task.scheduler.findings.note_shared_memory()
     return original(memory, *args)
@@ -196,7 +221,10 @@ def _use_memory(task: Task, original: Any, memory: mmap.mmap, /, *args: Any) -> 
 
 
 def _retry(task: Task, key: object, attempt: Callable[[], object], text: str, timeout: Any) -> bool:
-    """Tries a lock of the operating system again whenever another thread has moved."""
+    """Takes a lock of the operating system, with a new attempt whenever another thread has moved.
+
+    Returns False if the timeout passes first, in virtual time.
+    """
     scheduler = task.scheduler
     deadline = None if timeout is None else scheduler.now + timeout
     task.switch(text)
@@ -253,7 +281,8 @@ def _keep_method(name: str, lock: Any, method: object) -> None:
 
 
 def list_functions() -> list[Patch]:
-    """The patched functions of modules, which the code may also know by other names."""
+    """Returns the patches for functions of modules, which aliases.py also applies to other
+    names."""
     locks = import_module("fcntl") if os.name == "posix" else object
     changes = "remove unlink mkdir rmdir truncate chmod rename replace link symlink"
     writes = "write pwrite writev pwritev ftruncate sendfile copy_file_range"
@@ -273,7 +302,10 @@ def list_functions() -> list[Patch]:
 
 @cache
 def _leave_forks_alone() -> None:
-    """Python cannot undo this, but it costs nothing except at a fork."""
+    """Takes the child of a fork out of the scheduler.
+
+    Python cannot remove this hook, but it costs nothing except at a fork.
+    """
     if hasattr(os, "register_at_fork"):
         os.register_at_fork(after_in_child=partial(setattr, local, "task", None))
 

@@ -1,12 +1,16 @@
-"""What a run learns about the code across its schedules, above all what it cannot control.
+"""What a race test learns about the code across its schedules, above all what it cannot control.
 
-Patched functions report here, and runner.py draws the verdict from it. A *limit*, such as the use
-of `mmap`, is something that cannot be scheduled, and makes the run inconclusive. An entry of
+A race test runs calls in many interleavings (*schedules*), and switches threads at patched
+functions. Those report here, and runner.py draws the verdict from it. A *limit*, such as the use of
+`mmap`, is something that cannot be scheduled, and makes the test inconclusive. An entry of
 `not_checked` is a smaller gap, with which a pass still says something.
 
-Some findings change how later schedules run. Virtual time does not move a server's clock. So once a
-statement such as `SETEX` or `expires < now()` was seen, sleeps take real time, up to REAL_SECONDS
-in all. __init__.py defines the terms.
+Some findings change how later schedules run. For example, sleeps are normally skipped, but that
+does not move a server's clock. So once a statement such as `SETEX` or `expires < now()` was seen,
+sleeps take real time, up to REAL_SECONDS in all.
+
+The *patience* is the number of virtual seconds after which a wait counts as lasting for good.
+__init__.py defines the other terms.
 """
 
 from __future__ import annotations
@@ -33,7 +37,7 @@ NOW = r"(now\(|(current|clock|statement)_timestamp|unixepoch\(|\w+\('now')"
 SERVER_CLOCK = re.compile(
     rf"\b(P?EXPIRE|P?SETEX|[EP]X)(AT)? |(?i:[<>]=? *\(?{NOW}|{NOW}\S* *[-+<>])"
 )
-REAL_SECONDS = 10.0  # that a run really sleeps, for the sake of a server's clock
+REAL_SECONDS = 10.0  # how long a test may really sleep, for the sake of a server's clock
 AS_ONE_STEP = (
     "if each use is atomic, name the function that makes it in `clients`, with `switch_at`"
 )
@@ -54,7 +58,7 @@ class Findings:
     def __init__(self, traced: Iterable[str]) -> None:
         self._traced = {name.partition(".")[0] for name in traced}
         self.parked: list[Task] = []
-        """The lasting threads that have had no work in this schedule."""
+        """The threads that outlive schedules, as a pool's do, and have had no work in this one."""
         self.loops: set[Any] = set()
         """The event loops that are older than the run."""
         self.limits: dict[str, str] = {}
@@ -62,9 +66,9 @@ class Findings:
         self.not_checked: dict[tuple[Unchecked, str], NotChecked] = {}
         """What was not scheduled, although a pass still says something."""
         self.written: set[object] = set()
-        """The files that the code changes. All others are resources."""
+        """The files that the code changes. To read any other is no switch (files.py)."""
         self.may_suspect_files = False
-        """May `suspects_all_files` become true? A bound needs it, but random schedules do not."""
+        """May `suspects_all_files` become true? Only the systematic search of `race` needs that."""
         self.suspects_all_files = False
         """Has a call changed a file, so that every read of one is a switch?
 
@@ -78,6 +82,7 @@ class Findings:
         self.blocking: set[str] = set()
         """The actions that take several steps in one callback of the driver's event loop."""
         self.extensions: set[str] = set()
+        """The native extensions that calls have used (native_code.py)."""
         self.is_profiling = False
         self.inspected: set[CodeType] = set()
         """The functions in which the profiler has looked for native objects."""
@@ -97,6 +102,7 @@ class Findings:
         self.real_seconds = REAL_SECONDS
 
     def is_relay(self, place: Place | None) -> bool:
+        """Does the lock or queue at this place belong to a framework, so that it is no switch?"""
         package = place and find_package(place.file)
         if not package or package in self._traced:
             return False
@@ -105,6 +111,7 @@ class Findings:
         return package in RELAYS or bool(is_below_request and package in BELOW_REQUESTS)
 
     def add_limit(self, reason: str, remedy: str) -> None:
+        """Makes the test inconclusive. The reason also gets the name of the current call."""
         if call := CALL.get(None):
             own = (event for event in reversed(call.events) if event.thread == call.thread)
             begun = (x for x in own if x.kind is Kind.CALL)
@@ -114,7 +121,8 @@ class Findings:
     def omit(
         self, kind: Unchecked, subject: str, reason: str, remedy: str, place: str | None = None
     ) -> None:
-        """Adds an entry that is also a warning. The first one of each subject counts."""
+        """Adds an entry to `not_checked` that is also a warning. The first of each subject
+        counts."""
         entry = NotChecked(kind, subject, reason, remedy, place, warning=f"{reason}; {remedy}")
         self.not_checked.setdefault((kind, subject), entry)
 
@@ -147,10 +155,13 @@ class Findings:
 
 @lru_cache(maxsize=1_000)  # the patterns are slow, and most statements come again
 def _find_uses_of_time(statement: str) -> tuple[bool, bool]:
+    """Returns whether a statement names a server's timeout, and whether it uses its clock."""
     return bool(SERVER_TIMEOUT.search(statement)), bool(SERVER_CLOCK.search(statement))
 
 
 class SwitchSite(NamedTuple):
+    """A kind of switch and where it was reached, for the lines "switches at …" of a result."""
+
     kind: Kind
     where: str
     """A package, or the name of a file."""
@@ -159,7 +170,7 @@ class SwitchSite(NamedTuple):
 
 
 def list_sites(events: Sequence[Event]) -> set[SwitchSite]:
-    """The places at which threads could switch during these events."""
+    """Returns the places at which threads could switch during these events."""
     return {_make_site(x.kind, x.place, x.origin[-1:]) for x in events if x.kind in SWITCHES}
 
 

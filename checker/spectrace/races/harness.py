@@ -1,4 +1,19 @@
-"""Tells a failure of the code from one that the driver or its fixtures cause."""
+"""Tells a failure of the code from one that the test's driver or its fixtures cause.
+
+A race test plays many schedules in one process, each between the driver's `setup` and `teardown`. A
+schedule can then fail although the code has no race. Before runner.py reports a failure,
+`confirm_failure` looks for these causes, mostly by playing the same calls one at a time:
+
+- `setup` has left a transaction open, or the calls share a session. That is a DriverError.
+- `random` is seeded alike in several schedules, so a key collides with a row from an earlier one.
+  That is a DriverError, too.
+- Skipped sleeps had put the date ahead, the code remembers that, and the next schedule starts at
+  the real date. From then on the date stays ahead.
+- The schedule has left out the first `observe`, to expose races at first use, but the code needs
+  what `observe` prepares. From then on it always runs.
+
+In the last two cases the test goes on, and its result lists what was therefore not checked.
+"""
 
 from __future__ import annotations
 
@@ -28,11 +43,13 @@ DATE_STAYS_AHEAD = NotChecked(
 
 
 def confirm_failure(searcher: Searcher, run: Run) -> Run:
-    """The run that counts in place of a failed one. Raises DriverError if the driver is at fault.
+    """Returns the run that counts in place of a failed one, which may be one that passes.
 
     A failure stands unless repeated experiments show another cause, and that is then reported.
+    Raises DriverError if the driver is at fault.
     """
     name = searcher.methods.driver.__name__
+    # The same calls without any overlap: those of the prefix are made one at a time.
     sequence = replace(run.scenario, prefix=len(run.scenario.calls))
 
     def fails(scenario: Scenario) -> bool:
@@ -79,6 +96,7 @@ def _fails_on_reuse(searcher: Searcher, sequence: Scenario) -> bool:
 
 
 def _needs_later_date(searcher: Searcher, sequence: Scenario) -> bool:
+    """Do the calls fail at the real date, but pass where earlier schedules have left the date?"""
     return all(
         searcher.fails(sequence) and not searcher.fails(sequence, is_ahead=True)
         for _ in range(REPEATS)

@@ -1,7 +1,14 @@
 """Decides whether some order of overlapping calls explains what the code has done.
 
-The order must respect real time and give the results (linearizability). It must end in a state
-that has the observed values, and in which the spec disables each call that still waits.
+This is the oracle of `drive --threads`, asked after each schedule. The order must respect real time
+and give the results (linearizability). It must end in a state that has the observed values, and in
+which the spec disables each call that still waits. For example, if two overlapping calls both get
+the last seat, then in either order the spec gives the second one another result, so no order fits.
+
+The search is depth-first over pairs of the calls that are done and a state of the spec. Calls that
+have aborted must have had no effect, and are left out. It works on the graph of the spec
+(drivers/graph.py): a `Node` is a state, a `Label` is a step with its arguments and result, and a
+`Link` is the end of a path, which points back to its earlier steps.
 """
 
 from __future__ import annotations
@@ -41,7 +48,8 @@ class MissingWait(Mismatch):
 
 
 class OrderJudge:
-    """Judges one history."""
+    """Judges the calls of one schedule. starts: the states of the spec in which they may have
+    begun."""
 
     def __init__(self, graph: InputGraph, starts: Sequence[Node], calls: Sequence[Call]) -> None:
         self._graph = graph
@@ -53,7 +61,7 @@ class OrderJudge:
         self._all = (1 << len(self._calls)) - 1
 
     def explain(self, observer: Observer, observation: Mapping[str, Any]) -> Link:
-        """The end of an order that fits. Raises Mismatch if there is none."""
+        """Returns the end of an order that fits. Raises Mismatch if there is none."""
         differences = []
         stalled = None
         for link in self._list_ends():
@@ -74,6 +82,8 @@ class OrderJudge:
         raise self._describe_results()
 
     def _list_steps(self, done: int, node: Node) -> Iterator[tuple[int, Label, Node]]:
+        """Yields each call that can follow those in `done`, as its index, a step and the next
+        state."""
         inputs = self._graph.expand(node)
         for i in list_next(done, self._predecessors):
             for label, target in inputs.get(self._calls[i].input, ()):
@@ -81,7 +91,7 @@ class OrderJudge:
                     yield i, label, self._graph.node(target)
 
     def _list_ends(self) -> Iterator[Link]:
-        """One order for each state in which the calls can end with their results."""
+        """Yields one order for each state in which the calls can end with their results."""
         returning = self._graph.methods.returning
         todo = [(0, Link(node)) for node in self._starts]
         seen = set()
@@ -108,6 +118,11 @@ class OrderJudge:
         return Mismatch(text, join_choices(allowed), first.actual)
 
     def _describe_results(self) -> Mismatch:
+        """Builds the error for results that no order gives, with those that the spec would allow.
+
+        It searches again without comparing results. If even then no order has all calls, one has
+        returned where it should have waited.
+        """
         returning = self._graph.methods.returning
         shown = [i for i, call in enumerate(self._calls) if call.input.signature in returning]
         queue = [(0, node, ("",) * len(self._calls)) for node in self._starts]
@@ -135,7 +150,7 @@ class OrderJudge:
 
 
 def _list_predecessors(calls: Sequence[Call]) -> list[int]:
-    """For each call, those that have ended before it began."""
+    """Returns for each call a bit set of the calls that have ended before it began."""
     ends = [(1 << i, call.end or 0) for i, call in enumerate(calls)]
     return [sum([bit for bit, end in ends if end < call.start]) for call in calls]
 

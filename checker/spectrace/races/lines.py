@@ -1,13 +1,16 @@
-"""Lets other threads run before each line of the modules that a driver names.
+"""Lets a race test switch threads before each line of the modules in a driver's `switch_in`.
 
-Lines alone would miss the best known race, since `self.n += 1` reads and writes in one line. So the
-bytecode of each function is searched for two more kinds of point:
+Without this, threads switch only at locks and I/O, and races on plain attributes stay hidden. A
+*point* is a place where the scheduler may run another thread. Lines alone would miss the best known
+race, since `self.n += 1` reads and writes in one line. So the bytecode of each function is searched
+for two more kinds of point:
 
 - a *use*: a call, or a store to anything but a local, after a computation in the same line;
 - a *late read*: the first read after a call, as of `count` in `sum(self.values) / self.count`.
 
-There is no point where a `with` line is visited again for its `__exit__`. A thread that is stopped
-there, at the end of a schedule, would never release its lock. tracing.py delivers the events.
+There is no point where a `with` line is visited again for its `__exit__`. At the end of a schedule,
+threads are unwound by raising `Stop` at their points, and one that is stopped there would never
+release its lock. tracing.py delivers the events.
 """
 
 from __future__ import annotations
@@ -71,7 +74,8 @@ class LineTracer(Tracer):
 
     def _list_callbacks(self) -> dict[int, Callable[..., Any]]:
         def jump(code: CodeType, source: int, target: int) -> Any:
-            """Unlike `settrace`, LINE does not report the turns of a loop within one line."""
+            """Reports the turn of a loop within one line, which LINE, unlike `settrace`, does
+            not."""
             if target > source or _find_line(code, target) != _find_line(code, source):
                 return DISABLE
             return self._trace_step(sys._getframe(1), "line")
@@ -97,7 +101,8 @@ def _find_line(code: CodeType, offset: int) -> int | None:
 
 
 def find_exits(code: CodeType) -> frozenset[int]:
-    """The offsets at which a `with` line is visited again. `Stop` would skip `__exit__` there."""
+    """Returns the offsets at which a `with` line is visited again, where `Stop` would skip
+    `__exit__`."""
     entered = set()
     exits = set()
     for step in dis.get_instructions(code):
@@ -110,7 +115,7 @@ def find_exits(code: CodeType) -> frozenset[int]:
 
 
 def _find_late_reads(code: CodeType) -> dict[int, int]:
-    """The offset of the first read after each call within a line, with a number for that site."""
+    """Maps the offset of the first read after each call within a line to a number that names it."""
     reads = {}
     function = zlib.crc32(ascii(code.co_qualname).encode())
     line_of_call = None
@@ -126,7 +131,7 @@ def _find_late_reads(code: CodeType) -> dict[int, int]:
 
 
 def _find_uses(code: CodeType) -> dict[int, str]:
-    """The offsets of calls and non-local stores that follow a computation in their line."""
+    """Returns the offsets of calls and non-local stores that follow a computation in their line."""
     uses = {}
     computed = set()
     is_extended = False

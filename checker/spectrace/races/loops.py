@@ -1,8 +1,22 @@
-"""Schedules asyncio's own event loops: each is a thread that waits in its selector.
+"""Puts asyncio's own event loops under the scheduler of a race test, so that async code repeats.
 
-Callbacks keep their order. The schedule decides only what varies in reality: when another thread
-posts a callback, when an answer arrives, and when time passes. A loop's clock stands still in
-between, so that no timer depends on the speed of the machine.
+The scheduler (scheduler.py) runs one thread at a time, in virtual time. To it, a loop is a thread
+that waits in its selector, and `Loops.select` replaces that wait. Callbacks keep their order. The
+schedule decides only what varies in reality: when another thread posts a callback, when an answer
+arrives, and when time passes. For that, the loop's next timer and each expected answer become
+*events*, which the scheduler chooses like threads. A loop's clock stands still in between, so that
+no timer depends on the speed of the machine.
+
+Terms:
+
+    task       a `Task` is the scheduler's record of a thread. asyncio's tasks are among `futures`
+    call       one use of the code under test. `CALL` is in the context of whatever it has started
+    patience   the virtual seconds after which a wait counts as lasting for good
+    delay      a timer after which work goes on, as that of `asyncio.sleep`
+    timeout    a timer that gives up a wait. To fire a long one would hide a lost wake-up
+    adapter    a module in clients/. It runs a library's round trips in an `Aside` of the loop
+
+The wrappers at the end get the current `Task`, the original function, and then its arguments.
 """
 
 from __future__ import annotations
@@ -45,7 +59,7 @@ from spectrace.races.tasks import (
 )
 
 TICK = 1e-7  # between two timers, so that equal delays end in the order in which they began
-BUSY_TURNS = 50  # after which a loop that never rests looks for answers
+BUSY_TURNS = 50  # a loop that never rests looks for answers once in so many turns
 SLEEP_CALLBACK = "_set_result_unless_cancelled"
 TIMEOUT_CALLBACK = re.compile(r"(?i)timed?_?out|cancel|exception|_release_waiter")
 # SQLite begins a transaction by itself, so its end belongs to the statement before.
@@ -73,28 +87,30 @@ class Loops:
 
     def __init__(self) -> None:
         self.epoch = monotonic() + SKIPPED.monotonic
+        """What `loop.time()` shows at virtual time 0. Each timer moves it by a `TICK`."""
         self.futures: dict[Any, bool] = {}
         """Tasks and the jobs of executors, and whether a call has started them."""
         self.callers: list[Any] = []
         """The tasks that make the calls."""
         self.timers: dict[int, Timing] = {}
-        """By the id of a timer."""
+        """When each timer is due, by the id of its handle."""
         self.asides: dict[Any, Aside] = {}
         self.cleanups: dict[Hashable, Callable[[], object]] = {}
-        """For the end of the calls, before `teardown`."""
+        """What is run at the end of the calls, before `teardown`."""
         self.shared: set[Any] = set()
-        """The loops of the harness. In production they are one, so they may share locks."""
+        """The loops of the driver and test clients. Production has one, so they may share locks."""
         self.has_parallel_jobs = False
         self.blocking_steps: dict[Task, int] = {}
-        """For each thread that runs a loop, those of its current callback."""
+        """For each thread that runs a loop, the blocking statements of its current callback."""
         self.blocking: set[str] = set()
+        """The actions that make several of them in one callback (see async_calls.py)."""
 
     def has_delayed_work(self, patience: float) -> bool:
         """Is a timer of a call left, or one of `setup` that is too long to fire?"""
         return any(CALL in x._context or self._is_late(x, patience) for x in self._list_timers())
 
     def list_dues(self) -> list[float]:
-        """When the delays end that calls have begun."""
+        """Returns the virtual times at which the delays end that calls have begun."""
         timers = (x for x in self._list_timers() if CALL in x._context and _is_delay(x))
         return [self.timers[id(timer)].due for timer in timers if id(timer) in self.timers]
 
@@ -103,7 +119,10 @@ class Loops:
         return [timer for loop in loops for timer in loop._scheduled if not timer.cancelled()]
 
     def _is_late(self, timer: Any, patience: float) -> bool:
-        """A timeout counts only in the project, where it may be the period of a worker."""
+        """Does a timer stand for work that is due only after the patience?
+
+        A timeout counts only in the user's project, where it may be the period of a worker.
+        """
         _, delay, owner = self.timers.get(id(timer), Timing(0, 0))
         if _is_delay(timer):
             return delay > patience
@@ -111,6 +130,8 @@ class Loops:
         return bool(delay >= patience and place and classify_file(place.file) == "project")
 
     def note_blocking_step(self, task: Task, statement: str) -> None:
+        """Counts a blocking statement. No other call on the loop can get between two in a
+        callback."""
         if task not in self.blocking_steps or statement in IMPLIED_ENDS:
             return
         self.blocking_steps[task] += 1
@@ -122,6 +143,10 @@ class Loops:
             task.scheduler.findings.omit(Unchecked.SWITCH, "workers", ONE_WORKER, OWN_LOOPS)
 
     def select(self, task: Task, loop: Any, poll: Callable[..., Any], timeout: float | None) -> Any:
+        """Replaces a loop's `select`: lets other threads run until the loop has something to do.
+
+        That is a posted callback, a ready descriptor, or its first timer. poll: the real `select`.
+        """
         scheduler = task.scheduler
         if task.is_stopped and timeout == 0 and task.stops < MAX_STOPS // 2:
             task.stops += 1  # it may cancel its tasks
@@ -159,6 +184,10 @@ class Loops:
             return _list_events(task.scheduler, loop, poll)
 
     def _add_alarm(self, task: Task, loop: Any, timer: Any, ring: Callable[[], None]) -> Any:
+        """Adds an event that calls `ring` when the loop's first timer is due.
+
+        Its flags, which `Task` explains, tell the scheduler when it may skip time for this timer.
+        """
         scheduler = task.scheduler
         unknown = Timing(timer.when() - self.epoch, scheduler.patience)
         due, delay, _ = self.timers.get(id(timer), unknown)
@@ -186,7 +215,7 @@ class Loops:
 
 
 def _is_delay(timer: Any) -> bool:
-    """Rather than a timeout, which only the name of its callback can tell."""
+    """Is a timer a delay rather than a timeout? Only the name of its callback can tell."""
     name = getattr(timer._callback, "__qualname__", type(timer._callback).__name__)
     return name == SLEEP_CALLBACK or not (timer.cancelled() or TIMEOUT_CALLBACK.search(name))
 
@@ -211,7 +240,8 @@ def _expect_answers(task: Task, loop: Any) -> str | None:
 
 
 def _list_events(scheduler: Scheduler, loop: Any, poll: Callable[..., Any]) -> list[Any]:
-    """Leaves out the answers that the schedule has not delivered yet."""
+    """Returns the selector's events, without the answers that the schedule has not delivered
+    yet."""
     events: list[Any] = sorted(poll(0), key=lambda event: event[0].fd)
     if not events:
         return events
@@ -224,7 +254,7 @@ def _list_events(scheduler: Scheduler, loop: Any, poll: Callable[..., Any]) -> l
 
 
 def _list_scheduled(scheduler: Scheduler, loop: Any) -> set[int]:
-    """The descriptors that belong to no adapter."""
+    """Returns the descriptors that belong to no adapter."""
     sockets = [
         *scheduler.sockets.inner.values(),
         *(x.socket for x in scheduler.sockets.channels.values()),
@@ -233,7 +263,10 @@ def _list_scheduled(scheduler: Scheduler, loop: Any) -> set[int]:
 
 
 class Aside:
-    """A second set of callbacks and timers for a loop, which runs in real time and unscheduled."""
+    """A second set of callbacks and timers for a loop, which runs in real time and unscheduled.
+
+    round_trips.py uses it to finish a client's request while the code's own callbacks stand still.
+    """
 
     def __init__(self, loop: Any, scheduler: Scheduler) -> None:
         self.loop = loop
@@ -243,7 +276,8 @@ class Aside:
 
     @contextmanager
     def running(self) -> Iterator[deque[Any]]:
-        """Yields the loop's usual callbacks."""
+        """Swaps this set into the loop for the block. Yields the loop's usual queue of
+        callbacks."""
         loop, members = self.loop, vars(self.loop)
         own = {
             "_thread_id": threading.get_ident(),
@@ -265,6 +299,7 @@ class Aside:
 
     @PROGRAM_WAITS.include
     def run_until(self, is_done: Callable[[], bool], seconds: float | None) -> bool:
+        """Runs this set until `is_done()`, for at most `seconds`. Returns whether it is done."""
         loop = self.loop
         if is_done() or loop.is_closed():
             return is_done()
@@ -310,13 +345,13 @@ _INLINE = SimpleNamespace(submit=_run_inline)  # an executor, mostly for `getadd
 
 
 def _get_owner(handle: Any) -> Any:
-    """The task that a callback resumes, or None."""
+    """Returns the asyncio task that a callback resumes, or None."""
     owner = getattr(handle._callback, "__self__", None)
     return owner if isinstance(owner, asyncio.Task) else None
 
 
 def find_await(owner: Any) -> Place | None:
-    """The innermost line outside asyncio at which a task waits."""
+    """Returns the innermost line outside asyncio at which an asyncio task waits."""
     awaited, place = owner.get_coro(), None
     while inspect.iscoroutine(awaited) and awaited.cr_suspended and (frame := awaited.cr_frame):
         file = frame.f_code.co_filename
@@ -351,6 +386,7 @@ def _call_at(task: Task, original: Any, loop: Any, when: float, *args: Any, **kw
 
 
 def _post(task: Task, original: Any, loop: Any, /, *args: Any, **kwargs: Any) -> Any:
+    """Wraps `call_soon_threadsafe`. A loop that is older than the test joins the scheduler here."""
     if loop._thread_id in task.scheduler.other_threads:
         adopt(task, [loop._thread_id], loop._write_to_self)
         task.scheduler.findings.loops.add(loop)
@@ -360,7 +396,7 @@ def _post(task: Task, original: Any, loop: Any, /, *args: Any, **kwargs: Any) ->
 
 
 def shift_timers(loop: Any, seconds: float) -> None:
-    """For a loop that changes between the real clock and ours."""
+    """Moves the timers of a loop that changes between the real clock and the virtual one."""
     for timer in loop._scheduled:
         timer._when += seconds
 
@@ -383,7 +419,10 @@ def _run_in_executor(
 
 
 def _bind_to_loop(task: Task, original: Any, primitive: Any) -> Any:
-    """A lock or queue of a module meets the loops of many tests and requests."""
+    """Lets an asyncio lock or queue be used on any of the `shared` loops.
+
+    asyncio binds it to its first loop, but a global one meets the loops of many tests and requests.
+    """
     if asyncio.get_running_loop() in task.scheduler.loops.shared:
         return asyncio.get_running_loop()
     return original(primitive)

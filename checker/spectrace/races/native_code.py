@@ -1,8 +1,13 @@
-"""Finds the native code that calls use, inside which no thread can switch.
+"""Finds the native code that a race test's calls use, so that a pass does not claim too much.
 
-All native code counts, except for what is known to have an adapter or to share nothing. A profiler
-is told of calls into C extensions, but not of those through ctypes, cffi or Cython. So it also
-looks at the objects that each function names. That is slow, so only the first schedules have it.
+No thread can switch inside native code, so a race there stays hidden. A client that keeps state
+outside the process, such as `MySQLdb`, makes the verdict inconclusive, unless it is used through
+Django or SQLAlchemy, which have switches of their own. Any other extension is listed as not
+checked, unless it is known to share nothing, or has an *adapter* in clients/ that adds switches.
+
+A profiler (`sys.setprofile`) is told of calls into C extensions, but not of those through ctypes,
+cffi or Cython. So it also looks at the objects that each function names. That is slow, so only the
+first schedules have it.
 """
 
 from __future__ import annotations
@@ -45,7 +50,10 @@ def start_profiling(findings: Findings) -> None:
 
 
 def stop_profiling() -> None:
-    """From Python 3.12 on, a thread that ends with a profiler slows the process down for good."""
+    """Removes the profiler from this thread.
+
+    From Python 3.12 on, a thread that ends with a profiler slows the process down for good.
+    """
     if getattr(sys.getprofile(), "func", None) is _profile:
         sys.setprofile(None)
 
@@ -83,7 +91,7 @@ def _note_use(findings: Findings, frame: FrameType, extension: str) -> None:
 
 
 def _inspect(findings: Findings, frame: FrameType) -> None:
-    """The function is about to return, so its variables have their values."""
+    """Notes the native objects that a function names. It is about to return, so all have values."""
     code = frame.f_code
     if code.co_qualname == "SharedMemory.buf":
         findings.note_shared_memory()
@@ -101,7 +109,7 @@ def _inspect(findings: Findings, frame: FrameType) -> None:
 
 
 def _list_named(frame: FrameType) -> Iterator[object]:
-    """The variables that a function uses, and the attributes of `self` and of modules."""
+    """Yields the variables that a function uses, and the attributes of `self` and of modules."""
     names = frame.f_code.co_names
     values = [*frame.f_locals.values(), *map(frame.f_globals.get, names)]
     yield from values
@@ -110,7 +118,10 @@ def _list_named(frame: FrameType) -> Iterator[object]:
 
 
 def _find_module(value: Any) -> str:
-    """It goes by the type, since a proxy runs code when it is asked for an attribute."""
+    """Returns the name of the module that defines a value or its class.
+
+    It goes by the type, since a proxy runs code when it is asked for an attribute.
+    """
     kind = type(value)
     if kind is ModuleType:
         return str(value.__name__)
@@ -126,6 +137,8 @@ def _is_below_orm(frame: FrameType | None) -> bool:
 
 @cache
 def find_extension(module: str) -> str | None:
+    """Returns the package of a module if that has native code which may hide a race, or else
+    None."""
     package = module.partition(".")[0]
     if package in NATIVE_CLIENTS | FOREIGN_INTERFACES:
         return package

@@ -1,7 +1,13 @@
 """Finds I/O that no patch sees: the writes of a thread, minus those that the scheduler knows of.
 
-Linux counts the system calls with which each thread writes. Only writes are compared, since every
-race needs one, while harmless native code reads time zones and the names of hosts.
+A race test switches threads at patched I/O functions. A C library that writes to a file or socket
+by itself bypasses them, so its races stay hidden, and the result has to list that as not checked.
+
+Linux counts the system calls with which each thread writes (`syscw` in /proc). `Task.writes` holds
+that count as last read. A patched operation goes through `run_known`, which compares the count
+before the operation, and reads it anew afterwards. So any growth in between is an unknown write.
+Only writes are compared, since every race needs one, while harmless native code reads time zones
+and the names of hosts.
 
 The invariant: unless `Task.writes` is None, the scheduler knows of all writes up to that count.
 """
@@ -35,6 +41,7 @@ def begin_counting(task: Task) -> None:
 
 
 def end_counting(task: Task) -> None:
+    """Stops counting, and reports it if the thread has written since `begin_counting`."""
     known, task.writes = task.writes, None
     if known is not None and (_count_writes(task) or 0) > known:
         reason = "native code writes to a file, a pipe or a socket, and that is no switch"
@@ -43,7 +50,8 @@ def end_counting(task: Task) -> None:
 
 @contextmanager
 def counting_writes(scheduler: Scheduler) -> Iterator[None]:
-    """Threads that begin or end within the block see to their own counts."""
+    """Counts the writes of all threads. One that begins or ends in the block sees to its own
+    count."""
     scheduler.counts_writes = True
     for task in (scheduler.main, *scheduler.list_threads()):
         begin_counting(task)
@@ -67,5 +75,5 @@ def run_known(task: Task, operation: Callable[..., Any], /, *args: Any, **kwargs
 
 
 def as_known(wrapper: Callable[..., Any]) -> Callable[..., Any]:
-    """`run_known` for the wrapper of a patch."""
+    """Returns a patch's wrapper that runs within `run_known`."""
     return lambda task, /, *args, **kwargs: run_known(task, wrapper, task, *args, **kwargs)

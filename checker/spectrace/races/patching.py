@@ -1,8 +1,10 @@
-"""Patches functions for scheduled threads only, also the methods of classes written in C.
+"""Patches functions for the threads of a race test only, also the methods of classes written in C.
 
-A patch is seen by the whole process. So each patched function first looks for the `Task` of its
-thread: with one it calls `wrapper(task, original, …)`, and without one the original. An older
-thread may get its task at this moment (adoption.py), or lose it when the run ends (`Released`).
+The test switches threads at locks, sockets, files and the like, so it has to wrap those. But a
+patch is seen by the whole process. So each patched function first looks for the `Task` of its
+thread, which only threads under the scheduler have: with one it calls `wrapper(task, original, …)`,
+and without one the original. A thread that is older than the test may get its task at this moment
+(adoption.py), or lose it when the test ends (`Released`).
 
 Python refuses `setattr` on a class written in C, such as that of locks. `replacing_builtin`
 therefore writes to the dict behind the class, and tells the interpreter to clear its caches. This
@@ -137,6 +139,8 @@ def replacing_builtin(kind: type, name: str, replacement: object) -> Iterator[No
 
 
 def wrapping_all(wrappers: list[Patch]) -> ExitStack:
+    """Applies the patches until the returned stack is closed. Names that an owner lacks are
+    skipped."""
     with ExitStack() as stack:
         for owner, names, wrapper in wrappers:
             for name in vars(owner).keys() & names.split():

@@ -1,9 +1,13 @@
-"""Records the calls of one schedule, and has them judged.
+"""Records the calls of one schedule of a race test, and has them judged against the spec.
 
-`Run` is the part that does not depend on how the calls are made; threads.py and async_calls.py add
-that. The time of a call is a pair of positions among the events of the schedule. If one call ends
-before another begins, the order that judge.py looks for must keep them so. A web request that is
-still served after its response counts as ended with that response, unless the driver does more.
+A *scenario* says which calls each thread makes, and a *schedule* how the threads interleave. A
+`Run` plays one such pair on a new instance of the *driver*, the user's class that maps the spec's
+actions to the code. It is the part that does not depend on how the calls are made; threads.py and
+async_calls.py add that.
+
+The time of a call is a pair of positions among the events of the schedule. If one call ends before
+another begins, the order that judge.py looks for must keep them so. A web request that is still
+served after its response counts as ended with that response, unless the driver does more.
 
 A call *aborts* if it raises one of the driver's `aborts`, such as a serialisation failure. It must
 then have had no effect. Any other exception is a failure. __init__.py defines the other terms.
@@ -61,7 +65,9 @@ class Run(ABC):
         self.has_parallel_jobs = False
         """Would threads of an event loop's executor have run at once?"""
         self.recording: Recording | None = None
+        """The accesses to memory, if `race` has recorded them."""
         self.limit: Limit | None = None
+        """Why the error may be due to the scheduler, and not to the code."""
         self.stopped: list[str] = []
         """The names of the code's threads and tasks that were stopped at the end."""
         self.was_observed = False
@@ -110,6 +116,8 @@ class Run(ABC):
                 self.error = failure
 
     def _set_up(self) -> None:
+        """Runs `setup`, and keeps as `starts` the initial states that agree with what `observe`
+        gives."""
         driver = self.driver
         player = self.player
         self._evaluate(driver.__init__)  # type: ignore[misc]
@@ -157,13 +165,14 @@ class Run(ABC):
         return " and ".join({f"`{call.input.text}`": 0 for call in self.waiting}) or "the driver"
 
     def _list_positions(self) -> dict[int, list[int]]:
-        """The positions in the scenario of the calls of each thread."""
+        """Returns for each thread the positions of its calls in the scenario."""
         positions: dict[int, list[int]] = {}
         for position, (thread, _) in enumerate(self.scenario.calls):
             positions.setdefault(thread, []).append(position)
         return positions
 
     def _begin(self, position: int) -> Input:
+        """Records the start of a call, and returns the step that the driver has to perform."""
         thread, input = self.scenario.calls[position]
         CALL.set(CallContext(self.schedule.events, thread, input.name))
         TRANSACTIONS.set(self.transactions)
@@ -201,6 +210,7 @@ class Run(ABC):
 
 
 def is_caused_by(error: BaseException | None, kinds: tuple[type[BaseException], ...]) -> bool:
+    """Is the error, or one in its chain of `__cause__`, of one of these kinds?"""
     seen = []
     while error is not None and error not in seen and not isinstance(error, DriverError):
         if isinstance(error, kinds):

@@ -1,7 +1,20 @@
-"""Puts `threading` and `queue` under the scheduler. Other threads get the originals.
+"""Puts `threading` and `queue` under the scheduler of a race test. Other threads get the originals.
+
+The scheduler (scheduler.py) runs one thread at a time. So a thread must never really block on a
+lock: its holder could not run to release it. `acquire` therefore becomes
+
+    task.switch(...)                  another thread may run first
+    while not acquire(lock, False):
+        task.wait_until(is_free)      other threads run, and timeouts pass in virtual time
+
+`task` is the scheduler's record of the current thread (tasks.py). The wrappers also tell the
+scheduler who holds each lock (`held`), and who has handed something to whom (`order`). The search
+for conflicting accesses in memory/ needs both.
 
 The methods of the lock types themselves are replaced, so it does not matter when a lock was made.
-Conditions, events, semaphores, barriers, queues and futures are built on them.
+Conditions, events, semaphores, barriers, queues and futures are built on them. `SimpleQueue` is
+native and has its own wrappers, as do the start and the end of a thread. `_patch` at the end lists
+which function wraps what.
 """
 
 from __future__ import annotations
@@ -53,7 +66,7 @@ _locked = _thread.LockType.locked
 
 
 def find_site(operation: str) -> tuple[str, Place]:
-    """What the code has called, and where."""
+    """Returns what the code has called and where, such as `Queue.get` for a lock inside a queue."""
     frame: FrameType = sys._getframe(2)
     module = frame.f_globals.get("__name__")
     while module in INNER and (outer := frame.f_back):
@@ -116,6 +129,7 @@ def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: f
 
 
 def _release(task: Task, original: Callable[..., Any], lock: Any, *exception: object) -> None:
+    """Releases a lock, with a switch after that, and one before if others could not see it held."""
     text, place = find_site("release") if _may_switch() else ("", None)
     is_holder = task.scheduler.held.get(lock) is task
     try:
@@ -135,6 +149,7 @@ def _release(task: Task, original: Callable[..., Any], lock: Any, *exception: ob
 
 
 def _acquire_restore(task: Task, original: Callable[..., Any], lock: Any, state: object) -> None:
+    """Takes an `RLock` back at the end of `Condition.wait`."""
     if not _is_free(lock):
         text, place = find_site("acquire")
         task.wait_until(partial(_is_free, lock), text, None, place)
@@ -144,7 +159,10 @@ def _acquire_restore(task: Task, original: Callable[..., Any], lock: Any, state:
 
 
 class _LockMethod:
-    """A condition keeps bound methods of its lock, which would bypass the patches."""
+    """A descriptor that makes a condition look up a method of its lock at each use.
+
+    A condition keeps bound methods of its lock, which would bypass the patches.
+    """
 
     def __init__(self, name: str) -> None:
         self._name = name
@@ -285,6 +303,7 @@ def _submit(original: Callable[..., Any], pool: Any, /, *args: Any, **kwargs: An
 
 
 def _read_job(original: Callable[..., Any], job: Any, /, *args: Any, **kwargs: Any) -> Any:
+    """Notes that the code has seen the exception of a job. One that nobody reads is a failure."""
     try:
         return original(job, *args, **kwargs)
     finally:
@@ -293,7 +312,7 @@ def _read_job(original: Callable[..., Any], job: Any, /, *args: Any, **kwargs: A
 
 
 def _add_callback(original: Callable[..., Any], job: Any, fn: Callable[[Any], object]) -> None:
-    """A future only logs the exceptions of its callbacks."""
+    """Makes the exception of a future's callback a failure. The future would only log it."""
     task = local.task
 
     def call(job: Any) -> None:
@@ -307,7 +326,8 @@ def _add_callback(original: Callable[..., Any], job: Any, fn: Callable[[Any], ob
 
 
 def _forget_workers(pool: Any) -> None:
-    """A pool that outlives the schedule has to start new threads."""
+    """Makes a pool that outlives the schedule forget its stopped threads, so that it starts new
+    ones."""
     pool._threads = {thread for thread in pool._threads if thread.is_alive()}
     if not pool._threads:
         pool._idle_semaphore = threading.Semaphore(0)
@@ -317,7 +337,10 @@ def _forget_workers(pool: Any) -> None:
 
 
 def _import(original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-    """It happens in one schedule only, and the threads that it starts have to outlive that."""
+    """Imports a module outside the scheduler.
+
+    An import happens in one schedule only, and the threads that it starts have to outlive that.
+    """
     if (task := local.task) is None:
         return original(*args, **kwargs)
     with uncontrolled():

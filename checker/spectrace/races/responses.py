@@ -1,8 +1,14 @@
-"""Handles the work that an application does after its response, such as a background task.
+"""Handles the work that a web application does after its response, in a race test.
 
-A real client goes on at the last byte of the response, but a test client returns only when the
-application has ended. So such a call counts as having ended with its response: calls that begin
-after that must see its effect. That is exact unless the driver does more in the same call.
+Suppose that an endpoint commits in a background task. A real client goes on at the last byte of the
+response, and its next request may miss the update. But a test client returns only when the
+application has ended, which would hide that bug. So such a call counts as having ended with its
+response: calls that begin after that must see its effect. That is exact unless the driver (the
+user's test class) does more in the same call.
+
+clients/web_requests.py calls `note_response` and `note_served`. Times are positions in the list of
+the schedule's events. The next request of the same caller still waits for the late work, which the
+result lists as not checked.
 """
 
 from __future__ import annotations
@@ -18,7 +24,11 @@ REMEDY = 'do it before the response; in FastAPI, use `Depends(..., scope="functi
 
 
 def note_response(call: CallContext) -> int:
-    """The last byte is sent. Returns the position of its event, which is shown if work follows."""
+    """Notes that the last byte is sent, and returns the position of an event for that.
+
+    The event stays hidden unless work follows. If this action has had such work before, `is_late`
+    lets the schedule delay it.
+    """
     call.responded_at = len(call.events)
     call.events.append(Event(HIDDEN, Kind.RESPONSE, "the response is complete"))
     if task := local.task:
@@ -27,7 +37,7 @@ def note_response(call: CallContext) -> int:
 
 
 def note_served(call: CallContext, response: int) -> None:
-    """The application has ended. response: what `note_response` has returned."""
+    """Notes that the application has ended. response: what `note_response` has returned."""
     call.is_late = False
     work = _list_work(call, response)
     if not (work and local.task):
@@ -43,7 +53,7 @@ def note_served(call: CallContext, response: int) -> None:
 
 
 def ends_with_response(call: CallContext) -> bool:
-    """Has work followed its last response, and has the driver itself done nothing since?"""
+    """Has work followed the call's last response, and has the driver itself done nothing since?"""
     if call.served_at <= call.responded_at:
         return False
     return all(event.kind is Kind.LINE for event in _list_work(call, call.served_at))
@@ -58,7 +68,7 @@ def _list_work(call: CallContext, start: int) -> list[Event]:
 
 
 def _is_work(event: Event) -> bool:
-    """To close a session is none: it rolls back, and takes the locks of a framework."""
+    """Is an event work of the application? A session's closing rollback and locks are not."""
     if event.place:
         return event.kind is not Kind.AWAIT and classify_file(event.place.file) != "framework"
     return event.kind is not Kind.RESPONSE and not ROLLS_BACK.match(event.text)

@@ -1,7 +1,10 @@
-"""What `spectrace.drive` returns with `threads`. A failure is shown with a lane for each thread.
+"""What `spectrace.drive` returns with `threads`, and how it shows a failing interleaving.
 
-A schedule may have thousands of events, of which the reader needs those near a switch. So the
-events inside a library are *folded* into the line of the application that has called it, and
+A failure is a table with a *lane* (a column) for each thread, in which time runs downwards.
+`describe_events` turns the events of the schedule into its entries, and `format_lanes` draws them.
+
+A schedule may have thousands of events, of which the reader needs those near a switch of threads.
+So the events inside a library are *folded* into the line of the application that has called it, and
 further steps on one line are merged. Of a long *stretch*, in which one thread runs without a
 switch, the middle is left out.
 """
@@ -64,14 +67,15 @@ def name_lane(number: int) -> str:
 
 
 def find_source(file: str) -> str:
-    """The file of a module, also for frozen standard modules, whose code does not name it."""
+    """Returns the file of a module, also of a frozen standard one, whose code does not name it."""
     if file.startswith("<frozen "):
         return getattr(sys.modules.get(file.removeprefix("<frozen ")[:-1]), "__file__", file)
     return file
 
 
 def choose_frames(events: Sequence[Event]) -> Callable[[str], bool]:
-    """Which files does a traceback show? That of a request is mostly the framework's."""
+    """Returns a test for the files that a traceback shows. With requests, frameworks are left
+    out."""
     has_requests = any(event.kind is Kind.REQUEST for event in events)
     return lambda file: not has_requests or classify_file(file) != "framework"
 
@@ -106,14 +110,14 @@ def _fold_libraries(events: Sequence[Event]) -> Iterator[Event]:
 
 
 def _find_series(event: Event) -> object:
-    """Steps in a row with the same value may be abridged: locks, or the reads of one line."""
+    """Returns a key that is equal for steps which may be abridged: locks, or one line's SELECTs."""
     if event.place:
         return "locks and lines"
     return event.origin if event.text.upper().startswith("SELECT") else None
 
 
 def _merge(events: list[Event]) -> Iterator[Event]:
-    """Leaves out the further steps of a thread on one line, and returns without a switch."""
+    """Drops a thread's further steps on one line, and each `RETURN` that no switch precedes."""
     events = events[:1] + [event for event in events[1:] if event.text != RETURN]
     for previous, event in zip([None, *events], events):
         is_same_line = previous and event.place and previous.place == event.place
@@ -122,6 +126,7 @@ def _merge(events: list[Event]) -> Iterator[Event]:
 
 
 def _abridge(entries: list[LaneEntry], most: int) -> list[LaneEntry]:
+    """Replaces the middle of a long list by "… n more", where n includes earlier such gaps."""
     if len(entries) <= most + 1:
         return entries
     half = most // 2
@@ -152,14 +157,14 @@ def _name_file(file: str) -> str:
 
 
 def _shorten_sql(text: str) -> str:
-    """A statement without the long lists of columns and the table prefixes that an ORM writes."""
+    """Drops the long lists of columns and the table prefixes that an ORM writes."""
     if len(set(TABLE_PREFIX.findall(text))) == 1:
         text = TABLE_PREFIX.sub("", text)
     return COLUMNS.sub(lambda x: "…" if len(x[0]) > MAX_COLUMNS_WIDTH else x[0], text)
 
 
 def _list_rows(entries: Sequence[LaneEntry]) -> Iterator[tuple[str, str, str]]:
-    """The lane, indentation and text of each row. Statements stand below their line."""
+    """Yields the lane, indentation and text of each row. Statements stand below their line."""
     previous = None
     for entry in entries:
         text = _shorten_sql(entry.text)
@@ -207,13 +212,16 @@ def _list_lanes(entries: Sequence[LaneEntry]) -> list[str]:
 
 @dataclass(repr=False)
 class ConcurrentResult(DriveResult):
-    """`steps` counts calls. There is no `trace`, since no behaviour of the spec fits a failure."""
+    """The result of `drive` with `threads`.
+
+    `steps` counts calls. There is no `trace`, since no behaviour of the spec fits a failure.
+    """
 
     threads: int = 0
     schedules: int = 0
-    """How many were judged, up to the first failure."""
+    """How many schedules were judged, up to the first failure."""
     overlapping: int = 0
-    """Those in which calls overlapped."""
+    """In how many of them calls overlapped."""
     switches: int = 0
     """How often another thread has run in the middle of a call."""
     lacks_lines: bool = False

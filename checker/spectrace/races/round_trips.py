@@ -1,8 +1,13 @@
-"""Makes the round trip of an async client one step, however fast its answer comes.
+"""Makes the round trip of an async client one step of a race test, however fast its answer comes.
 
-The number of turns that a loop needs for a round trip depends on timing. So the loop's callbacks
-and timers are set aside, and the round trip runs alone, to its end or until the server says that it
-waits. The schedule decides when the request leaves, and when the answer reaches the code.
+A schedule must repeat, but the number of turns that an event loop needs for `await conn.fetch(…)`
+depends on timing, and other callbacks would run in each. So the loop's callbacks and timers are set
+aside (`Aside` in loops.py), and the round trip runs alone as a *job*, to its end or until the
+server says that it waits. The schedule decides when the request leaves, and when the answer reaches
+the code: at both moments the coroutine awaits a future that the scheduler resolves.
+
+The async adapters in clients/ are built on `RoundTrips`. `switch_at` lets users do the same for
+their own client library, whether it is async or not.
 """
 
 from __future__ import annotations
@@ -28,7 +33,7 @@ Job = asyncio.Future[Any]
 
 
 class RoundTrips(Aside):
-    """Those of one loop. Any thread may run them, since the loop's own is paused then."""
+    """The round trips of one loop. Any thread may run them, since the loop's own is paused then."""
 
     def start(self, operation: Awaitable[Any]) -> Job:
         with self.running():
@@ -41,7 +46,7 @@ class RoundTrips(Aside):
         return self.run_until(lambda: any(job.done() for job in jobs), seconds)
 
     def finish(self, operation: Awaitable[Any]) -> Any:
-        """Its result. No caller runs meanwhile."""
+        """Runs an operation to its end and returns its result. No other call runs meanwhile."""
         job = self.start(operation)
         self.poll([job], None)
         return job.result()
@@ -84,6 +89,8 @@ class RoundTrips(Aside):
             await self._pause(ready)
 
     async def _pause(self, ready: Callable[[], object] | None) -> None:
+        """Suspends this coroutine until the scheduler chooses it, which it may once `ready()` is
+        true."""
         task = local.task
         if task is None or task.is_stopped:
             raise asyncio.CancelledError
@@ -110,7 +117,8 @@ def _note(text: str, is_wait: bool = False) -> None:
 
 
 def find_round_trips() -> RoundTrips | None:
-    """None outside a scheduled event loop, and inside a round trip."""
+    """Returns the running loop's `RoundTrips`; None outside a scheduled loop and inside a round
+    trip."""
     loop = asyncio._get_running_loop()
     if local.task is None or not isinstance(loop, asyncio.BaseEventLoop):
         return None
@@ -122,7 +130,7 @@ def find_round_trips() -> RoundTrips | None:
 
 
 async def run_at_once(original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-    """A wrapper for I/O that other callers cannot notice, such as connecting."""
+    """Runs I/O without a switch. It wraps what other callers cannot notice, such as connecting."""
     operation = original(*args, **kwargs)
     trips = find_round_trips()
     return trips.finish(operation) if trips else await operation

@@ -1,12 +1,16 @@
-"""Plays the saved failures and then random schedules, until the code fails.
+"""The main loop of `drive --threads`: plays saved failures, then random schedules, until one fails.
 
-Each scenario is drawn from the spec and played with a few random schedules. A failure is saved,
-shrunk and reported. Saved ones come first in the next run, so that a rare race stays found.
+A *scenario* says which calls each thread makes, and a *schedule* how the threads interleave. Each
+scenario is drawn from the spec and played with a few random schedules (searching.py), each of which
+gives a `Run`. A failure is saved, shrunk and reported. Saved ones come first in the next test, so
+that a rare race stays found.
 
 To find no failure means little if the calls never overlapped, or nothing was compared. So
 `_judge_extent` decides what a pass is worth. It raises DriverError if the test could not have
 failed, gives `inconclusive` if something could not be scheduled or a call never returned, and lists
 the smaller gaps in `not_checked`.
+
+specless/runner.py has the subclass for `spectrace.race`.
 """
 
 from __future__ import annotations
@@ -171,6 +175,7 @@ class ConcurrentRunner:
                 with_requests += 1
 
     def _count(self, run: Run) -> None:
+        """Adds a run to the statistics, and marks the spec's steps that explain it as covered."""
         result = self.result
         result.behaviours += 1
         if run.warnings or run.not_checked:
@@ -209,7 +214,8 @@ class ConcurrentRunner:
     # a failure
 
     def _shrink(self, failure: Run, store: FailureStore | None) -> Run:
-        """Saves the failure first, since shrinking may be interrupted."""
+        """Returns the smallest failure found. It saves the failure first, as it may be
+        interrupted."""
         self.result.found_with = len(failure.calls)
         _save(failure, store)
         if not self.options.shrink or failure.is_hanging:
@@ -264,7 +270,8 @@ class ConcurrentRunner:
     # no failure
 
     def _judge_extent(self) -> None:
-        """Raises DriverError if nothing could overlap, or nothing was compared."""
+        """Decides what a pass is worth. Raises DriverError if nothing could overlap or was
+        compared."""
         result = self.result
         searcher = self.searcher
         findings = searcher.findings
@@ -321,7 +328,7 @@ class ConcurrentRunner:
         self.result.add_not_checked(NotChecked(kind, subject, reason, remedy), warns=True)
 
     def _list_missing_lines(self) -> list[NotChecked]:
-        """The modules that calls have run, minus those in `switch_in`."""
+        """Returns an entry for each module that calls have run, but that is not in `switch_in`."""
         subjects = ["lines"] if self.result.lacks_lines else []
         if (tracer := self.searcher.tracer) and self._has_threads:
             modules = sorted(self.searcher.findings.modules)

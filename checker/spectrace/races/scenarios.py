@@ -1,12 +1,17 @@
-"""Draws from the spec which calls a schedule makes, and in which threads.
+"""Draws from the spec which calls a race test (`drive --threads`) makes, and in which threads.
 
-A scenario is a random walk in the spec, dealt out to threads. Its *prefix* runs one call at a time
-and sets the stage, such as selling all seats but one. The other calls overlap, such as two that buy
-a seat. The draw prefers calls with equal arguments that change the state, since others seldom race.
+A *scenario* is a random walk in the spec, dealt out to threads. Its *prefix* runs one call at a
+time and sets the stage, such as selling all seats but one. The other calls overlap, such as two
+that buy a seat. The draw prefers calls with equal arguments that change the state, since others
+seldom race.
 
 The threads can take the calls in other orders than the walk did. So `explore` tries all of these in
-the spec. A scenario is played only if none leaves the bound or breaks a declared precondition, and
-if each call is enabled in at least one.
+the spec. A scenario is played only if none leaves the spec's bound or breaks a precondition that
+the driver declares, and if each call is enabled in at least one.
+
+In the spec's graph (drivers/graph.py), a `Node` is a state, and an *input* is an action with the
+arguments that a caller gives. An *actor* is the process or user who makes a call. All calls of one
+actor come from one thread.
 """
 
 from __future__ import annotations
@@ -23,7 +28,7 @@ from spectrace.drivers.models.machine import Signature
 
 PREFIX_LENGTHS = (0, 0, 0, 1, 1, 2, 2, 3, 4, 6, 10, 20)
 MAX_OVERLAPPING = 8  # calls, unless there are more threads
-KEPT_ONE_IN = 8  # of the scenarios whose overlapping calls change nothing
+KEPT_ONE_IN = 8  # of the scenarios in which only the prefix changes the state, one in so many
 MAX_DRAWS = 100  # in search of calls that compete
 MAX_CONFIGURATIONS = 20_000  # that the orders of a scenario may lead to
 
@@ -37,10 +42,10 @@ class Scenario:
     seed: int
     """For the module `random`, which the code may use."""
     calls: tuple[tuple[int, AbstractInput], ...]
-    """Each with its thread, from 1."""
+    """Pairs of a thread, numbered from 1, and its call."""
     prefix: int
     observes_start: bool = True
-    """An `observe` after `setup` hides the races of whatever the code creates on first use."""
+    """Does `observe` run after `setup`? That hides the races of what is created on first use."""
 
     def without(self, *positions: int) -> Scenario:
         calls = tuple(call for i, call in enumerate(self.calls) if i not in positions)
@@ -48,7 +53,7 @@ class Scenario:
         return replace(self, calls=calls, prefix=prefix)
 
     def list_predecessors(self) -> list[int]:
-        """For each call, a bit for each one that ends before it begins."""
+        """Returns for each call a bit set of the calls that end before it begins."""
         return [
             sum(1 << j for j in range(i) if j < self.prefix or self.calls[j][0] == thread)
             for i, (thread, _) in enumerate(self.calls)
@@ -60,9 +65,9 @@ class Orders:
     """What the spec says about all orders of the calls of a scenario."""
 
     is_excluded: bool = False
-    """Does one leave the bound or break a precondition?"""
+    """Does some order leave the bound or break a precondition?"""
     is_valid: bool = False
-    """Does none, and is each call enabled in some order?"""
+    """Does no order do that, and is each call enabled in some order?"""
     disabled: list[Scenario] = field(default_factory=list)
     """Sequences of the calls, in each of which the spec disables the last one."""
 
@@ -94,7 +99,11 @@ class Scenarios:
         return next(filter(None, drawn), None) or self.draw(rng, depth)
 
     def draw(self, rng: random.Random, depth: int, writers: int = 0) -> Scenario | None:
-        """A walk in the spec, dealt out to the threads. None if it is not worth playing."""
+        """Draws a walk in the spec and deals it out to the threads. None if it is not worth
+        playing.
+
+        writers: how many threads must begin the overlap with a call that would change the state.
+        """
         graph = self._graph
         start = rng.randrange(len(graph.starts))
         node = first = graph.node(graph.starts[start])
@@ -104,7 +113,7 @@ class Scenarios:
         weights = {signature: rng.choice((1, 1, 5)) for signature in graph.spec.actions}
         actors: dict[Any, int] = {}
         calls: list[tuple[int, AbstractInput]] = []
-        fork = node
+        fork = node  # the state after the prefix
         last_change = -1
         for position in range(prefix + rng.randint(2, most)):
             if position <= prefix:
@@ -139,6 +148,7 @@ class Scenarios:
             if remainder:
                 return None
         scenario = Scenario(start, seed, tuple(calls), prefix)
+        # Drop calls from the end until the scenario is valid, or nothing overlaps any more.
         while 1 < len({thread for thread, _ in scenario.calls[prefix:]}) <= self._threads:
             if self.explore(scenario, [first]).is_valid:
                 observes = next(self._observes_start) or not self.may_skip_observe
@@ -147,6 +157,7 @@ class Scenarios:
         return None
 
     def _count_writers(self, node: Node, calls: Sequence[tuple[int, AbstractInput]]) -> int:
+        """Counts the threads whose first call would change the state `node`."""
         edges = self._graph.expand(node)
         first_calls = dict(reversed(calls)).values()
         return sum(any(key != node.key for _, key in edges.get(x, ())) for x in first_calls)
@@ -154,7 +165,10 @@ class Scenarios:
     def _list_offered(
         self, node: Node, actors: dict[Any, int], active: Sequence[int]
     ) -> Sequence[AbstractInput]:
-        """active: the threads whose calls may overlap so far."""
+        """Returns the inputs at `node` that need no more threads than there are.
+
+        active: the threads whose calls may overlap so far.
+        """
         self._graph.expand(node)
         if len(active) < self._threads:
             return node.offered
@@ -196,6 +210,7 @@ class Scenarios:
         predecessors = scenario.list_predecessors()
         orders = Orders()
         enabled = set()
+        # For each bit set of finished calls and state, one sequence of calls that leads there.
         ways: dict[tuple[int, Node], tuple[tuple[int, AbstractInput], ...]]
         ways = {(0, node): () for node in starts}
         queue = list(ways)
@@ -223,7 +238,8 @@ class Scenarios:
         return orders
 
     def find_inputs(self, start: int, texts: Sequence[str]) -> list[AbstractInput] | None:
-        """The calls of a saved failure; None if the spec no longer has one of them."""
+        """Returns the calls of a saved failure from their texts; None if the spec lacks one of
+        them."""
         graph = self._graph
         found: dict[str, AbstractInput] = {}
         nodes = {graph.node(graph.starts[start])}
@@ -237,6 +253,7 @@ class Scenarios:
 
 
 def list_next(done: int, predecessors: Sequence[int]) -> list[int]:
-    """The calls that can follow those with a bit in `done`."""
+    """Returns the indices of the calls that are not in the bit set `done`, but whose predecessors
+    are."""
     left = ~done
     return [i for i, earlier in enumerate(predecessors) if left >> i & 1 and not earlier & left]

@@ -18,6 +18,10 @@ An event loop is a thread that waits in its selector. This is a request to FastA
 
 Besides the terms in __init__.py, this module uses these:
 
+    caller     a thread that makes the test's calls of the code
+    point      a moment at which the running thread lets the scheduler choose
+    settle     to let the threads run until all have ended or wait
+    patience   the virtual seconds after which a wait counts as lasting for good
     main       the thread that calls `drive`. It gets the turn when nothing else can or may run
     event      a task without a thread, such as a timer. To choose it is to make it happen
     due        the virtual time at which a wait times out
@@ -161,7 +165,8 @@ class Scheduler:
         self.note_progress()
 
     def note_progress(self) -> None:
-        """A call begins or ends."""
+        """Notes that a call begins or ends, which restarts the limits on points, sleeps and
+        time."""
         self.moves += 1
         self.alone = None
         self._progress_at = self.now
@@ -231,7 +236,7 @@ class Scheduler:
         return self.add(task)
 
     def enter(self, task: Task) -> None:
-        """A thread calls this when it is first chosen."""
+        """Puts the current thread under this scheduler, when it is first chosen."""
         local.task = task
         self.scope.enter_thread()
         begin_counting(task)
@@ -240,7 +245,7 @@ class Scheduler:
             self.tracer.enter_thread()
 
     def leave(self, task: Task) -> None:
-        """A thread calls this when it ends."""
+        """Takes the current thread out of the scheduler when it ends, and passes the turn on."""
         local.task = None
         stop_profiling()
         end_counting(task)
@@ -251,7 +256,10 @@ class Scheduler:
             self._resume(self._pick_or_fail(task))
 
     def _resume(self, task: Task, cpus: set[int] | None = None) -> None:
-        """cpus: what this thread could use before it was pinned, which a new one inherits."""
+        """Gives the turn to a task.
+
+        cpus: what this thread could use before it was pinned, which a new one inherits.
+        """
         self.running = task
         release(task.gate)
         if not task.is_started:  # a caller that is never chosen needs no thread
@@ -283,7 +291,10 @@ class Scheduler:
         return True
 
     def hand_over(self, task: Task) -> None:
-        """Returns when `task` is chosen, which for a lasting one may be in a later schedule."""
+        """Lets the schedule choose who runs, and returns when it is the turn of `task` again.
+
+        For a lasting thread, that may be in a later schedule.
+        """
         if task is self.main and self.late_call != self._watchdog.late_call:
             raise Interrupted  # an event loop has swallowed the first one
         local.task = None  # conditions and finalizers may use locks
@@ -317,7 +328,8 @@ class Scheduler:
             unpin_thread(cpus)
 
     def _pick_or_fail(self, last: Task) -> Task:
-        """The thread that goes on, after any chosen events. An error gives the main thread."""
+        """Returns the thread that goes on, after any chosen events. An error gives the main
+        thread."""
         try:
             while (chosen := self._pick(last)) and chosen.deliver:
                 last = chosen.deliver()
@@ -328,7 +340,8 @@ class Scheduler:
         return chosen or self.main
 
     def _pick(self, last: Task) -> Task | None:
-        """The task that goes on after a point of `last`; None to return to the main thread."""
+        """Returns the task that goes on after a point of `last`; None to return to the main
+        thread."""
         self._watchdog.call += 1
         self._points += 1
         visit, need = last.visit, last.need
@@ -384,7 +397,8 @@ class Scheduler:
         return self.has_calls and has_workers and has_relay
 
     def _list_ready(self) -> tuple[list[int], list[Task]]:
-        """The numbers of the tasks that can go on, and the tasks whose waits can time out."""
+        """Returns the numbers of the tasks that can go on, and the tasks whose waits can time
+        out."""
         parked = self.findings.parked
         for task in parked[:]:
             if task.is_done or task.is_stopped:
@@ -459,6 +473,7 @@ class Scheduler:
         return woken
 
     def _poll(self, seconds: float) -> Task | None:
+        """Waits in real time until a task can go on, and returns it; None after `seconds`."""
         end = perf_counter() + seconds
         self.is_idle = True
         try:
@@ -470,7 +485,11 @@ class Scheduler:
         return self.tasks[ready[0]] if ready else None
 
     def _pass_time(self, timed: list[Task], is_awaited: bool) -> Task | None:
-        """The first thread whose wait ends by itself."""
+        """Returns the task whose timeout comes next, or None if no timeout is worth skipping time
+        for.
+
+        is_awaited: may a call, or the main thread, be waiting for it?
+        """
         is_persistent = is_awaited and self._must_persist()
         most = MAX_PERSISTENT_SLEEPS if is_persistent else MAX_SLEEPS
         # A wait that is cut short counts as lasting for good. That is safe, since a call that stays
@@ -521,7 +540,7 @@ class Scheduler:
             self.note_progress()
 
     def list_threads(self) -> list[Task]:
-        """The threads that have not ended, except for the main one."""
+        """Returns the threads that have not ended, except for the main one."""
         tasks = list(self.tasks.values())[1:]
         return [task for task in tasks if not (task.deliver or task.is_done or task.is_released)]
 
@@ -567,6 +586,8 @@ class Scheduler:
 
 
 def _run(task: Task, body: Callable[[], object]) -> None:
+    """The body of a scheduled thread: waits for its first turn, runs `body`, and reports its
+    error."""
     acquire(task.gate)
     unpin_thread(task.cpus)
     is_relaying, task.is_relaying = task.is_relaying, False

@@ -1,4 +1,8 @@
-"""Decides which thread goes on, and records what has happened in one schedule.
+"""Decides which thread of a race test goes on, and records what has happened in one schedule.
+
+Threads run one at a time. At each *point*, such as a lock or a query, scheduler.py finds out which
+of them can run, and asks `Schedule.choose`. To choose another thread although the running one could
+go on is a *preemption*.
 
 There is one *usual* order: the running thread goes on until it waits, and then the first that can.
 A schedule is kept as its exceptions to that order. `{(1, 0, 3): 2}` says that thread 2 takes over
@@ -17,8 +21,9 @@ from enum import IntEnum, auto
 from typing import NamedTuple
 
 # A thread, its call, and how often it could be switched in that call. It is a plain tuple, since
-# each switch makes one. At a site, the last number is negative, and names the site and the visit
-# to it. So all other points keep their names when a site becomes a switch.
+# each switch makes one. At a site (an instruction that may touch shared memory), the last number is
+# negative, and names the site and the visit to it. So all other points keep their names when a site
+# becomes a switch.
 Point = tuple[int, int, int]
 NO_CALL = -1
 MAX_POINTS = 20_000  # without a call beginning or ending; then the calls count as waiting
@@ -67,7 +72,7 @@ class Kind(IntEnum):
     AWAIT = auto()
 
 
-# How a result calls them.
+# The kinds of event at which threads can switch, with their names in a result.
 SWITCHES = {
     Kind.STATEMENT: "statements and I/O",
     Kind.LOCK: "locks",
@@ -117,7 +122,7 @@ class Choice(NamedTuple):
     number: int
     """Its position among the choices of the schedule."""
     sleeping: Sequence[int] = ()
-    """Those for which time has to pass. That delays the others, so it counts as a preemption."""
+    """The threads for which time has to pass. That delays the others, so it is a preemption."""
     need: Need = Need.ALWAYS
 
 
@@ -146,7 +151,8 @@ class Schedule:
         self._chance = chance
         self._pause = pause
         self._paused: int | None = None
-        self._streak = 0
+        self._streak = 0  # the choices in a row at which the running thread has gone on
+        # How often a thread may run beyond `max_streak`, so that it can reach a late target.
         self._extensions = 0 if targets is None else LONG_STREAK // MAX_STREAK
         self.max_streak = MAX_STREAK
         self.defers_preempted = False
@@ -170,6 +176,7 @@ class Schedule:
         self.taken: dict[Point, int] = {}
         """The exceptions that were made, which are enough to repeat the schedule."""
         self.options: list[Choice] = []
+        """The choices so far, with the alternatives that the systematic search tries later."""
         self.switches = 0
         """How often another thread has run while one was in the middle of its work."""
         self.preemptions = 0
@@ -177,7 +184,8 @@ class Schedule:
         self.events: list[Event] = []
 
     def hold_back(self, thread: int) -> None:
-        """In half of the random schedules, all others go on first, as far as they can.
+        """Pauses a thread while all others go on as far as they can, in half of the random
+        schedules.
 
         It is for a point that matters, and that a random pause would seldom hit.
         """
@@ -185,7 +193,8 @@ class Schedule:
             self._paused, self._pause = thread, LONG_PAUSE
 
     def toss(self, point: Point) -> bool:
-        """A choice between two orders that needs no preemption. It is False unless it is forced."""
+        """Chooses between two orders without a preemption. Returns False unless the point is
+        forced."""
         if is_forced := point in self.forced:
             self.taken[point] = 1
         self.options.append(Choice(point, [1], False, len(self.events), len(self.options)))
@@ -202,10 +211,15 @@ class Schedule:
         is_spinning: bool = False,
         is_handover: bool = False,
     ) -> int:
-        """current: the thread of `point`, or the one to which a framework has passed its work.
-        is_inside: is that work unfinished?
-        is_handover: is a framework passing calls between its threads? A call can then go on,
-            although its thread cannot, so an unusual choice counts as a preemption.
+        """Returns the thread that goes on at `point`, and records the choice.
+
+        current       the thread of `point`, or the one to which a framework has passed its work
+        is_inside     is that work unfinished?
+        ready         the threads that can go on
+        sleeping      the threads that can go on if time passes
+        is_spinning   is the thread in a loop that only another one can end?
+        is_handover   is a framework passing calls between its threads? A call can then go on,
+                      although its thread cannot, so an unusual choice counts as a preemption
         """
         can_go_on = current in ready
         self._deferred.discard(point[0])
@@ -218,11 +232,13 @@ class Schedule:
         if usual in self.latecomers and usual not in self.first_chosen:
             usual = next(thread for thread in possible if thread != usual)
         self.lengths[point[:2]] += can_go_on and is_inside
+        # A thread that spins, or has run for very long, usually gives way to the next one.
         must_yield = can_go_on and (is_spinning or self._streak >= self.max_streak)
         if must_yield:
             usual = ready[(ready.index(current) + 1) % len(ready)]
             self.is_partial |= not (is_spinning and find_site_number(point))
             self.max_streak = self.max_streak if is_spinning else MAX_STREAK
+        # Replay the exceptions, or else draw them.
         if self._rng is None:
             chosen = self.forced.get(point, usual)
             chosen = chosen if chosen in possible else usual
@@ -237,12 +253,14 @@ class Schedule:
             chosen = usual
         if self._targets and must_yield and chosen != current:
             self._pause = 0  # it may wait for the paused one
+        # Keep a preempted thread paused for some choices, if another one can run.
         if self._pause and self._paused is not None:
             self._pause -= 1
             if chosen == self._paused:
                 chosen = next((x for x in (usual, *ready) if x != chosen), chosen)
         elif can_go_on and is_inside and chosen != current:
             self._paused = current
+        # The choice is made. The rest records it.
         if chosen != usual:
             self.taken[point] = chosen
         self.has_delay |= chosen in sleeping

@@ -1,10 +1,15 @@
-"""Plays the schedules of a scenario, and tells failures from calls that break a precondition.
+"""Plays the schedules of a race test, and tells bugs from failures that have another cause.
+
+A *scenario* says which calls each thread makes, a *schedule* how the threads interleave, and a
+`Run` is the outcome of playing both. The runner, the shrinker and the systematic search all play
+through one `Searcher`, which installs the patches and keeps what earlier runs have shown.
 
 A run that fails is not yet a bug of the code, and two other causes are ruled out first:
 
 - The scheduler may have caused it, by skipping time that a server's clock did not skip, or by
   stopping or not knowing a thread that the code needs. `_confirm` tests these by playing a schedule
-  again under other conditions. Such a failure is *excused*, and the verdict is inconclusive.
+  again under other conditions. Such a failure gets a `Limit` and is *excused*, and the verdict is
+  inconclusive.
 - The calls may have broken a precondition. If the spec disables `Take` on an empty queue, the code
   may have to wait there, or callers may have to avoid it. A *probe* makes that call alone. If it
   returns, the code does not treat the guard as a reason to wait, and the failure proves nothing.
@@ -61,7 +66,7 @@ SHORTER_SLEEPS = "shorten its sleeps and expiry times for the test"
 
 
 class Searcher:
-    """Raises DriverError if the driver cannot be used with threads."""
+    """Plays schedules for one driver. Raises DriverError if that cannot be used with threads."""
 
     def __init__(self, player: Player, threads: int) -> None:
         self.player = player
@@ -101,12 +106,16 @@ class Searcher:
         return LineTracer(modules) if modules else None
 
     def measure_knowledge(self) -> object:
-        """A value that changes whenever a schedule has revealed new points."""
+        """Returns a value that changes whenever a schedule has revealed new places to switch at."""
         findings = self.findings
         return findings.suspects_all_files, len(findings.blocking), findings.tries_locks
 
     def find_twins(self, run: Run) -> dict[int, int]:
-        """For a caller, the choice up to which an equal one has not begun, and stands for it."""
+        """Maps a caller to the last choice at which an earlier one with the same call had not
+        begun.
+
+        Up to there, to choose it would only mirror another schedule. Only `race` has such callers.
+        """
         return {}
 
     def _error(self, text: str, hint: str | None = None) -> DriverError:
@@ -162,7 +171,11 @@ class Searcher:
     def _play(
         self, scenario: Scenario, schedule: Schedule, grace: float = 0.0, is_ahead: bool = False
     ) -> Run:
-        """is_ahead: the date begins where earlier schedules have left it."""
+        """Plays a schedule once, without looking into a failure.
+
+        grace: the real seconds that threads outside the scheduler get to end a wait.
+        is_ahead: the date begins where earlier schedules have left it.
+        """
         findings = self.findings
         actions = [input.signature for _, input in scenario.calls]
         fewest = min(map(self._profiled.__getitem__, actions), default=0)
@@ -185,11 +198,12 @@ class Searcher:
         return run
 
     def fails(self, scenario: Scenario, is_ahead: bool = False) -> bool:
-        """An experiment that helps to explain a failure, and takes the usual schedule."""
+        """Does the scenario fail in the usual schedule? This experiment helps to explain a
+        failure."""
         return self._play(scenario, Schedule(), is_ahead=is_ahead).error is not None
 
     def _play_in_real_time(self, failure: Run) -> Run:
-        """A failure may be due to a server whose clock has fallen behind.
+        """Replays a failure with real sleeps, since a server's clock may have fallen behind.
 
         That explains it only if it vanishes in real time, and returns when time is skipped again.
         """
@@ -207,7 +221,8 @@ class Searcher:
         return run
 
     def _excuse(self, run: Run) -> None:
-        """A run with a `limit` shows nothing, but its failure is still reported."""
+        """Turns the failure of a run with a `limit` into an inconclusive verdict, which still shows
+        it."""
         assert run.limit
         self.findings.add_limit(run.limit.reason, run.limit.remedy)
         self.is_blocked |= run.is_hanging or run.limit.is_final
@@ -215,7 +230,10 @@ class Searcher:
         run.error = run.order = None
 
     def play(self, scenario: Scenario, schedule: Schedule) -> Run:
-        """A run that has neither an `error` nor an `order` broke a precondition, or met a limit."""
+        """Plays a schedule, and clears its error if the code may not be at fault.
+
+        A run that has neither an `error` nor an `order` broke a precondition, or met a limit.
+        """
         run = self._confirm(self._play(scenario, schedule))
         if run.limit:
             self._excuse(run)
@@ -231,7 +249,8 @@ class Searcher:
         return self._play(run.scenario, Schedule(run.schedule.taken), grace)
 
     def _confirm(self, run: Run) -> Run:
-        """The run that counts. It has a `limit` if its failure may be due to the scheduler."""
+        """Returns the run that counts. It has a `limit` if its failure may be due to the
+        scheduler."""
         findings = self.findings
         if findings.server_clock and SKIPPED.wall:
             reason = "skipped time was not applied to the server's clock, which matters in"
@@ -244,6 +263,7 @@ class Searcher:
             return alone if alone.is_hanging else run
         if run.error is None or run.is_hanging or run.limit:
             return run
+        # If a run that has passed fails now, the code may miss a thread that we stopped after it.
         earlier, self._stopping = self._stopping, None
         again = earlier and self._replay(earlier)
         if earlier and again and again.error and len(again.stopped) < len(earlier.stopped):
@@ -260,7 +280,11 @@ class Searcher:
         return self.play(scenario, Schedule(forced))
 
     def play_random(self, scenario: Scenario, rng: random.Random, count: int) -> Iterator[Run]:
-        """Tosses of a coin find races that need many switches, and even draws find late ones."""
+        """Plays up to `count` random schedules, whose preemptions are drawn in two ways.
+
+        A toss of a coin at each point finds races that need many switches. A few points that are
+        drawn evenly from the whole calls find late ones.
+        """
         points = 10
         for number in range(count):
             # Long calls need few switches, at any of their points.
@@ -275,11 +299,11 @@ class Searcher:
                 return
 
     def _identify(self, scenario: Scenario, call: int) -> object:
-        """What the calls have in common that are expected to be equally long."""
+        """Returns a key that is the same for calls which are expected to be equally long."""
         return scenario.calls[call][1].signature
 
     def _draw_targets(self, scenario: Scenario, rng: random.Random) -> set[Point]:
-        """Up to three preemptions, drawn evenly from the longest runs of the calls so far."""
+        """Draws up to three preemptions, evenly from the longest runs of the calls so far."""
         lengths = {(x, NO_CALL): n for x, n in self._lengths.items() if isinstance(x, int)}
         for call in range(scenario.prefix, len(scenario.calls)):
             lengths[scenario.calls[call][0], call] = self._lengths[self._identify(scenario, call)]
@@ -291,9 +315,10 @@ class Searcher:
         return {(*worker, rng.randint(1, lengths[worker])) for worker in workers}
 
     def _breaks_precondition(self, run: Run) -> bool:
-        """A guard may be a precondition if the code does not wait there even when called alone.
+        """May a run have failed only because a call was made where the spec disables it?
 
-        Code that raises there does check the guard, so that explains only an exception.
+        A guard may be a precondition if the code does not wait there even when called alone. Code
+        that raises there does check the guard, so that explains only an exception.
         """
         if not run.calls:
             return False

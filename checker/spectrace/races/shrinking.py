@@ -1,4 +1,9 @@
-"""Looks for a failure with fewer calls, then with fewer that overlap, then with fewer switches.
+"""Shrinks the failure of a race test: to fewer calls, fewer that overlap, and fewer thread
+switches.
+
+A *scenario* lists the calls of each thread; those of its *prefix* run first, one at a time. A
+schedule is kept as the switches that it forces (`schedule.taken`), so it can be replayed and
+edited.
 
 A random failure may have twenty calls and dozens of switches, of which two calls and one switch
 matter. Removing a call moves the moments at which the others meet, so the old switches alone often
@@ -47,7 +52,8 @@ class ScheduleShrinker:
         self._tried: set[Scenario] = set()
 
     def is_repeatable(self) -> bool:
-        """The first schedule may have filled caches, so similar ones count, too."""
+        """Does the scenario fail again? The first run may have filled caches, so any schedule
+        counts."""
         return self._search(self.best.scenario, self.best.schedule.taken)
 
     def shrink(self) -> None:
@@ -56,6 +62,7 @@ class ScheduleShrinker:
             self._accept(self._play_pairs())
         while any(self._try(*candidate) for candidate in self._list_smaller()):
             pass
+        # `_accept` sets it to 0 once a run has hung.
         if not self._end:
             return
         # Even if the budget is spent: dozens of switches would make the report unreadable.
@@ -73,7 +80,10 @@ class ScheduleShrinker:
         return self._budget <= 0 or perf_counter() > self._end
 
     def _play_pairs(self) -> Iterator[Run]:
-        """Requests are too slow to remove one by one, and most races need only two in lockstep."""
+        """Plays pairs of the overlapping calls on their own, with many switches.
+
+        Web requests are too slow to remove one by one, and most races need only two in lockstep.
+        """
         best, searcher = self.best, self._searcher
         distinct = {tuple(input for _, input in x.calls): x for x in self._list_pairs()}
         smaller = [x for x in distinct.values() if len(x.calls) < len(best.scenario.calls)]
@@ -83,7 +93,8 @@ class ScheduleShrinker:
                 yield searcher.play(scenario, Schedule(rng=self._rng, chance=chance))
 
     def _list_pairs(self) -> Iterator[Scenario]:
-        """Two calls that may overlap, after a short way to each state that the calls reach."""
+        """Yields scenarios of two overlapping calls, after a short way to each state that calls
+        reach."""
         graph, scenario = self.best.graph, self.best.scenario
         ways = {self.best.starts[0]: scenario.calls[:0]}
         for call in scenario.calls:
@@ -127,6 +138,11 @@ class ScheduleShrinker:
         return is_valid and self._search(scenario, forced)
 
     def _list_smaller(self) -> Iterator[tuple[Scenario, Mapping[Point, int]]]:
+        """Yields smaller scenarios, each with the forced switches that still apply to it.
+
+        It removes the calls that never began, the prefix, and then any one, two or three calls.
+        Last, it moves a call into the prefix.
+        """
         scenario = self.best.scenario
         forced = self.best.schedule.taken
         positions = range(len(scenario.calls))
@@ -156,7 +172,7 @@ class ScheduleShrinker:
         return self._accept([run], fewer_than=schedule.switches + 1)
 
     def _list_single_switches(self) -> Iterator[Run]:
-        """The schedules that switch once, before a statement.
+        """Plays the schedules that switch once, before a statement.
 
         A framework's threads and loops offer too many other choices for a systematic search.
         """
@@ -176,7 +192,10 @@ class ScheduleShrinker:
                     yield self._searcher.repeat(plain.scenario, {choice.point: other})
 
     def _search_fewer_switches(self) -> None:
-        """Each preemption is a switch, so only the levels below the best failure can improve it."""
+        """Tries schedules systematically, those with the fewest preemptions first.
+
+        Each preemption is a switch, so only those with fewer than the best failure can improve it.
+        """
         search = SystematicSearch(self._searcher, self.best.scenario, SYSTEMATIC_SCHEDULES)
         for _ in range(SYSTEMATIC_SCHEDULES):
             most = min(self.best.schedule.switches - 1, max(self.best.schedule.preemptions, 1))

@@ -1,4 +1,4 @@
-"""Lets the scheduler switch threads at socket I/O, for any client that is written in Python.
+"""Lets a race test switch threads at socket I/O, for any client that is written in Python.
 
 A client that sends `GET n` and then `SET n 1` has a race between these two requests. So the socket
 methods and selectors are patched: a thread may be switched out before it sends a request, and it
@@ -13,6 +13,7 @@ A *scheduled* thread runs only when the scheduler chooses it. There are two kind
   request that may have released the lock, such as `COMMIT`, and when no thread can run.
 
 Libraries with an *adapter* in clients/ are left alone, since that switches at their calls.
+A wrapper gets the `Task` of the current thread, the original function, and then its arguments.
 """
 
 from __future__ import annotations
@@ -64,6 +65,7 @@ class Channel:
     """The last request that was readable."""
     is_http: bool = False
     is_asking: bool = False
+    """Has a request been sent whose answer the code has not got yet?"""
     event: Task | None = None
     """The arrival of the answer at an event loop."""
 
@@ -80,10 +82,12 @@ class Sockets:
         self.readers: dict[Task, Channel | None] = {}
         """The background threads that wait for input from another program."""
         self.releases = 0
-        """The answers after which a request that waits may go on."""
+        """Counts the answers after which a request that waits may go on."""
         self.slowest = 0.0
+        """The seconds of the slowest answer that has come in time."""
 
     def find_channel(self, socket: Any) -> Channel | None:
+        """Classifies a socket. Returns its channel, or None if it is an inner one."""
         fd = socket.fileno()
         if (channel := self.channels.get(fd)) and channel.socket is socket:
             return channel
@@ -138,7 +142,10 @@ def is_readable(source: Any, seconds: float = 0) -> bool:
 
 
 def await_answer(task: Task, channel: Channel, poll: Callable[[float], object]) -> Any:
-    """None if the answer comes in the usual time, or else a condition to wait for."""
+    """Waits in real time for as long as an answer usually takes.
+
+    Returns None if it has come, or else a condition for the scheduler to wait for.
+    """
     scheduler = task.scheduler
     sockets = scheduler.sockets
     seconds = HTTP_SECONDS if channel.is_http else min(ANSWER_SECONDS + 4 * sockets.slowest, 1)
@@ -202,6 +209,8 @@ def _send(task: Task, original: Callable[..., Any], socket: Any, data: Any, *arg
 
 
 def _switch_at_request(task: Task, channel: Channel | None, data: bytes) -> None:
+    """Switches before data is sent, and notes what stays hidden in a server that is not
+    scheduled."""
     http = HTTP.match(data)
     found = http or COMMAND.match(data) or SQL.search(data)
     text = (

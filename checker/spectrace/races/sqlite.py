@@ -1,4 +1,7 @@
-"""Lets other threads run around each statement of `sqlite3`, and while the database is locked.
+"""Lets a race test switch threads around each statement of `sqlite3`, and while one awaits a lock.
+
+The scheduler (scheduler.py) runs one thread at a time. A wrapper here gets the `Task` of the
+current thread, the original method, and then that method's arguments.
 
 SQLite would sleep until a lock is free. Here its timeout is 0 during a statement, and the statement
 is tried again whenever another thread has moved.
@@ -41,7 +44,8 @@ _rollback = sqlite3.Connection.rollback
 
 
 def _ask(connection: sqlite3.Connection, sql: str) -> Any:
-    """The first row, without the connection's own factories."""
+    """Runs a statement past the patches and the connection's factories, and returns its first
+    row."""
     return next(_execute(sqlite3.Cursor(connection), sql), None)
 
 
@@ -128,7 +132,7 @@ def _is_legacy(connection: sqlite3.Connection) -> bool:
 
 
 def _find_implicit_level(connection: sqlite3.Connection) -> Any:
-    """The kind of transaction that a write begins by itself; None if it begins none."""
+    """Returns the kind of transaction that a write begins by itself; None if it begins none."""
     return connection.isolation_level if _is_legacy(connection) else None
 
 
@@ -191,7 +195,8 @@ def _book_late_commit(cursor: sqlite3.Cursor) -> None:
 
 
 def _run_exclusively(connection: sqlite3.Connection, statement: Callable[[], Any]) -> Any:
-    """RETURNING commits at its last row, which cannot be tried again. So it locks readers out now.
+    """Runs a write with RETURNING after locking readers out, since its late commit cannot be
+    retried.
 
     SQLite keeps the lock of the exclusive mode until the next statement has ended.
     """
@@ -267,7 +272,7 @@ def _end_transaction(task: Task, original: Callable[..., Any], connection: Any) 
 
 
 def _leave(task: Task, original: Callable[..., Any], connection: Any, *exception: Any) -> Any:
-    """The end of `with connection`."""
+    """Replaces the end of `with connection`, so that its commit or rollback is a switch."""
     if exception[0] is not None:
         _end_transaction(task, _rollback, connection)
         return False

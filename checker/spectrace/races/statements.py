@@ -1,4 +1,9 @@
-"""The text with which an SQL statement is shown."""
+"""The text with which the report of a race test shows an SQL statement, and switches before one.
+
+Values are put in for their placeholders, so that a reader sees which row a thread has touched:
+`UPDATE seats SET sold = %s` with `(3,)` is shown as `UPDATE seats SET sold = 3`. The database
+adapters (sqlite.py, clients/) pass this text to `switch`, at which another thread may run.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +17,9 @@ from uuid import UUID
 
 from spectrace.races.tasks import is_controlled, switch, uncontrolled
 
+# The libraries that have an adapter, and so switch by themselves.
 PATCHED = ("psycopg", "psycopg2", "sqlite3")
+# A quoted string, which stays as it is, or a placeholder with the cast that may follow it.
 PLACEHOLDER = re.compile(
     r"(?P<quoted>'[^']*')|(%s|\?(?!\d)|%\((?P<name>\w+)\)s|\$(?P<number>\d+))"
     r"(::(INTEGER|VARCHAR|BOOLEAN|UUID|DATE|TIMESTAMP WITH(OUT)? TIME ZONE)\b)?"
@@ -59,12 +66,14 @@ def _insert_values(text: str, values: Any) -> str:
 def switch_at_rows(
     statement: object, rows: Iterable[object], connection: object = None
 ) -> Iterator[object]:
+    """Yields the rows of an `executemany`, with a switch before each."""
     for row in rows:
         switch(describe(statement, row, connection))
         yield row
 
 
 def switch_unless_patched(library: str, statement: object, values: object = None) -> None:
-    """For an ORM above a library that does not switch by itself, such as pg8000."""
+    """Switches before an ORM's statement, if the library below it has no adapter, as with
+    pg8000."""
     if is_controlled() and library.partition(".")[0] not in PATCHED:
         switch(describe(statement, values))

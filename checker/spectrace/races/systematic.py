@@ -1,14 +1,20 @@
 """Tries the schedules of given calls in the order of their preemptions, as CHESS does.
 
+`spectrace.race` searches in this way, and shrinking.py does to simplify a failure. In the *usual*
+schedule, a thread runs until it waits. Any other is a list of *exceptions* to that, each of which
+names a *point* (a moment at which threads can switch) and the thread that runs there. An exception
+is a *preemption* if it interrupts a thread that could go on.
+
 Most races need only one or two preemptions, and there are few such schedules. They form a tree. Its
 root is the usual schedule, and a child makes one more exception, after the last one of its parent.
 So every schedule comes up once. A *level* has all those with the same number of preemptions.
 
-A level may be larger than the budget. So within one, the first and last turn of a loop precede its
-other turns, and the application precedes its libraries.
+A level may be larger than the budget. So within one, schedules are ordered by a *rank*: the first
+and last turn of a loop precede its other turns, and the application precedes its libraries.
 
-A schedule may reveal new points, such as a conflict. The schedules that were played without those
-have children that nobody knows of, so they are played again before the next level counts as done.
+A schedule may reveal new points, such as an access that conflicts with another thread's. The
+schedules that were played without those have children that nobody knows of, so they are played
+again before the next level counts as done.
 
 The code may also change for good, as when the first overlap gives a global pool a second worker. If
 a schedule does not repeat its parent, and the root has lost points too, the search starts anew.
@@ -53,7 +59,8 @@ class Level:
 
 
 class SystematicSearch:
-    """budget: how many schedules will be played at most."""
+    """A queue of the schedules that are yet to be tried. budget: how many will be played at
+    most."""
 
     def __init__(self, searcher: Searcher, scenario: Scenario, budget: int) -> None:
         self._searcher = searcher
@@ -90,11 +97,12 @@ class SystematicSearch:
         return not self.unrepeated and self._restarts <= 2
 
     def find_unfinished(self) -> int | None:
-        """The first level that has an untried schedule, from 1. None if all were tried."""
+        """Returns the first level that has an untried schedule, from 1. None if all were tried."""
         missed = [max(node.preemptions, 1) for node in self.unrepeated]
         return min(filter(None, [self.next_level, *missed, *self._dropped]), default=None)
 
     def play_next(self) -> Run:
+        """Plays the first schedule of the queue, and queues its children."""
         searcher = self._searcher
         node = heapq.heappop(self._queue)[-1]
         knowledge = searcher.measure_knowledge()
@@ -172,7 +180,8 @@ class SystematicSearch:
 
 
 def _rank_choices(choices: Sequence[Choice], events: Sequence[Event]) -> Iterator[int]:
-    """How late each choice is varied. That goes by the step which has followed it."""
+    """Yields a rank for each choice, by the step that has followed it. A higher one is varied
+    later."""
     steps = {choice.events_before: choice for choice in choices}
     places: list[object] = []
     ranks = []

@@ -1,15 +1,25 @@
-"""A thread under the scheduler, and the functions with which patched code switches and waits.
+"""A thread under the scheduler of a race test, and the functions with which patched code uses it.
 
-scheduler.py explains the method, and it and __init__.py define the terms. A patched operation finds
-its task in `local.task`, which is None in threads that are not scheduled. It then has two means:
+scheduler.py runs threads one at a time, so that a schedule decides how they interleave. A patched
+operation finds its `Task` in `local.task`, which is None in threads that are not scheduled. It then
+has two means:
 
-- `switch` is a point. The thread could go on, but the scheduler may choose another first.
+- `switch` is a *point*. The thread could go on, but the scheduler may choose another first.
 - `wait_until` replaces blocking. The thread leaves a condition, and goes on once that is true or
   its timeout has passed in virtual time.
 
 To take a lock, for example, is to switch, and then to wait until the lock is free. So a thread
 never blocks on it while it has the turn. Either means may end in `Stop`, which unwinds the thread
 when the schedule is over.
+
+Terms (__init__.py has more):
+
+    caller     a thread that makes the test's *calls* of the code
+    gate       a closed lock at which a thread waits for its turn
+    settling   the phase in which the calls run, as opposed to `setup`, `observe` and `teardown`
+    site       an instruction that may touch shared memory, and can be a point
+    patience   the virtual seconds after which a wait counts as lasting for good
+    lasting    said of a thread that outlives the schedule, such as a pool's worker
 """
 
 from __future__ import annotations
@@ -36,8 +46,8 @@ T = TypeVar("T")
 MAIN = 0  # the thread that calls `drive`; it runs `setup`, `observe`, `teardown` and async actions
 FIRST_BACKGROUND = 1_000  # the number of the first thread that the code starts
 MIN_DELAY = 0.001  # so that a loop around `sleep(0)` uses up the patience
-MAX_STOPS = 100  # that a thread may swallow before it is left asleep
-DENSE_VISITS = 1_000  # of a call to one site, each of which is a point
+MAX_STOPS = 100  # how often a thread may swallow `Stop` before it is left asleep
+DENSE_VISITS = 1_000  # so many visits of one call to one site are each a point
 SPARSE_VISITS = 200  # after those, one in so many is
 
 # The originals, since these are patched during a run.
@@ -115,7 +125,9 @@ class Task:
     is_released: bool = False
     is_done: bool = False
     call: int = NO_CALL
+    """For a caller, the position of its current call among all calls of the schedule."""
     points: int = 0
+    """How many points it has passed in this call."""
     visits: dict[int, int] = field(default_factory=dict)
     """How often it has come to each site in this call. These do not count as `points`."""
     visit: int = 0
@@ -125,7 +137,9 @@ class Task:
     has_stepped: bool = False
     """Has it passed a point in this call?"""
     is_spinning: bool = False
+    """Is it in a loop that only another thread can end?"""
     sleeps: int = 0
+    """How often time was skipped for it since a call has last begun or ended."""
     stops: int = 0
     acquired_at: int = -1
     """Its `points` when it last took a lock."""
@@ -197,6 +211,8 @@ class Task:
         scheduler.hand_over(self)
 
     def hold_back_late_work(self) -> None:
+        """Lets the schedule delay the first step of the work that follows a response
+        (responses.py)."""
         if (call := CALL.get(None)) and call.is_late:
             call.is_late = False
             self.scheduler.schedule.hold_back(self.number)
@@ -243,7 +259,11 @@ class Task:
         outside: str | None = None,
         is_relaying: bool = False,
     ) -> bool:
-        """Lets others run, at least if they are chosen. False if the timeout has passed."""
+        """Lets others run until `ready()` is true. Returns False if the timeout has passed first.
+
+        Others may be chosen even if it is true already. `outside` and `is_relaying` set those
+        fields.
+        """
         if self.is_stopped:
             self.raise_stop()
         self.ready, self.outside, self.is_relaying = ready, outside, is_relaying

@@ -1,4 +1,7 @@
-"""Plays a schedule whose callers are real threads.
+"""Plays one schedule (one interleaving) of a race test whose calls are made by real threads.
+
+The *driver* is the user's class that maps the spec's actions to the code, and a *caller* is a
+thread that makes some of the calls. scheduler.py decides which thread runs when.
 
 The *main* thread is the one that runs the test. It takes these steps, in `_play`:
 
@@ -114,10 +117,10 @@ class ThreadRun(Run):
         self._stacks = ""  # of the threads that wait or hang in the failure
         self._has_lost_call = False  # it has blocked the loop, and was ended by force
         self._is_judged = False
-        self._latest_due = (
-            0.0  # of the long timers that calls have left, and a later one may cancel
-        )
-        self._stages = {0}  # 0 up to the number of calls that have ended; none once they are judged
+        # When the last of the long timers is due that calls have left, and a later call may cancel.
+        self._latest_due = 0.0
+        # Has n if at least n calls have ended. It is emptied once they are judged.
+        self._stages = {0}
         self._counts_writes = counts_writes
         futures = self._scheduler.loops.futures
         scope.has_cancelled = partial(_has_cancelled, futures)
@@ -173,7 +176,8 @@ class ThreadRun(Run):
                 self.warnings.append(f"the thread {task.thread.name} blocks, and cannot be stopped")
 
     def _find_limit(self) -> Limit | None:
-        """Why the failure may be due to the scheduler or the test; None if the code is at fault."""
+        """Returns why the failure may be due to the scheduler or the test; None if it is the
+        code's."""
         scheduler = self._scheduler
         if scheduler.unanswered and isinstance(self.error, Mismatch):
             reason = f"waits for {scheduler.unanswered}, which is not scheduled"
@@ -373,7 +377,8 @@ class ThreadRun(Run):
                 return
 
     def _make_condition(self, position: int) -> Callable[[], bool]:
-        """A test for whether a call may begin: the prefix before it must have ended.
+        """Returns a test for whether a call may begin: the calls that run first and alone must have
+        ended.
 
         The scheduler asks at each choice, so the test is a lookup in C.
         """

@@ -1,4 +1,9 @@
-"""Calls a tracer before the lines or instructions of scheduled threads, on any version of Python.
+"""Calls a tracer before the lines or instructions of a race test's threads, on any version of
+Python.
+
+A race test can then switch threads in plain Python code. `Tracer` is the plumbing for that. Its
+subclasses say which functions are traced and where to switch: lines.py for `drive`, and
+memory/tracer.py for `race`.
 
 Python 3.11 has only `sys.settrace`, which has to be shared with coverage.py and debuggers. Later
 versions use `sys.monitoring`: with `settrace`, 3.12 crashes when a thread is stopped at an opcode.
@@ -29,7 +34,7 @@ def invoke(function: Callable[[Any], Any], argument: object) -> Any:
 
 
 class Tracer(ABC):
-    """modules: the names of the modules or packages in `switch_in`."""
+    """The base of the tracers. modules: the names of the modules or packages in `switch_in`."""
 
     needs_lines = False
     recording: Any = None
@@ -81,7 +86,11 @@ class Tracer(ABC):
                 frame.f_trace, frame.f_trace_opcodes = self._trace_step, True
 
     def _trace_call(self, other: Any, frame: FrameType, event: str, argument: object) -> Any:
-        """other: the thread's previous tracer, such as that of coverage.py."""
+        """The global trace function for `sys.settrace`.
+
+        other: the thread's previous tracer, such as that of coverage.py, which also gets its
+        events.
+        """
         if not self._is_active:  # the thread has outlived the run
             sys.settrace(other)
             return other and other(frame, event, argument)
@@ -107,6 +116,8 @@ class Tracer(ABC):
 
     @contextmanager
     def monitoring(self) -> Iterator[None]:
+        """Switches tracing on for the block. With `settrace`, each thread also needs
+        `enter_thread`."""
         if not MONITORING:
             self._is_active = True
             try:

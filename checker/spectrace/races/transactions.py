@@ -1,8 +1,11 @@
-"""Notices a transaction in which `setup` writes, and which nobody ends.
+"""Notices a database transaction in which a race test's `setup` writes, and which nobody ends.
 
-Many fixtures wrap a test in a transaction, to roll it back afterwards. Callers on other connections
-then miss the rows of `setup`, and callers on the same connection share its locks. Either way, what
-goes wrong is no fault of the code.
+Many fixtures wrap a test in a transaction, to roll it back afterwards. The test's concurrent calls
+then miss the rows of `setup` if they use other connections, and share its locks if they use the
+same one. Either way, what goes wrong is no fault of the code.
+
+The database adapters report each statement here, and those of ORMs also a session or connection
+that requests share. harness.py then blames a failure on the test instead of reporting a race.
 """
 
 from __future__ import annotations
@@ -26,7 +29,7 @@ ROLLS_BACK = re.compile(r"rollback\b", re.I)
 
 @dataclass
 class OpenTransactions:
-    """Those of one schedule."""
+    """What one schedule has shown about open transactions and shared sessions."""
 
     places: dict[Any, str] = field(default_factory=dict)
     """For each connection, where `setup` has first written to it."""
@@ -57,7 +60,7 @@ class OpenTransactions:
                 session.identity_map = objects
 
     def describe(self) -> tuple[str, str] | None:
-        """The problem and its remedy."""
+        """Returns the problem and its remedy, or None if there is none."""
         for place in self.places.values():
             effect = "the callers share it" if self.is_shared else "the callers cannot see the rows"
             text = f"`setup` writes{place} in a transaction that stays open, so {effect}"
@@ -69,7 +72,8 @@ TRANSACTIONS: ContextVar[OpenTransactions] = ContextVar("transactions")
 
 
 def note_statement(connection: Any, text: str) -> None:
-    """The adapter of a database calls this before each statement."""
+    """Tracks the open transactions of `setup`. A database's adapter calls it before each
+    statement."""
     transactions = TRANSACTIONS.get(None)
     if transactions is None:
         return
@@ -89,7 +93,7 @@ def note_statement(connection: Any, text: str) -> None:
 
 
 def note_sharing(text: str, hint: str) -> None:
-    """The calls share what they would not share in production."""
+    """Notes that the calls share something that they would not share in production."""
     if transactions := TRANSACTIONS.get(None):
         transactions.is_shared = True
         transactions.problem = (text, hint)

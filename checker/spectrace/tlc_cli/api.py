@@ -1,4 +1,8 @@
-"""The library function `tlc`, which the command line calls too."""
+"""The library function `tlc`, which stands in for TLC, and which `spectrace tlc` calls too.
+
+It reads TLC's arguments, runs a search or a simulation, and turns every outcome, errors and
+interrupts included, into TLC's messages and exit codes.
+"""
 
 from __future__ import annotations
 
@@ -132,7 +136,7 @@ def _open_user_file(path: Path | None) -> Iterator[Callable[[str], None] | None]
 
 @contextmanager
 def _open_class_path(settings: Settings) -> Iterator[None]:
-    """Adds its modules to the library, for the time of the block."""
+    """Adds the modules on the class path to the library, for the time of the block."""
     if not settings.class_path:
         yield
         return
@@ -149,7 +153,7 @@ def _open_class_path(settings: Settings) -> Iterator[None]:
 def _run(
     run: TlcResult, settings: Settings, writer: MessageWriter, print_line: Callable[[str], None]
 ) -> None:
-    """Fills in the result."""
+    """Runs the search or the simulation, and fills in `run`."""
     from spectrace.tlc_cli.session import Session  # slow to import
 
     session = Session(settings, writer, print_line)

@@ -1,4 +1,8 @@
-"""Finds the TLA+ modules in the folders and jars of a Java class path."""
+"""Finds the TLA+ modules in the folders and jars of a Java class path.
+
+TLC also looks for modules there, so `spectrace tlc -cp …` has to. The loader reads only folders, so
+the modules of jars are unpacked. Those that spectrace has built in (`MODULES`) are skipped.
+"""
 
 from __future__ import annotations
 
@@ -16,6 +20,7 @@ UNREADABLE_JAR = (OSError, KeyError, RuntimeError, zipfile.BadZipFile, zlib.erro
 
 
 def read_manifest(jar: Path, key: str) -> str:
+    """Returns the value of a key in a jar's manifest; empty if it is missing or unreadable."""
     with contextlib.suppress(*UNREADABLE_JAR), zipfile.ZipFile(jar) as archive:
         manifest = archive.read("META-INF/MANIFEST.MF").decode(errors="replace")
         unfolded = re.sub(r"\r?\n ", "", manifest)
@@ -25,7 +30,7 @@ def read_manifest(jar: Path, key: str) -> str:
 
 
 def list_module_folders(class_path: str, unpacked: Path) -> Iterator[str]:
-    """A folder for each entry of the class path. The modules of jars are put below `unpacked`."""
+    """Yields a folder for each entry of the class path. The modules of jars go below `unpacked`."""
     entries: list[Path] = []
     for entry in map(Path, class_path.split(os.pathsep)):
         for path in sorted(entry.parent.glob("*.jar")) if entry.name == "*" else [entry]:

@@ -1,12 +1,14 @@
-"""`-coverage`: TLC's messages with the counts of the initial predicate and of each action.
+"""`spectrace tlc -coverage`: TLC's messages with the counts of the initial predicate and each
+action.
 
-Each count is a pair such as `12:40`: the states that were new, and all that were generated. Machine
-code counts them during the search, but it finishes a level where TLC would stop at a violation. So
-after a violation, a search that is not too large is repeated to count. So is one that ran without
-machine code.
+Each count is a pair such as `12:40`: the states that were new, and all that were generated. The
+native engine, which compiles the spec to machine code, counts them during the search. But it
+finishes a level of the breadth-first search where TLC would stop at a violation. So after a
+violation, a search that is not too large is repeated to count (transitions.py). So is one that ran
+without machine code.
 
-Tools read the position in each heading, which is that of the left side of the definition. Terms do
-not record it, so it is searched for in the text.
+Tools read the position in each heading, which is that of the left side of the definition. The
+model's terms do not record it, so it is searched for in the text.
 """
 
 from __future__ import annotations
@@ -99,9 +101,9 @@ def _list_messages(model: Model, counts: ActionCounts, candidates: int) -> Itera
 
 
 def _count_candidates(evaluator: Evaluator) -> int:
-    """The states that the initial predicate assigns before its last conjuncts filter them.
+    """Counts the states that the initial predicate assigns before its last conjuncts filter them.
 
-    0 if no conjunct is only a filter.
+    That is TLC's second number for it. The result is 0 if no conjunct is only a filter.
     """
     model = evaluator.model
     assert model.init
@@ -117,6 +119,7 @@ def _count_candidates(evaluator: Evaluator) -> int:
 
 
 def _format_action(action: Action) -> str:
+    """Returns an action's heading. One that is only a part of its definition also gets its span."""
     body = action.definition
     head = body and _find_head(action.name, body)
     heading = _format_heading(action.name, action.location, head)
@@ -133,7 +136,7 @@ def _format_heading(name: str, formula: Location, head: Location | None) -> str:
 
 
 def _find_head(name: str, body: Location) -> Location | None:
-    """Where the left side of a definition stands, such as `Send(m)`. Terms do not record it."""
+    """Returns where the left side of a definition stands, such as `Send(m)`, or None."""
     lines = body.source.lines[: body.span.line]
     before = "\n".join([*lines[:-1], lines[-1][: body.span.column - 1]])
     pattern = rf"\b({re.escape(name)}(\s*\([\w\s,()]*\))?)\s*(==|≜)"

@@ -1,7 +1,10 @@
-"""Finds the errors in modules without a configuration, as SANY does.
+"""Finds the errors in TLA+ modules for `spectrace tlc --parse`, as TLC's parser SANY does.
 
-Unlike loading, this goes on after an unknown name, takes numbers of any size, and makes a few
-checks that cannot change a verdict.
+An editor uses that to mark mistakes, without a configuration or a search. It reuses the loader of
+`check`, with subclasses for the differences. Unlike normal loading, it goes on after an unknown
+name, takes numbers of any size, and makes a few checks that cannot change a verdict: of the names
+in proofs, the levels of the sets of quantifiers, and the number of a function's arguments. sany.py
+prints the errors.
 """
 
 from __future__ import annotations
@@ -32,7 +35,10 @@ _OPAQUE = ("except_update_record_field", "module_ref", "prefixed_op", "subexpres
 def diagnose(
     root: Source, folders: Sequence[Path], *, resolves: bool = True, checks_levels: bool = True
 ) -> tuple[ModuleLoader, list[Diagnostic]]:
-    """What was loaded, and the errors of the first module that has any. Raises UsageError."""
+    """Returns the loader, and the errors of the first module that has any. Raises UsageError.
+
+    resolves, checks_levels: false for SANY's flags `-s` and `-l`.
+    """
     read = partial(read_module, any_numbers=True)
     loader = (_SemanticLoader if resolves else _SyntaxLoader)(root, folders, read)
     loader.levels = _StrictLevelChecker() if checks_levels else _NoLevelChecker()
@@ -44,7 +50,7 @@ def diagnose(
 
 
 def is_syntax_error(diagnostic: Diagnostic) -> bool:
-    """Does SANY find it before it resolves any names?"""
+    """Does SANY find this error before it resolves any names?"""
     return diagnostic.code in _SYNTAX_CODES
 
 
@@ -84,6 +90,8 @@ class _SyntaxLoader(ModuleLoader):
 
 
 class _SemanticLoader(ModuleLoader):
+    """Resolves names, and reports all unknown ones of a module instead of only the first."""
+
     def resolve(self, module: syntax.Module) -> None:
         from spectrace.core.tla.algorithms.resolving import list_unknown_names
 
@@ -100,7 +108,11 @@ class _SemanticLoader(ModuleLoader):
 
 
 def _list_unknown_in_proofs(module: syntax.Module) -> Iterator[syntax.Unknown]:
-    """The names in proofs and sequents that neither their theorem nor the module introduces."""
+    """Yields the names in proofs and sequents that neither their theorem nor the module introduces.
+
+    It goes by the words of the parse tree: a name counts as known if the theorem declares it
+    anywhere.
+    """
     if not re.search(r"\b(BY|PROVE|QED|USE|HIDE)\b", module.code):
         return
     assert module.location
@@ -126,7 +138,7 @@ def _list_unknown_in_proofs(module: syntax.Module) -> Iterator[syntax.Unknown]:
 
 
 def _walk(root: Node, skipped: Sequence[str]) -> Iterator[Node]:
-    """The words and instances below a node, without the fields of records."""
+    """Yields the words and instances below a node, without the fields of records."""
     pending = [root]
     while pending:
         node = pending.pop()

@@ -1,6 +1,12 @@
-"""`-dump`: the states of a search in TLC's text format, or its graph in TLC's dialect of DOT.
+"""`spectrace tlc -dump`: the states of a search in TLC's text format, or its graph in TLC's DOT.
 
-States are numbered from 1 in the order of the search, where TLC has fingerprints.
+A search stores no transitions, so it is repeated afterwards. The `Repetition` (transitions.py)
+yields each state with its outgoing steps. It gives a state as a *node*, a sequence with a *token*
+for each variable's value, and a step's action and arguments as a token too. Equal values have equal
+tokens, so the text of a value that recurs is made only once for a batch of states.
+
+States are numbered from 1 in the order of the search, where TLC has fingerprints. A step is *cut*
+if a constraint of the configuration excludes it. `-dump dot,constrained` shows those too.
 """
 
 from __future__ import annotations
@@ -44,7 +50,8 @@ T = TypeVar("T")
 
 
 def create_dump(dump: Dump, metadir: Path | None) -> Dump:
-    """Makes the file empty, so that a wrong path is known before the search. Raises UsageError."""
+    """Creates the empty file, so that a wrong path is known before the search. Raises
+    UsageError."""
     path = Path(str(dump.path).replace("${metadir}", str(metadir or "states")))
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -90,7 +97,7 @@ class _TimeLimit:
     def __init__(self, seconds: float | None) -> None:
         self._seconds = seconds
         self.count: int | None = None
-        """The items of the last pass that was cut short."""
+        """How many items the last pass had that ran out of time."""
 
     def apply(self, items: Iterator[T]) -> Iterator[T]:
         end = inf if self._seconds is None else time.monotonic() + self._seconds
@@ -102,7 +109,10 @@ class _TimeLimit:
 
 
 def _number_states(report: TlaReport, limit: _TimeLimit) -> dict[Hashable, int]:
-    """A step that is cut may lead to a state that an allowed step reaches only later."""
+    """Numbers all states by their keys, in a pass of its own.
+
+    A step that is cut may lead to a state that an allowed step reaches only later.
+    """
     repetition = Repetition(report)
     for _ in limit.apply(repetition.run()):
         pass
@@ -144,6 +154,8 @@ class _StateText:
         return [self._escape(start + wrap_values(text, width)) for text in texts]
 
     def format_nodes(self, nodes: Sequence[Node]) -> Iterator[str]:
+        """Returns the text of each state. It works by variable, and formats each distinct value
+        once."""
         tokens = list(zip(*nodes, strict=True)) or [()] * len(self._order)
         columns = []
         for index, start in zip(self._order, self._starts, strict=True):
@@ -153,7 +165,8 @@ class _StateText:
         return map(self._newline.join, zip(*columns, strict=True))
 
     def format_alias(self, node: Node, before: Node | None) -> str:
-        """The ALIAS of a state if it has one, without what `before` has, too."""
+        """Formats a state, by the ALIAS if there is one, without the values that `before` has
+        too."""
         old = {} if before is None else self._name_values(before)
         return self._escape(self._printer.format_values(self._name_values(node), old).strip())
 
@@ -204,7 +217,10 @@ class _Graph:
         yield "}"
 
     def _list_steps(self, ranks: dict[int, list[int]], limit: _TimeLimit) -> Iterator[str]:
-        """Adds the initial states and the sources of edges to the ranks of their levels."""
+        """Yields the edges and new nodes of each source. Source 0 leads to the initial states.
+
+        It adds the initial states and the sources of edges to `ranks`, by their levels.
+        """
         is_strict = "strict" in self._options
         # TLC takes stuttering steps only for temporal properties.
         stutters = "stuttering" in self._options and self._repetition.model.temporal_properties
@@ -235,7 +251,10 @@ class _Graph:
             yield "".join(lines)
 
     def _run_in_batches(self, limit: _TimeLimit) -> Iterator[Expansion]:
-        """Formats the new states ahead. Cut steps are known only for the last source."""
+        """Yields each source with its steps, and formats the new states ahead into `_new_texts`.
+
+        Cut steps are known only for the latest source, so with `constrained` a batch has only one.
+        """
         expansions = limit.apply(self._repetition.run())
         size = 1 if "constrained" in self._options else BATCH_STATES
         while batch := list(islice(expansions, size)):
@@ -244,7 +263,7 @@ class _Graph:
             yield from batch
 
     def _list_cut(self, source: int, level: int, state: State) -> Iterator[str]:
-        """Steps that a constraint cuts. Their targets are marked."""
+        """Yields the edges of the steps that a constraint cuts, and their targets in yellow."""
         repetition = self._repetition
         for step, label in repetition.cut:
             key = repetition.find_key(step.state, level + 1)

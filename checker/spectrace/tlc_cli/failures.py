@@ -1,4 +1,4 @@
-"""TLC's messages and exit codes for what a check finds, and for what prevents one.
+"""Turns a violation or an error into TLC's messages and exit code, for `spectrace tlc`.
 
 Scripts and editors read these, so they follow TLC even where it is irregular. The same mistake gets
 another message and code depending on when TLC meets it. For example, an invariant that cannot be
@@ -101,6 +101,7 @@ def make_error(code: int, text: str) -> Message:
 
 
 def describe_failure(failure: Failure, printer: TracePrinter) -> Outcome:
+    """Returns the exit code and the messages for a violation, a deadlock or an evaluation error."""
     if failure.kind == "postcondition":
         return _describe_postcondition(failure, printer)
     if failure.error:
@@ -291,6 +292,8 @@ def is_in_module(diagnostic: Diagnostic) -> bool:
 
 
 def describe_configuration(diagnostic: Diagnostic) -> Outcome:
+    """Returns TLC's outcome for an error that it finds in the configuration, after SANY has
+    passed."""
     span = diagnostic.span
     place = f"{diagnostic.source.name}, line {span.line}, column {span.column}"
     text = _join_hint(f"{place}: {diagnostic.message}", diagnostic.hint)
@@ -307,6 +310,7 @@ def describe_configuration(diagnostic: Diagnostic) -> Outcome:
 
 
 def describe_exception(error: Exception) -> Outcome:
+    """Returns TLC's outcome for an error without a behaviour, such as a false assumption."""
     from spectrace.core.report.failures import failure_from
 
     failure = failure_from(error)

@@ -1,4 +1,10 @@
-"""Reads TLC's command line. One table says what becomes of each flag and each property."""
+"""Reads the command line of `spectrace tlc`, which is that of TLC and its JVM, into `Settings`.
+
+The table `FLAGS` says what becomes of each flag and each Java property (`-Dname=value`). A
+*supported* one changes the settings. An *ignored* one cannot matter here, such as the tuning of
+fingerprints, and is accepted so that existing scripts work. A *refused* one asks for something that
+spectrace does not do, and is an error.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +34,7 @@ TRACE_FORMATS = ("tlc", "json", "tla", "tlcplain", "tlcaction", "dot")
 class Dump(NamedTuple):
     path: Path
     options: frozenset[str] | None
-    """Those of `dot`; None for a list of states."""
+    """The options of `-dump dot`; None for a list of states."""
 
 
 @dataclass
@@ -44,10 +50,10 @@ class Settings:
     postconditions: list[str] = field(default_factory=list)
     """Each is `Module!Operator`."""
     properties: dict[str, str] = field(default_factory=dict)
-    """All that were given, by their flags, which is how `TLCGet` names them."""
+    """All Java properties that were given, by `-Dname`, which is how `TLCGet` names them."""
 
     mode: str = "bfs"
-    """Or "simulate" or "generate"."""
+    """One of "bfs", "simulate" and "generate"."""
     deadlock: bool = True
     continues: bool = False
     strict: bool = False
@@ -61,7 +67,7 @@ class Settings:
     seed: int | None = None
     depth: int = 100
     traces: int | None = None
-    """For each worker."""
+    """How many behaviours each worker simulates."""
     trace_prefix: str | None = None
     """How the names of the files for the behaviours of a simulation begin."""
 
@@ -71,7 +77,7 @@ class Settings:
 
     dump: Dump | None = None
     trace_files: list[tuple[str, Path]] = field(default_factory=list)
-    """Each with its format."""
+    """The format and the path of each `-dumpTrace`."""
     coverage_minutes: int | None = None
 
     tool: bool = False
@@ -214,7 +220,8 @@ def _read_memory(words: Words) -> int:
 
 
 def _is_stack(words: Words) -> bool:
-    """TLC's other queues differ only in where they keep the states."""
+    """Reads the class of TLC's queue. Is it the depth-first one? The others differ only in
+    storage."""
     name = words.take()
     if name not in QUEUES:
         raise UsageError(f"{words.flag} does not know `{name}`", suggest_name(name, QUEUES))
@@ -335,7 +342,7 @@ def parse_arguments(arguments: Sequence[str]) -> Settings:
 
 
 def _read_flag(word: str, settings: Settings, words: Words) -> None:
-    """A value that is part of the word is put before the other words."""
+    """Applies one flag. A value within the word, as in `-Xmx4G`, is read like a following word."""
     value = None
     if word.startswith("-D"):
         word, _, value = word.partition("=")
@@ -356,7 +363,7 @@ def _read_flag(word: str, settings: Settings, words: Words) -> None:
 
 
 def find_flag(word: str) -> str | None:
-    """The row of the table for a flag."""
+    """Returns the key in `FLAGS` that matches a word, or None."""
     for name in FLAGS:
         if name == word or (name in ANY_CASE and name.lower() == word.lower()):
             return name

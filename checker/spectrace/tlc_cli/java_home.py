@@ -1,4 +1,11 @@
-"""A folder whose `bin/java` runs spectrace in place of TLC, SANY and the PlusCal translator."""
+"""A folder whose `bin/java` runs spectrace in place of TLC, its parser SANY and the PlusCal
+translator.
+
+The TLA+ extension of VS Code and many scripts start these tools through `java`, but let the user
+choose the Java home. `spectrace tlc --java-home` makes one whose `java` is a shell script. That
+calls `run_as_java`, which reads the command line as Java would, and looks at the main class. Any
+other class, and TLC's debugger, is handed to a real Java.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +43,7 @@ SCRIPT = """\
 if [ "$*" = -version ]; then echo {version} >&2; exit; fi
 exec {python} -P -m spectrace tlc --as-java "$@"
 """
-TRIED_VARIABLE = "SPECTRACE_JAVA_TRIED"
+TRIED_VARIABLE = "SPECTRACE_JAVA_TRIED"  # a hash of the command, and the `java`s tried for it
 CLASS_PATH_OPTIONS = ("-cp", "-classpath", "--class-path")
 OPTIONS_WITH_VALUE = re.compile(
     r"-p|--((upgrade-)?module-path|add-(modules|opens|exports|reads)|(limit-modules|patch-module)"

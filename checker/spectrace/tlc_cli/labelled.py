@@ -1,7 +1,16 @@
-"""The steps of a TLA+ model with their actions and arguments, from machine code.
+r"""Repeats a TLA+ search in machine code, and tells the action and arguments of each step.
 
-The code does not keep arguments. So the model gets one more variable, which each action sets to its
-label, and which the view leaves out.
+`-dump` and `-coverage` need those (transitions.py), but the native engine, which compiles the
+spec, does not keep arguments. So the model gets one more variable, which each action sets to its
+*label*:
+
+    \E m \in M : Send(m)    becomes    \E m \in M : label' = <<0, m>> /\ Send(m)
+
+Here 0 is the position of the action. The VIEW leaves the label out, so the search finds the same
+distinct states as before.
+
+The engine stores a state as a row with a 32-bit *id* for each variable's value. It searches in
+*slices*, between which Python can read the new states and edges.
 """
 
 from __future__ import annotations
@@ -29,7 +38,7 @@ from spectrace.core.tla.semantics.terms import Kind, Term, Variable, make, numbe
 
 
 def _add_labels(model: Model) -> Model:
-    """A label is a tuple of the position of the action and its arguments."""
+    """Returns the model with the variable `label` as its last, which is 0 in the initial states."""
     assert model.init and model.next
     label = Variable("label", len(model.variables))
     actions: list[Action] = []
@@ -60,7 +69,8 @@ def _add_labels(model: Model) -> Model:
 
 
 class LabelledSearch:
-    """Repeats a search for up to so many states. The arguments of all actions must be constant.
+    """Repeats a search for up to `max_states` states. The arguments of all actions must be
+    constant.
 
     Raises NotCompilable and MemoryLimitExceeded.
     """
@@ -89,12 +99,13 @@ class LabelledSearch:
                 self.machine.optimise()
 
     def read_ids(self, states: slice | Array) -> Array:
-        """For each state, the id of each variable's value, and that of the label."""
+        """Returns a row for each of these states: the id of each variable's value, and the
+        label's."""
         ids = self.search.partition.rows()[states, self.machine.key_words :].copy().view(np.uint32)
         return ids[:, list(self.machine.layout.places)]
 
     def take_edges(self) -> Array:
-        """The sources, targets and labels of the last slice."""
+        """Removes the edges of the last slice, and returns their sources, targets and label ids."""
         records = np.concatenate(self.search.edges).view(np.uint32)
         self.search.edges.clear()
         self.search.memory += records.nbytes
@@ -102,7 +113,8 @@ class LabelledSearch:
         return np.asarray(edges[:, [0, 1, 2 + self.machine.layout.places[-1]]].T, np.int64)
 
     def show(self, values: Sequence[int]) -> list[str] | None:
-        """The text of each id on one line; None if they are too long or too deep."""
+        """Returns the text of each value, given by its id, on one line; None if too long or too
+        deep."""
         ids = array("I", values)
         size = SCALARS.write_lines(self._context.address, *ids.buffer_info())
         *lines, _ = decode_text(ctypes.string_at(self._context.words[h.STACK], size)).split("\n")

@@ -1,4 +1,18 @@
-"""Breaks the text of a value into lines where TLC does."""
+"""Breaks the text of a value into lines where TLC does, so that `spectrace tlc` prints the same.
+
+A part that fits stays on its line. A set, tuple, record or function that does not gets a line for
+each item, and a value that does not fit beside its key goes below it. With a width of 30, `[id |->
+1, log |-> <<"put", "get", "cas">>]` becomes
+
+    [ id |-> 1,
+      log |->
+          << "put",
+             "get",
+             "cas" >> ]
+
+It works on text, since the output of `Print` arrives as that. A regular expression splits a
+bracket's content into its items.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +27,7 @@ OPEN = r"(?:<<|[{\[(])"
 CLOSE = r"(?:>>|[}\])])"
 ATOM = r'"(?:[^"\\]|\\[^"])*"|[0-9]+\.\.[0-9]+|-?[A-Za-z0-9]++'
 SEPARATOR = r", | @@ | :> | \|-> "
-# a line without operators
+# A line that has only values, and no operators. Any other is left as it is.
 PLAIN = compile_on_use(rf"(?>{OPEN}*(?:{ATOM})?{CLOSE}*(?:{SEPARATOR}|  |$))*")
 MAX_DEPTH = 40  # a value that is nested more deeply stays on one line
 VALUE_INDENT = 4  # of a value below its key
@@ -37,7 +51,10 @@ def _wrap_long_line(line: str, width: int) -> str:
 
 @cache
 def _compile_value() -> re.Pattern[str]:
-    """A pattern for one value. It skips the parts that fit far faster than a parser would."""
+    """Returns a pattern for one value. It skips the parts that fit far faster than a parser would.
+
+    `re` has no recursion, so the pattern is nested in itself `MAX_DEPTH` times.
+    """
     value = ATOM
     for _ in range(MAX_DEPTH):
         value = rf"{OPEN}(?>[\w ,.@-]++|:>|\|->|{value})*{CLOSE}|{ATOM}"
@@ -46,7 +63,10 @@ def _compile_value() -> re.Pattern[str]:
 
 @lru_cache(1 << 12)  # the same parts recur in many states
 def _lay_out(text: str, width: int, following: int) -> list[str]:
-    """following: the number of characters that come after it on its last line."""
+    """Returns the lines of one value.
+
+    following: the number of characters that come after it on its last line.
+    """
     bracket = "<<" if text.startswith("<<") else text[0]
     fits = bracket not in CLOSING or len(text) + following <= width
     items = [] if fits else _compile_value().findall(text, len(bracket))  # with keys, if any

@@ -1,4 +1,8 @@
-"""Writes TLC's messages, plainly or as `-tool` frames them. Its codes are part of its interface."""
+"""Writes the messages of `spectrace tlc` as TLC does: plainly, or in the frames of `-tool`.
+
+With `-tool`, each message stands between `@!@!@STARTMSG code:severity @!@!@` and a line that ends
+it. Editors parse that, so the numbers in `Code` are TLC's and must not change.
+"""
 
 from __future__ import annotations
 
@@ -86,7 +90,7 @@ class Message(NamedTuple):
 
 
 class MessageWriter:
-    """emit: gets each message as text, without the end of its last line."""
+    """Formats and filters messages. emit: gets each as text, without the end of its last line."""
 
     def __init__(
         self,
@@ -117,7 +121,8 @@ class MessageWriter:
 
     @contextmanager
     def warn_if_slow(self, work: str) -> Iterator[None]:
-        """Encloses work that Python does."""
+        """Warns if the block takes long. It encloses work that Python does in place of machine
+        code."""
         started = time.process_time()
         yield
         if (seconds := time.process_time() - started) > SLOW_SECONDS:

@@ -1,4 +1,9 @@
-"""Parses and resolves modules without a configuration, with the flags and the output of SANY."""
+"""`spectrace tlc --parse`: stands in for SANY, the parser of the TLA+ tools.
+
+It parses and resolves modules without a configuration. diagnose.py finds the errors, and this
+module has SANY's flags, exit codes and wording, which editors and scripts rely on. A search prints
+the same lines while it loads (`render_parsing`).
+"""
 
 from __future__ import annotations
 
@@ -116,7 +121,7 @@ def _read_codes(flag: str, written: str, allowed: range) -> set[int]:
 
 
 def _parse_file(name: str, options: _Options, emit: Callable[[str], None]) -> int:
-    """Returns the exit code that -error-codes asks for."""
+    """Prints the findings for one file, and returns the exit code that -error-codes asks for."""
     folders = [Path(folder) for folder in [os.curdir, *options.library] if folder]
     file = name if name.lower().endswith(".tla") else f"{name}.tla"
     path = next(filter(os.path.isfile, (folder / file for folder in folders)), None)
@@ -165,7 +170,7 @@ def _report_algorithm_errors(source: Source, emit: Callable[[str], None]) -> Non
 
 
 def _list_warnings(loader: ModuleLoader) -> Iterator[Diagnostic]:
-    """The loader's warnings that SANY has too, with SANY's codes."""
+    """Yields the loader's warnings that SANY has too, with SANY's codes."""
     sources = {Path(source.name).name: source for source in loader.sources}
     for match in filter(None, map(_DEFINED_TWICE.fullmatch, loader.warnings)):
         source = sources[Path(match[1]).name]
@@ -178,7 +183,11 @@ def _list_warnings(loader: ModuleLoader) -> Iterator[Diagnostic]:
 
 
 def _check_translation(source: Source) -> Iterator[Diagnostic]:
-    """The editor relies on these words to ask before it overwrites an edited translation."""
+    """Yields a warning if a PlusCal algorithm or its translation has changed since it was
+    translated.
+
+    The editor relies on these words to ask before it overwrites an edited translation.
+    """
     from spectrace.core.tla.algorithms import markers
 
     recorded = markers.TRANSLATION_SUM.search(source.text)

@@ -1,10 +1,13 @@
-"""Runs the search of `check`, and writes the messages that TLC would, in TLC's order.
+"""The model checking of `spectrace tlc`: runs our search, and writes what TLC would, in TLC's
+order.
 
-The spec's own output is *held* (`session.held`) at first, because TLC prints its count of the
-initial states before the output of any step.
+The search is that of `spectrace check`. The spec's own output, as from `Print`, is *held*
+(`session.held`) at first, because TLC prints its count of the initial states before the output of
+any step.
 
 Our search ends at the first violation, so `-continue` takes several. If the violation came early,
-another pass lists all violations among the first LISTED_STATES states. Then the violated property
+another pass lists all violations among the first LISTED_STATES states. That pass uses machine code
+(violations.py) or the *reference* evaluator, the interpreter in Python. Then the violated property
 is dropped and the search is repeated, until none fails. Beyond the listed states, each property
 thus shows at most one violation, and a message says so.
 """
@@ -89,7 +92,8 @@ class Search:
         self._progress: Progress | None = None
 
     def run(self) -> int:
-        """Returns the exit code. Raises what `check` does."""
+        """Loads the model, searches and reports. Returns the exit code, and raises what `check`
+        does."""
         session = self.session
         threads = self.options.threads
         workers = f"{threads} worker{'' if threads == 1 else 's'}"
@@ -139,7 +143,10 @@ class Search:
     def _continue(
         self, model: TlaModel, pristine: Evaluator, result: Result, report: TlaReport
     ) -> tuple[Result, TlaReport]:
-        """Shows the violations, and returns the search without the violated properties."""
+        """Shows the violations, and returns the search without the violated properties.
+
+        pristine: a copy of the evaluator from before the first search.
+        """
         session = self.session
         self._has_continued = True
         self.options = replace(self.options, save=None, resume=None)
@@ -164,7 +171,10 @@ class Search:
         return result, report
 
     def _show_violations(self, evaluator: Evaluator, shown: set[str]) -> bool:
-        """Shows the violations in the first states, and notes their names. Were there no more?"""
+        """Shows the violations in the first states, and adds their names to `shown`.
+
+        Returns whether those states were all, so that there are no further violations.
+        """
         failures, stopped_by = self._list_violations(evaluator)
         for failure in failures:
             assert failure.formula
@@ -175,7 +185,8 @@ class Search:
         return stopped_by in (None, StopCause.EXIT)
 
     def _list_violations(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
-        """The violations for `-continue`, and the limit that stopped the search for them."""
+        """Returns the violations for `-continue`, and the limit that stopped the search for
+        them."""
         inspector = Inspector(evaluator.model, evaluator)
         if inspector.is_repeatable() and not self._ends_soon(evaluator.copy(quiet=True)):
             from spectrace.tlc_cli.violations import NotCompilable, list_violations
@@ -189,6 +200,8 @@ class Search:
             return self._list_with_reference(evaluator)
 
     def _ends_soon(self, evaluator: Evaluator) -> bool:
+        """Does the interpreter finish the pass in a short trial? Then nothing needs to be
+        compiled."""
         with CpuMeter(TRIAL_SECONDS, evaluator.statistics).running():
             stopped_by = self._list_with_reference(evaluator)[1]
         if stopped_by == StopCause.INTERRUPT:
@@ -261,6 +274,8 @@ class Search:
         self.writer.write(Code.PROGRESS, text)
 
     def _conclude(self, result: Result, report: TlaReport) -> int:
+        """Writes all that follows a search, from its verdict to its counts, and returns the exit
+        code."""
         self.session.release_output()
         writer = self.writer
         failure = report.failure
@@ -322,6 +337,7 @@ class Search:
         writer.write(Code.DEPTH, f"The depth of the complete state graph search is {depth}.")
 
     def _write_findings(self, result: Result, failure: Failure | None) -> int:
+        """Writes the failure or the limit that has ended the search, and returns the exit code."""
         session = self.session
         status: int = Status.SUCCESS
         if result.stopped_by == StopCause.EFFECTS:

@@ -1,4 +1,10 @@
-"""What a search and a simulation share: loading the model, its output, and reporting a failure."""
+"""What a search and a simulation of `spectrace tlc` share: loading, output, and reporting the end.
+
+search.py and simulation.py each work with one `Session`. It loads the model with TLC's messages,
+and keeps the spec's own output (from `Print`) in the right order among those. At the end it writes
+the failure, or why the run was cut short. It also warns of *omissions*, the parts of the spec or of
+its states that were not checked, unless the configuration declares them as *intended*.
+"""
 
 from __future__ import annotations
 
@@ -64,7 +70,7 @@ class Session(TlaLoader):
         self.end = find_end(self.limits)
         self.opened: OpenModel | None = None
         self.result: Result | None = None
-        """That of the first search, or of the simulation."""
+        """The result of the first search, or of the simulation."""
         self.verdict = "error"
         self.seed = choose_seed(settings.seed)
         self.configuration: dict[str, Any] = {"seed": str(self.seed)}
@@ -133,7 +139,10 @@ class Session(TlaLoader):
         return opened
 
     def _write_warnings(self, model: Model) -> None:
-        """-nowarning does not hide that the verdict may not be on the PlusCal algorithm."""
+        """Writes the loader's warnings.
+
+        Even -nowarning does not hide that the verdict may not be on the PlusCal algorithm.
+        """
         algorithms = (each for each in model.algorithms if each.translation == "stale")
         urgent = tuple(f"{algorithm.location.place}: " for algorithm in algorithms)
         for algorithm in model.algorithms:
@@ -186,11 +195,12 @@ class Session(TlaLoader):
         self._emit(text)
 
     def set_quiet(self, quiet: bool) -> None:
-        """Switches the spec's output and its writing of files."""
+        """Switches the spec's output and its writing of files off, or on again."""
         context = self.evaluator.context
         context.options = replace(context.options, quiet=quiet)
 
     def release_output(self) -> None:
+        """Writes the output that was held, and stops holding it."""
         self._batch += self.held or []
         self.held = None
         self.flush_output()
@@ -221,7 +231,7 @@ class Session(TlaLoader):
         return outcome.exit
 
     def write_failure(self, failure: Failure) -> int:
-        """Returns its exit code."""
+        """Reports a failure, writes the files of `-dumpTrace`, and returns the exit code."""
         self.verdict = "spec_fault" if failure.error else "violated"
         if failure.kind == "deadlock":
             self.verdict = "deadlock"
@@ -264,7 +274,10 @@ class Session(TlaLoader):
         )
 
     def write_omissions(self, entries: list[NotChecked], fails: bool) -> None:
-        """Warns of those that are not intended, unless that has been done after loading."""
+        """Warns of the omissions that are not intended, unless that has been done after loading.
+
+        fails: do they make the run fail, because it is strict?
+        """
         written = self.opened.model.warnings if self.opened and not fails else ()
         new = [entry for entry in entries if not (entry.intended or entry.warning in written)]
         # Even -nowarning must not hide that a property of the user's is in doubt.
@@ -296,7 +309,7 @@ class Session(TlaLoader):
 
 
 def _limit_memory(settings: Settings) -> int | None:
-    """A JVM takes a limit that is more than the machine has."""
+    """Returns the limit of `-Xmx`, or None if it is more than is available, which a JVM allows."""
     if settings.max_memory is None:
         return None
     from spectrace.core.system.memory import available_memory

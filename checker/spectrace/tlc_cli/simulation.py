@@ -1,4 +1,8 @@
-"""Random walks, with the messages of TLC's `-simulate` and `-generate`."""
+"""`spectrace tlc -simulate` and `-generate`: random walks through a spec, with TLC's messages.
+
+The walks are those of `spectrace simulate`. This module translates TLC's options for them, and
+their outcome into TLC's output, exit code and trace files. session.py has what a search shares.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +57,8 @@ class Walks:
         )
 
     def run(self) -> int:
-        """Returns the exit code. Raises what `simulate` does."""
+        """Loads the model, walks and reports. Returns the exit code, and raises what `simulate`
+        does."""
         session = self.session
         workers = format_count(self.workers, "worker")
         text = f"Running Random Simulation with seed {self.seed} with {workers}."
@@ -73,7 +78,7 @@ class Walks:
         return self._conclude(simulation)
 
     def _describe(self) -> dict[str, Any]:
-        """For `TLCGet("config")`."""
+        """Returns the fields that a simulation adds to `TLCGet("config")`."""
         traces = self.options.traces
         return {
             "mode": self.settings.mode,
@@ -83,6 +88,8 @@ class Walks:
         }
 
     def _write_initial(self) -> None:
+        """Writes the count of initial states once, and then the spec's output that has waited for
+        it."""
         if self.session.held is not None:
             count = self.session.evaluator.statistics.distinct_initial
             self.session.write_initial(count, count)

@@ -1,7 +1,8 @@
-"""`-dumpTrace`: a counterexample in the formats of TLC.
+"""`spectrace tlc -dumpTrace`: writes a counterexample to a file, in one of TLC's formats.
 
 Most of them write one value of TLA+, a graph: `state` is a set of numbered states, and `action` a
-set of triples of a state, an action and the next state.
+set of triples of a state, an action and the next state. Postconditions can read the same value. In
+Python, a record of TLA+ is a `Function`, a set a `frozenset`, and a sequence a `tuple`.
 """
 
 from __future__ import annotations
@@ -35,7 +36,10 @@ MAX_SHORT = 0x7FFF
 
 
 class Counterexample:
-    """A behaviour of a model with TLC's actions. Its states are shown by their ALIAS."""
+    """A behaviour as TLC's graph. Its states are shown by their ALIAS.
+
+    The model's next-state relation must be split into the actions that TLC names.
+    """
 
     def __init__(self, behaviour: Behaviour, printer: TracePrinter) -> None:
         self._evaluator = printer.evaluator
@@ -46,7 +50,7 @@ class Counterexample:
         steps: list[Step | None] = list(behaviour.steps)
         if behaviour.loop == len(steps):  # it ends by stuttering
             steps.append(None)
-        elif behaviour.loop is not None:
+        elif behaviour.loop is not None:  # the last state repeats the first of the cycle
             records.pop()
         self.records = tuple(records)
         self.nodes = list(enumerate(records, 1))
@@ -97,7 +101,7 @@ class Counterexample:
         return f"digraph MyGraph {{{''.join(parts)}}}"
 
     def format_binary(self, _: str) -> bytes:
-        """What TLC's `-loadTrace tlc` reads. Raises UsageError."""
+        """Returns the bytes that TLC's `-loadTrace tlc` reads. Raises UsageError."""
         encoder = _Encoder(self._evaluator.model.model_values, self._evaluator.order)
         return gzip.compress(b"".join(encoder.encode(self.document)), mtime=0)
 
@@ -113,7 +117,10 @@ FORMATS: Mapping[str, Callable[[Counterexample, str], str | bytes]] = {
 
 
 def write_trace_files(behaviour: Behaviour, printer: TracePrinter, writer: MessageWriter) -> None:
-    """A file that cannot be written is a warning, so that the violation keeps its exit code."""
+    """Writes each file that `-dumpTrace` asks for.
+
+    One that cannot be written is only a warning, so that the violation keeps its exit code.
+    """
     counterexample = Counterexample(behaviour, printer)
     for form, path in printer.settings.trace_files:
         if form == "tlcaction" and not counterexample.edges:

@@ -1,4 +1,12 @@
-"""States, steps and locations as TLC prints them."""
+r"""Formats states, steps and locations as TLC prints them, for the traces of `spectrace tlc`.
+
+    State 2: <Send(a,1) line 7, col 13 to line 9, col 40 of module M>
+    /\ sent = {1}
+    /\ turn = a
+
+Tools parse this, so it follows TLC in detail. If the configuration has an ALIAS, the fields of
+that record are shown in place of the variables. With `-difftrace`, unchanged values are left out.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +34,7 @@ def name_module(source: Source) -> str:
 
 
 def convert_span(source: Source, span: Span) -> tuple[int, int, int, int]:
-    """The line and column of the first and of the last character. TLC expands tabs."""
+    """Returns the line and column of a span's first and last character. TLC expands tabs."""
     before = source.line(span.line)[: span.column - 1]
     through = source.line(span.end_line)[: span.end_column - 1]
     return span.line, len(before.expandtabs()) + 1, span.end_line, max(1, len(through.expandtabs()))
@@ -42,7 +50,10 @@ def format_location(location: Location) -> str:
 
 
 class TracePrinter:
-    """evaluator: it must be silent, and its model must have TLC's actions."""
+    """Formats the behaviours of one model.
+
+    evaluator: it must print nothing, and its model must be split into the actions that TLC names.
+    """
 
     def __init__(self, evaluator: Evaluator, settings: Settings) -> None:
         self.evaluator = evaluator
@@ -73,7 +84,7 @@ class TracePrinter:
             yield Message(Code.BACK_TO_STATE, f"Back to state {loop + 1}: {labels[-1]}\n")
 
     def _is_end(self, index: int, behaviour: Behaviour) -> bool:
-        """Is it the last state of a search's trace? Even -difftrace shows all of that."""
+        """Is this the last state of a search's trace? Even -difftrace shows all of that."""
         is_searched = self.settings.mode == "bfs" and behaviour.loop is None
         return is_searched and index == len(behaviour.steps) > 1
 
@@ -84,11 +95,12 @@ class TracePrinter:
         return {variables[index].name: state[index] for index in self.model.comparison_order}
 
     def format_state(self, state: State) -> str:
-        """Each line has its end. None stands for a missing value."""
+        """Formats a state's variables, each with a line break at its end. A missing value is
+        `null`."""
         return self.format_values(self.name_values(state), {})
 
     def format_values(self, values: Values, before: Values) -> str:
-        """Leaves out those that were the same before."""
+        """Formats a line for each value, except for those that are the same in `before`."""
         line = values.get(FORMAT_FIELD, "%s = %s\n" if len(values) == 1 else "/\\ %s = %s\n")
         start, _, rest = str(line).partition("%s")
         middle, _, end = rest.partition("%s")
@@ -104,7 +116,10 @@ class TracePrinter:
         return wrap_values(show(value, self.evaluator.order), self.settings.width)
 
     def evaluate_alias(self, states: Sequence[State], index: int) -> Values:
-        """What is shown of a state. The last one is its own successor."""
+        """Returns the values to show for a state: the fields of the ALIAS, or else the variables.
+
+        An ALIAS may read the next state, and the last state counts as its own successor.
+        """
         values = self.name_values(states[index])
         if self.model.alias is None:
             return values
@@ -122,7 +137,7 @@ class TracePrinter:
     # ── steps ──
 
     def list_labels(self, behaviour: Behaviour) -> list[str]:
-        """One for each state."""
+        """Returns the heading of each state, which names the step that has led to it."""
         location = self.model.init and self.model.init.location
         labels = ["<Initial predicate>"]
         if self.settings.mode != "bfs" and location:
@@ -130,7 +145,7 @@ class TracePrinter:
         return labels + [self.label_step(step) for step in behaviour.steps]
 
     def label_step(self, step: Step) -> str:
-        """`<Send(a,1) line 7, col 13 to line 9, col 40 of module M>`"""
+        """Returns a heading such as `<Send(a,1) line 7, col 13 to line 9, col 40 of module M>`."""
         if step.term is None or step.term.location is None:
             return "<Unknown>"
         name = "Action" if step.action == UNNAMED_ACTION else str(step.action)

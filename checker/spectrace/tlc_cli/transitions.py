@@ -1,8 +1,13 @@
 """Repeats a search in the order of TLC with one worker, and lists its transitions.
 
-A search stores no transitions, and its order depends on its threads. So dumps repeat it, which
-gives each state the same number in every run. The repetition ends where the search has found its
-failure.
+`spectrace tlc -dump` and `-coverage` need that. A search stores no transitions, and its order
+depends on its threads. So they repeat it, which gives each state the same number in every run. The
+repetition ends where the search has found its failure.
+
+`Repetition` uses the reference evaluator, the interpreter in Python. `NativeRepetition` uses
+machine code (labelled.py). To hide that difference, both give values as *tokens*, which
+`read_value` decodes: the value itself in the first, and its integer id in the second. The *key* of
+a state is what tells it from others, after VIEW and SYMMETRY.
 """
 
 from __future__ import annotations
@@ -34,6 +39,7 @@ Successor = tuple[Hashable, Node, Hashable]
 Transition = tuple[int, Node | None, Hashable]
 """The number of the target, the target if it is new, and a token for the label."""
 Expansion = tuple[int, int, Node, list[Transition]]
+"""The number, the level, the state and the transitions of one source."""
 
 
 class Repetition:
@@ -52,12 +58,13 @@ class Repetition:
         self._generated = [0] * len(self.model.actions)
         self._initial = 0
         self.numbers: dict[Hashable, int] = {}
-        """Of the states so far, by their keys."""
+        """The numbers of the states so far, by their keys."""
         self._queue: deque[tuple[int, int, Node]] = deque()  # numbers, levels and states
         self._take = self._queue.pop if report.result.depth_first else self._queue.popleft
         self._has_ended = False
         self.cut: list[tuple[Step, Label]] = []
         """The steps from the last source that a constraint has cut, if the reference took them."""
+        # The step at which the search has failed, and after which the repetition ends.
         self._last_source: State | None = None
         self._last_target: State | None = None
         failure = report.failure
@@ -100,7 +107,7 @@ class Repetition:
         return transitions
 
     def _update_statistics(self, level: int) -> None:
-        """A constraint may read them."""
+        """Updates the counts of `TLCGet`, since a constraint may read them."""
         statistics = self.evaluator.statistics
         statistics.generated = self._initial + sum(self._generated)
         statistics.distinct = len(self.numbers)
@@ -154,7 +161,7 @@ class Repetition:
             self._has_ended = True
 
     def list_violated(self, source: State, target: State, level: int) -> Iterator[Formula]:
-        """The constraints that are false for a step from this level."""
+        """Yields the constraints that are false for a step from this level."""
         checks: list[tuple[Formula, int, State, State | None]]
         checks = [(formula, level + 1, target, None) for formula in self.model.constraints]
         checks += [(formula, level, source, target) for formula in self.model.action_constraints]
@@ -181,7 +188,10 @@ class Repetition:
 
 
 class NativeRepetition(Repetition):
-    """A state is a list of ids. If the search has found a failure, this finds it again."""
+    """Repeats a search in machine code, in which a state is a list of ids.
+
+    If the search has found a failure, this finds it again, and so ends at the same place.
+    """
 
     def __init__(self, report: TlaReport) -> None:
         from spectrace.tlc_cli.labelled import LabelledSearch
@@ -209,6 +219,8 @@ class NativeRepetition(Repetition):
             steps = list(zip(numbers, map(new.pop, numbers, repeat(None)), labels.tolist()))
             for parent in labelled.search.partition.parent_ids()[len(levels) :].tolist():
                 levels.append(levels[parent] + 1)
+            # The edges are grouped by source. The first of a group leads to the source itself, so
+            # it gives that one's number, and is no transition.
             starts = np.flatnonzero(np.diff(sources, prepend=-1)).tolist()
             nodes = labelled.read_ids(sources[starts])[:, :-1].tolist()
             for node, start, end in zip(nodes, starts, [*starts[1:], None]):
@@ -235,7 +247,10 @@ class NativeRepetition(Repetition):
 
 
 def prepare_repetition(report: TlaReport) -> Repetition:
-    """A repetition by the engine of the search. The model must have TLC's actions."""
+    """Returns a repetition by the engine of the search.
+
+    The model must be split into the actions that TLC names.
+    """
     terms = Inspector(report.model, report.evaluator).walk_terms()
     is_composed = any(term.kind is Kind.COMPOSE for term in terms)  # it would set a label twice
     if report.result.engine == "native" and not is_composed:

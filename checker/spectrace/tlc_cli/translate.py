@@ -1,4 +1,9 @@
-"""Writes the translation of a PlusCal algorithm into its file, in the manner of `pcal.trans`."""
+"""`spectrace tlc --translate`: stands in for `pcal.trans`, the translator from PlusCal to TLA+.
+
+The translation itself comes from the core. This module does what `pcal.trans` does around it: it
+puts the text between the lines BEGIN TRANSLATION and END TRANSLATION of the file, keeps a copy as
+`.old`, updates the `.cfg`, and prints the same messages.
+"""
 
 from __future__ import annotations
 
@@ -107,6 +112,7 @@ def _report_added_labels(translation: Translation, emit: Emit) -> None:
 
 
 def _insert(module: _TextFile, gap: markers.Gap, lines: list[str]) -> None:
+    """Puts the translation into the module, with a checksum by which later edits are noticed."""
     # The sum of the algorithm depends on the official translator's syntax tree, so it is left open.
     sums = f' (chksum(pcal) \\in STRING /\\ chksum(tla) = "{markers.sum_translation(lines)}")'
     if gap.has_markers:
@@ -119,7 +125,7 @@ def _insert(module: _TextFile, gap: markers.Gap, lines: list[str]) -> None:
 
 
 def _update_config(config: _TextFile, translation: Translation, emit: Emit) -> None:
-    """Replaces what stands above the delimiter."""
+    """Writes the generated part of the `.cfg`, which is what stands above the delimiter."""
     delimiters = [index for index, line in enumerate(config.lines) if CONFIG_DELIMITER in line]
     end = delimiters[0] if delimiters else 0
     lines = ["PROPERTY Termination"] if "termination" in translation.options.switches else []
@@ -163,7 +169,7 @@ class _TextFile:
 
 
 def _name_exact_encoding(data: bytes) -> str:
-    """One with a fixed byte order, which reads and writes a byte order mark as a character."""
+    """Returns an encoding with a fixed byte order, which keeps a byte order mark as a character."""
     encoding = detect_encoding(data).removesuffix("-sig")
     if encoding in ("utf-16", "utf-32"):
         return f"{encoding}-{'le' if data.startswith(codecs.BOM_UTF16_LE) else 'be'}"

@@ -1,7 +1,12 @@
-"""Lists every violation among the first states of a model, in TLC's order, for `-continue`.
+"""Lists every violation among the first states of a model, in TLC's order, for `tlc -continue`.
 
-Machine code finds the states that have a step to a violation. The reference evaluator takes only
-their steps again, and those of the paths to them.
+The native engine, which compiles the spec to machine code, searches fast but notes only where each
+violation is: the number of the source state (negative for an initial state), the position of the
+step among that state's steps, and whether an invariant or an action property has failed.
+
+A report also needs the property's name and the actions of the trace. So the reference evaluator,
+the interpreter in Python, takes only those steps again, and those of the paths to them. If it finds
+nothing wrong there, the two disagree, which is a bug of spectrace.
 """
 
 from __future__ import annotations
@@ -27,7 +32,8 @@ from spectrace.core.tla.semantics.values import State
 def list_violations(
     evaluator: Evaluator, limits: Limits, depth_first: bool = False
 ) -> tuple[list[Failure], str | None]:
-    """The violations up to a deadlock or an error, and the limit that has stopped the search.
+    """Returns the violations up to a deadlock or an error, and the limit that has stopped the
+    search.
 
     The steps of the model must be repeatable. Raises NotCompilable.
     """

@@ -1,4 +1,9 @@
-"""`spectrace compare`: runs protocols under the same workload in the deterministic simulator."""
+"""`spectrace compare`: runs protocols under the same workload in the deterministic simulator.
+
+A comparison is a *sweep*, a batch of runs that can be executed in parallel and resumed. It has a
+run for each protocol, seed and *condition*, such as "the leader stops" (cluster.py). The special
+condition `SPEC` measures the spec itself, once. ../sweep_kinds.py executes each run.
+"""
 
 from __future__ import annotations
 
@@ -125,7 +130,7 @@ def plan_comparison(
     sizes: Mapping[str, Size],
     detector: Sequence[str | Path] | str | Path = (),
 ) -> SweepPlan:
-    """The sweep behind a comparison. Raises UsageError."""
+    """Returns the plan of the sweep behind a comparison. Raises UsageError."""
     if not protocols:
         raise UsageError("there is nothing to compare", "for example `spectrace compare raft zab`")
     for name in conditions:

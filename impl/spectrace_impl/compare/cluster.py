@@ -1,7 +1,15 @@
-"""A simulated cluster whose speed and costs are measured, under one of several conditions.
+"""The simulated cluster in which `spectrace compare` measures a protocol's speed and costs.
 
 Machines, network, disks and faults are the same for every protocol. Time is measured in network
-delays: the mean time of a message between two machines.
+delays: the mean time of a message between two machines. A run has one of the `CONDITIONS`, which
+sets its load or its fault. The subclasses in requests.py and operations.py add the load.
+
+Messages and disk syncs count as costs of requests only if a request has caused them. So a step is
+*for a request* if it takes one, or receives a message that such a step has sent. What timers cause,
+such as heartbeats, is counted apart.
+
+`Simulator` calls `_take` when a node begins a step (a `Ready`), and `_complete` once that is on
+disk. A node that is down has no `core`.
 """
 
 from __future__ import annotations
@@ -111,6 +119,7 @@ class MeasuredCluster(Simulator):
     # ── costs ──
 
     def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
+        """Notes whether a step is for a request, and counts its sync, before the node takes it."""
         name = node.address.name
         if ready.received:
             for_request = ready.received.id in self.request_messages

@@ -1,4 +1,4 @@
-"""Finds the statistically significant differences between protocols.
+"""Finds the statistically significant differences between protocols, for `spectrace compare`.
 
 Each pair of protocols gets a permutation test of the difference of their means: how often is it at
 least as large if the runs are assigned to the two at random? Holm's method then keeps the
@@ -37,6 +37,7 @@ def p_value(a: Sequence[float], b: Sequence[float]) -> float:
         return 1.0
     pooled = np.array([*a, *b], dtype=np.float64)
     pooled -= pooled.mean()
+    # The mean is 0 now, so the sum of one sample is proportional to the difference of the means.
     observed = abs(pooled[: len(a)].sum())
     tolerance = 1e-5 * float(np.abs(pooled).sum())  # for the rounding errors of float32
     shuffled = np.abs(_random_splits(len(a), len(b)) @ pooled.astype(np.float32))
@@ -60,7 +61,9 @@ def find_significant(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[P
 
 
 def format_ranking(names: Iterable[str], below: set[tuple[str, str]]) -> str:
-    """The significant differences of one row as text, such as `a < b, c`.
+    """Returns the significant differences of one row as text, such as `a < b, c`.
+
+    If such a chain would claim other pairs than `below`, they are listed instead: `a < c; b < d`.
 
     names: the protocols, lowest mean first.
     below: the pairs (lower, higher) whose difference is significant.

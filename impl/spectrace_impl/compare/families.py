@@ -1,4 +1,10 @@
-"""Protocols that can be measured under the same load."""
+"""Sorts protocols into families for `spectrace compare`, and measures each under its family's load.
+
+The latency of a lock cannot be compared with that of a commit, so only protocols of one family
+share a table. The family follows from what a spec's settings offer: requests of clients, or
+operations such as `acquire` and `commit`. A *condition* is the load or the fault of a run
+(cluster.py), and a *figure* is a measured value (figures.py).
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""What is measured of protocols, and the rows of the tables that compare them."""
+"""The values (*figures*) that `spectrace compare` measures, and the rows of its tables.
+
+A row shows one figure under one *condition*, the load or the fault of a run (cluster.py). Times are
+in *delays*, the mean time of a message between two machines.
+"""
 
 from __future__ import annotations
 

@@ -1,8 +1,14 @@
-"""Protocols whose clients are processes of the spec: transactions, locks and registers.
+"""Measures for `spectrace compare` the protocols whose clients are processes of the spec.
 
-A node begins an operation by an action, and is done when its variables say so (`Operation` in
-runtime/protocol.py). How often operations begin, and how long a lock is held, is the same for
-every protocol. A transaction is a run of its own.
+These are transactions, locks and registers. A node begins an *operation*, such as `acquire`, by an
+action, and is done when its variables say so (`Operation` in runtime/protocol.py). The time in
+between is its latency. How often operations begin, and how long a lock is held, is the same for
+every protocol, since the timers of those actions are replaced. A transaction is a run of its own.
+
+Figures are in *delays*, the mean time of a message. The *silence* is the longest time in which
+operations were pending and none ended. An operation that never ends counts with the time that it
+has waited. cluster.py has the network, the faults, and the hooks `_take` and `_complete`, which the
+simulator calls when a step begins and when it is on disk.
 """
 
 from __future__ import annotations
@@ -108,6 +114,7 @@ class OperationCluster(MeasuredCluster):
             self.results.append(result)
 
     def _expire(self, node: SimulatedNode, name: str, number: int, *arguments: Any) -> None:
+        """Fires a timer, unless it would begin a new operation after the measurement has ended."""
         if name not in self.request_actions or self.begun is None or self.is_measuring():
             super()._expire(node, name, number, *arguments)
 

@@ -1,6 +1,9 @@
-"""Clients that make a spec's own requests, under the same load as those of a store.
+"""Clients with which `spectrace compare` measures a spec that declares its own requests.
 
-One round of the workload counts as a request. A round that fails is repeated.
+They have the same load as those of the key-value store (requests.py), but work in *rounds*: a round
+calls one request of each group in the workload of the spec's settings
+(runtime/simulation/callers.py). One round counts as one request here. A round that fails is
+repeated.
 """
 
 from __future__ import annotations
@@ -13,7 +16,7 @@ from spectrace_impl.runtime.simulation.clients import ClientOperation
 
 
 class LoadCaller(Caller):
-    """Like `LoadClient`. It stays with a node as long as that answers."""
+    """A client with the interface of `LoadClient`. It stays with a node as long as that answers."""
 
     def __init__(self, name: str, cluster: RequestCluster) -> None:
         interface = cluster.plan.protocol.interface

@@ -1,4 +1,8 @@
-"""Clients that read and write a replicated store, in a cluster that is measured.
+"""Simulated clients with which `spectrace compare` measures a protocol as a replicated store.
+
+A run warms up, injects the fault of its *condition* (cluster.py), lets gets and puts arrive for a
+while, and waits for the last answers. Figures are in *delays*, the mean time of a message. The
+*silence* is the longest time in which requests were waiting and none was answered.
 
 Under the conditions "one_client" and "full_load", and during the warm-up, the load is closed-loop:
 a client asks again as soon as it has its answer. Otherwise it is open-loop: requests arrive at

@@ -1,4 +1,10 @@
-"""The result of a comparison: a sweep whose tables have a column for each protocol."""
+"""The result of `spectrace compare`: tables with a column for each protocol.
+
+It is a `Sweep`, whose `rows` have the *figures* (measured values) of each run: of one protocol with
+one seed under one *condition*, such as "the leader stops". The tables show their means over the
+seeds, and which differences are significant. Only protocols of one *family*, such as locks, are
+compared with each other. The condition `SPEC` has the figures of the spec itself (spec.py).
+"""
 
 from __future__ import annotations
 

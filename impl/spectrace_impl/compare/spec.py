@@ -1,4 +1,4 @@
-"""Measures a spec without running it as a cluster.
+"""Measures a spec for `spectrace compare`, without running it as a cluster.
 
 The metrics are its length, its states, the faults that its properties tolerate, and whether it is
 proved for any size.
@@ -63,7 +63,7 @@ def count_spec_lines(model: Model) -> int:
 def find_holding_instance(
     model: Model, liveness: str | None = None, preferred: str | None = None
 ) -> str | None:
-    """The first instance that has no `expect`, or expects to hold and is not slow.
+    """Returns the first instance that has no `expect`, or expects to hold and is not slow.
 
     liveness: a property that the instance must ask for.
     preferred: an instance to prefer.

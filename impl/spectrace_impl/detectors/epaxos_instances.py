@@ -1,4 +1,13 @@
-"""Tells a replica of specs/epaxos_instances which instances to take over."""
+"""The failure detector of specs/epaxos_instances: tells a running replica what to take over.
+
+In EPaxos, each replica leads its own instances (slots for commands). If it fails, another one has
+to finish them with the action `Recover`. The spec allows that at any time, but replicas that all do
+so would disturb each other. So when the timer of `Recover` fires, only the lowest-numbered replica
+that is up acts, and only if an instance was already blocked at the previous firing.
+
+`now` and `before` are the snapshots at these two times. Each has the replica's variables, and the
+*pulses* (heartbeats) of its peers, whose content does not matter here.
+"""
 
 from typing import Any
 
@@ -9,7 +18,7 @@ MAX_TAKEN_OVER = 64  # instances that a replica takes over at once
 
 
 def find_blocked(state: dict[str, Any]) -> list[int]:
-    """The first instances that are known and not committed."""
+    """Returns the first instances that are known and not committed."""
     done = state["done"]
     known = state["known"]
     votes = state["votes"]

@@ -1,4 +1,8 @@
-"""Tells a leader of specs/paxos_commit whether it has to take over."""
+"""The failure detector of specs/paxos_commit: tells a running leader whether it has to take over.
+
+Each resource manager sends its state as a *pulse*, a regular heartbeat; that of a leader is None.
+When the timer of the action `TakeOver` fires, it is skipped if they all know the outcome.
+"""
 
 from typing import Any
 

@@ -1,4 +1,9 @@
-"""Leader election for specs/zab, from the status pulses of the servers.
+"""The failure detector of specs/zab: tells a running server when to elect a leader, and whom.
+
+The spec lets `Elect(l)` choose any server at any time, which is safe but need not make progress. So
+each server regularly sends its peers a *pulse*, its `Status`. When the timer of `Elect` fires, the
+action is skipped if `has_leader`, and otherwise chooses `find_best`. `now` has the server's
+variables and the latest pulses of its peers.
 
 A follower keeps its leader while the leader's pulse lists it, so a long synchronization is not
 interrupted. A leader stays while the pulses of a majority name it.

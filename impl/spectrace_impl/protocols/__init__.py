@@ -1,6 +1,7 @@
-"""`spectrace_impl.protocols.NAME.PROTOCOL`, as earlier releases had it for each shipped spec.
+"""Keeps `spectrace_impl.protocols.NAME.PROTOCOL` importable for each shipped spec with settings.
 
-It is now made from the spec's settings file. Nothing in spectrace uses it.
+This is for programs that were written for earlier releases; nothing in spectrace uses it. There are
+no such files: an import hook makes each module from the spec's settings file.
 """
 
 from __future__ import annotations

@@ -1,7 +1,9 @@
-"""Switches at the round trips of client libraries. None is imported unless the code imports it.
+"""Adapters that let a race test switch threads at the round trips of client libraries.
 
-Any client that is written in Python switches at its socket. An adapter is for one that does its I/O
-in C, or whose server can be asked whether a request waits, which is exact and much faster.
+Any client that is written in Python switches at its socket (../sockets.py). An adapter is for one
+that does its I/O in C, or whose server can be asked whether a request waits, which is exact and
+much faster. Each has a function `patch`, which takes the library's module and returns a context
+manager. `CLIENTS` applies them during a test. No library is imported unless the code imports it.
 """
 
 from __future__ import annotations
@@ -51,7 +53,7 @@ def _patch_clients(modules: dict[str, str]) -> Iterator[None]:
 
 
 class _PatchingFinder:
-    """Code may import a library on its first use, as Django does with psycopg."""
+    """An import hook that patches a library which the code imports late, as Django does psycopg."""
 
     def __init__(self, modules: dict[str, str], patches: ExitStack) -> None:
         self._modules = modules

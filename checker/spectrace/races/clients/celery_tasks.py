@@ -1,4 +1,9 @@
-"""Celery's eager mode: each thread has its own flag for being inside a task, as a worker has."""
+"""Makes each thread of a race test count as a Celery worker of its own.
+
+In eager mode, Celery runs a task in the thread that submits it, and sets a flag that forbids
+waiting for results inside a task. That flag is global, so a call would see the one that an
+overlapping call has set. Here each thread has its own.
+"""
 
 from __future__ import annotations
 

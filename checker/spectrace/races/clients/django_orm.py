@@ -1,4 +1,10 @@
-"""Django: switches above any database library, and the closing of each thread's connection."""
+"""Adapts Django's ORM to race tests, in which several threads use the database at once.
+
+Threads may switch before each statement, commit and rollback, even if the database library has no
+adapter of its own. Each thread's connection is closed when the thread ends. Two setups in which
+calls cannot overlap properly are reported as mistakes of the test: a `TestCase` that runs in one
+transaction, and an SQLite database in memory.
+"""
 
 from __future__ import annotations
 
@@ -68,6 +74,7 @@ def _execute(original: Callable[..., Any], cursor: Any, sql: str, values: Any, *
 
 
 def _locate_test() -> str:
+    """Returns "file:line: " for the test function that the main thread is in, if there is one."""
     for frame, _ in traceback.walk_stack(sys._current_frames()[threading.main_thread().ident or 0]):
         if frame.f_code.co_name.startswith("test"):
             return f"{shorten_path(frame.f_code.co_filename)}:{frame.f_code.co_firstlineno}: "

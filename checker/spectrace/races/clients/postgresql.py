@@ -1,15 +1,20 @@
-"""Waits for the locks of PostgreSQL, with any library.
+"""Lets the threads of a race test wait for the locks of PostgreSQL, with any client library.
 
-If a statement has no answer yet, a second connection asks the server what it waits for. Other
-threads go on only if that is a connection of the code under test; any other wait ends by itself,
-or makes the run inconclusive. If one commit wakes several statements, their order is the server's.
+The scheduler runs one thread at a time. If B's UPDATE waits for a row that A has locked, A must get
+the turn. If B's statement is merely slow, no other thread may run, or the schedule would depend on
+timing. So if a statement has no answer yet, a second connection (the *monitor*) asks the server
+what its *backend*, the server's process for that connection, waits for. Other threads go on only if
+that is a connection of the code under test; any other wait ends by itself, or makes the run
+inconclusive. If one commit wakes several statements, their order is the server's.
 
 The server looks for a deadlock only after `deadlock_timeout`, and its victim depends on timing. So
 the schedule chooses the victim: its statement is cancelled, which aborts the transaction in the
 same way, and the library raises `DeadlockDetected`.
 
-In autocommit mode, another statement can begin between a write and its commit. To switch there,
-the write is sent between BEGIN and COMMIT, which means the same to the server.
+In autocommit mode, another statement can begin between a write and its commit. To switch there, the
+write is sent between BEGIN and COMMIT, which means the same to the server.
+
+The adapters for psycopg2, psycopg 3 and the async libraries subclass `Library` or `Server`.
 """
 
 from __future__ import annotations
@@ -93,7 +98,7 @@ class Library(ABC):
 
     @abstractmethod
     def connect_beside(self, connection: Any) -> Any:
-        """A further connection to the same server, in autocommit mode."""
+        """Opens a further connection to the same server, in autocommit mode."""
 
     @abstractmethod
     def roll_back(self, connection: Any) -> None: ...
@@ -112,7 +117,8 @@ class Library(ABC):
             server.close()
 
     def note_user(self, connection: Any, task: Task) -> None:
-        """The transactions that threads leave open are rolled back when the schedule ends."""
+        """Notes which thread uses a connection, to roll back what it leaves open after the
+        schedule."""
         self.victims.discard(connection)
         if not connection.closed:
             task.scheduler.findings.backends.add(connection.info.backend_pid)
@@ -177,7 +183,7 @@ class Server(ABC):
 
     @abstractmethod
     def _open_monitor(self, opened: ExitStack) -> Callable[[str], Any]:
-        """A further connection, as a function from a query to its rows."""
+        """Opens a further connection, and returns a function from a query to its rows."""
 
     def add_pending(self, pid: int, statement: Any) -> None:
         self.pending[pid] = statement
@@ -193,7 +199,11 @@ class Server(ABC):
 
     @PROGRAM_WAITS.include
     def can_go_on(self, pid: int) -> bool:
-        """Event loops make many choices between two statements, at which nothing has changed."""
+        """Has this backend's statement its answer, or could it be the victim of a deadlock?
+
+        Event loops make many choices between two statements, at which nothing has changed. So a
+        "no" is remembered until the schedule has a new event.
+        """
         scheduler = self._scheduler
         events = len(scheduler.schedule.events)
         if self._blocked_at.get(pid) == events and not scheduler.is_idle:
@@ -212,7 +222,8 @@ class Server(ABC):
         return pid in self._find_victims(self._settle())
 
     def _settle(self) -> Waits:
-        """Returns when each pending statement has its answer or waits for one of the code's."""
+        """Polls until each pending statement is answered or blocked by the code. Returns the
+        waits."""
         previous = None
         while True:
             with deferring_interrupt():  # asyncpg can crash if it is interrupted while it reads
@@ -229,7 +240,7 @@ class Server(ABC):
                 return waits
 
     def _read_waits(self) -> Waits | None:
-        """None while a backend is working."""
+        """Asks the server once who waits for whom. Returns None while a backend is working."""
         answered = {pid for pid, each in self.pending.items() if self._has_answer([each])}
         if len(answered) == len(self.pending):
             return {}
@@ -244,7 +255,7 @@ class Server(ABC):
         return waits
 
     def _find_victims(self, waits: Waits) -> set[int]:
-        """The backends in cycles that no other order of the queue for a lock can end."""
+        """Returns the backends in cycles that no other order of the queue for a lock can end."""
         if not _find_cycles(waits):
             return set()
         wanted = self._ask(ASK_WANTED_LOCKS)
@@ -256,7 +267,7 @@ class Server(ABC):
         )
 
     def _ask(self, query: str) -> dict[int, list[Any]]:
-        """The row for each pending backend."""
+        """Runs a query about the pending backends, and returns its rows by their pids."""
         return {pid: rest for pid, *rest in self.query(query % ",".join(map(str, self.pending)))}
 
     def query(self, text: str) -> Any:
@@ -271,7 +282,7 @@ class Server(ABC):
 
 
 class _SyncServer(Server):
-    """What is pending are connections."""
+    """The `Server` for blocking libraries. The values of `pending` are connections."""
 
     def __init__(self, library: Library) -> None:
         super().__init__()
@@ -291,7 +302,7 @@ def _has_mixed_deadlock(readings: dict[Server, Waits]) -> bool:
 
 
 def _find_cycles(waits: Waits) -> set[int]:
-    """The backends that wait for themselves."""
+    """Returns the backends that wait for themselves, through others."""
     return {
         pid
         for pid, holders in waits.items()

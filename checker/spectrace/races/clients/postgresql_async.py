@@ -1,9 +1,13 @@
-"""asyncpg and psycopg's `AsyncConnection`: switches around each statement, and waits for locks.
+"""Adapts asyncpg and psycopg's `AsyncConnection` to race tests.
 
-postgresql.py explains how waits, deadlocks and autocommit are handled. The difference here is that
-a statement cannot block its thread, since other calls share the event loop. So it is started as a
-*job*, and if the server does not answer at once, only the calling coroutine waits, until the job is
-done or is part of a deadlock. A *backend* is the server's process for one connection.
+Other calls may run before and after each statement, and while it waits for a lock that one of them
+holds. postgresql.py finds such waits by asking the server on a second connection, the *monitor*,
+and explains how deadlocks and autocommit are handled.
+
+The difference here is that a statement cannot block its thread, since other calls share the event
+loop. So it is started as a *job*, which runs apart from the loop's other callbacks
+(../round_trips.py). If the server does not answer at once, only the calling coroutine waits, until
+the job is done or is part of a deadlock. A *backend* is the server's process for one connection.
 """
 
 from __future__ import annotations
@@ -47,7 +51,8 @@ from spectrace.races.statements import describe
 from spectrace.races.tasks import PROGRAM_WAITS
 from spectrace.races.transactions import note_statement
 
-# The methods of asyncpg's protocol. What its caches may save is no switch, for the sake of replays.
+# The methods of asyncpg's protocol. Those in SILENT are no switch: asyncpg's caches may skip them,
+# so a schedule that switched there could not be replayed.
 STATEMENTS = ("query", "bind_execute", "bind_execute_many", "execute", "copy_in", "copy_out")
 SILENT = ("prepare", "bind", "close_portal", "close_statement")
 
@@ -71,7 +76,8 @@ class _Backend:
 
 
 class _AsyncServer(Server):
-    """What is pending are jobs, each with the `RoundTrips` of its loop."""
+    """The `Server` for async libraries. `pending` has jobs, each with the `RoundTrips` of its
+    loop."""
 
     _model: _Backend
 
@@ -84,6 +90,10 @@ class _AsyncServer(Server):
     async def run(
         self, backend: _Backend, text: str | None, statement: Statement, commits: bool
     ) -> Any:
+        """Runs a statement, with switches around it if it has a `text` for the report.
+
+        commits: is it a write in autocommit mode? Then there is also a switch before its commit.
+        """
         request = partial(self._commit_later if commits else self._send, backend, statement)
         return await (backend.trips.exchange(request, text) if text else request())
 
@@ -187,7 +197,7 @@ class _Asyncpg(_Client):
         return lambda query: finish(monitor.fetch(query))
 
     def _find_connection(self) -> Any:
-        """A protocol does not tell its connection, but whatever calls it has that."""
+        """Finds the connection on the stack. A protocol does not tell it, but its caller has it."""
         for frame, _ in traceback.walk_stack(sys._getframe()):
             owner = frame.f_locals.get("self")
             owner = getattr(owner, "_connection", owner)

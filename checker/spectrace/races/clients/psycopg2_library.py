@@ -1,4 +1,6 @@
-"""psycopg2: a switch before each statement. Its hook for green threads reports the waits.
+"""Adapts psycopg2 to race tests, which run one thread at a time and choose when to switch.
+
+Other threads may run before and after each statement, and while it waits for one of their locks.
 
 postgresql.py explains how waits, deadlocks and autocommit are handled. psycopg2 is written in C,
 and would block there while a statement waits for a lock. With a *hook* (`set_wait_callback`), it
@@ -81,6 +83,8 @@ class _Psycopg2(Library):
         return self._run(task, connection, text, run)
 
     def _commit_later(self, connection: Any, statement: Callable[[], Any]) -> Any:
+        """Runs an autocommit write between BEGIN and COMMIT, so that threads can switch before
+        COMMIT."""
         if connection.info.transaction_status != IDLE:
             return statement()
         send = partial(self._execute, self.module.extensions.cursor(connection))
@@ -154,6 +158,7 @@ class _Psycopg2(Library):
         return result
 
     def wait(self, connection: Any) -> None:
+        """The hook: polls a connection until its operation is complete."""
         extensions = self.module.extensions
         while (state := connection.poll()) != extensions.POLL_OK:
             is_reading = state == extensions.POLL_READ

@@ -1,4 +1,6 @@
-"""psycopg 3: a switch before each statement.
+"""Adapts psycopg 3 to race tests, which run one thread at a time and choose when to switch.
+
+Other threads may run before each statement, and while it waits for one of their locks.
 
 postgresql.py explains how waits, deadlocks and autocommit are handled. In psycopg, every exchange
 with the server is a generator, here called `steps`, which `Connection.wait` runs. So a patch of
@@ -141,7 +143,8 @@ def is_autocommit_write(connection: Any, steps: Any) -> bool:
 
 
 def describe_steps(connection: Any, steps: Any) -> str | None:
-    """The statement that a generator will send, if other sessions can notice it."""
+    """Returns the statement that a generator will send, or None if other sessions cannot
+    notice it."""
     frame = getattr(steps, "gi_frame", None)
     if frame is None or frame.f_code.co_name == "_executemany_gen_no_pipeline":
         return None

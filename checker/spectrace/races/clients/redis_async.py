@@ -1,4 +1,13 @@
-"""`redis.asyncio`: the switches and waits of `redis_server`, for async callers."""
+"""Adapts `redis.asyncio` to race tests, as redis_server.py does for the blocking client.
+
+Other calls may run before each command or pipeline is sent, and before its reply reaches the code.
+The I/O itself runs apart from the loop's other callbacks (`RoundTrips` in ../round_trips.py), so
+that its speed does not change the schedule.
+
+A command such as BLPOP may block until another call pushes. A second connection, the *monitor*,
+then asks the server whether it does, and only the calling coroutine waits. Its timeout passes in
+virtual time, after which `CLIENT UNBLOCK` ends the wait as the server would.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +34,7 @@ from spectrace.races.round_trips import (
     run_at_once,
 )
 
+# The methods whose I/O other clients cannot notice, and which run without a switch.
 SILENT = ("connect", "connect_check_health", "disconnect", "can_read", "can_read_destructive")
 
 
@@ -82,6 +92,8 @@ async def _switch_after_reply(trips: RoundTrips, connection: Any) -> None:
 
 
 async def _wait(trips: RoundTrips, connection: Any, job: Job, client: int, timeout: float) -> None:
+    """Lets other calls run while the server blocks the command of the connection with id
+    `client`."""
     monitor = copy.copy(connection)  # with its address and credentials, but not its socket
     monitor._reader = monitor._writer = None
     monitor.set_parser(type(connection._parser))

@@ -1,7 +1,10 @@
-"""redis-py: a switch before each command or pipeline, and waits in commands such as BLPOP.
+"""Adapts redis-py to race tests: other threads may run before each command or pipeline.
 
-A second connection asks the server whether a command is blocked. Its timeout is virtual: when that
-has passed, `CLIENT UNBLOCK` ends the wait in the way in which the server would.
+The scheduler runs one thread at a time, so a thread must not really block in a command such as
+BLPOP: the one that would push could not run. A second connection, the *monitor*, asks the server
+whether the command is blocked (the flag `b` in `CLIENT LIST`), and other threads run while it is.
+Its timeout is virtual: when that has passed, `CLIENT UNBLOCK` ends the wait in the way in which the
+server would.
 """
 
 from __future__ import annotations
@@ -108,6 +111,7 @@ def _exchange(monitor: Any, command: Command) -> bytes:
 
 
 def unpack(packed: Any) -> list[Command]:
+    """Parses the bytes that redis-py sends (RESP) back into commands, each a list of words."""
     data = b"".join(packed) if isinstance(packed, list | tuple) else packed
     commands: list[Command] = []
     position = 0
@@ -123,7 +127,8 @@ def unpack(packed: Any) -> list[Command]:
 
 
 def describe_commands(commands: list[Command]) -> str:
-    """Empty if other clients cannot notice them."""
+    """Returns the commands as text for the report. It is empty if other clients cannot notice
+    them."""
     return "; ".join(_describe(each) for each in commands if each[0].upper() not in HANDSHAKE)
 
 
@@ -133,7 +138,10 @@ def _describe(command: Command) -> str:
 
 
 def find_timeout(commands: list[Command]) -> float | None:
-    """In seconds, where 0 is for ever. None unless it is one command that can block."""
+    """Returns the seconds for which a command may block, where 0 is for ever.
+
+    It is None unless there is exactly one command, and that can block.
+    """
     words = [word.upper() for word in commands[0]] if len(commands) == 1 else []
     try:
         if words[0] in (b"XREAD", b"XREADGROUP"):

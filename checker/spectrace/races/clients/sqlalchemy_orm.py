@@ -1,4 +1,10 @@
-"""SQLAlchemy: switches above any database library, and notices what requests share."""
+"""Adapts SQLAlchemy to race tests, in which several threads use the database at once.
+
+Threads may switch before each statement, commit and rollback, even if the database library has no
+adapter of its own. It also notices when overlapping web requests share one `Session` or
+`Connection`, as test fixtures often arrange. A failure is then blamed on the test
+(../transactions.py), since in production they would not.
+"""
 
 from __future__ import annotations
 
@@ -36,6 +42,7 @@ def patch(sqlalchemy: Any) -> Iterator[None]:
 
 
 def _use_session(original: Any, session: Any, bind: Any, *args: Any, **kwargs: Any) -> Any:
+    """Notes who uses a session when it gets a connection, and reports one that requests share."""
     call, transactions = CALL.get(None), TRANSACTIONS.get(None)
     if transactions:
         transactions.sessions[session] = not call and transactions.sessions.get(session, True)

@@ -1,5 +1,9 @@
 """Finds the instructions at which threads touch the same memory, so that only those are switches.
 
+`spectrace.race` needs this to try all relevant schedules: to switch threads at every instruction
+would give far too many. Two accesses *conflict* if different threads make them to the same thing,
+and one is a write.
+
     sites.py       finds the instructions of a function that can touch shared memory
     operands.py    reads the objects that an instruction is about to use
     accesses.py    says what the instruction reads and writes of them

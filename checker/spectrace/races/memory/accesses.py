@@ -1,4 +1,8 @@
-"""Says what an instruction reads and writes, given its operands.
+"""Says what a bytecode instruction reads and writes, given its operands.
+
+`spectrace.race` switches threads only before instructions that conflict: two threads touch the
+same key of the same object, and one writes it. A missed access can hide a race, while a needless
+one only adds schedules. sites.py calls the `touch_…` function that fits each instruction.
 
 An *access* is an object, a key within it, and whether it is written:
 
@@ -178,7 +182,7 @@ def _classify(kind: type) -> Nature:
 
 @lru_cache(maxsize=1_000)
 def _find_library(module: str) -> object:
-    """The package that stands for the state which the objects of a native module may share."""
+    """Returns the package that stands for the state which a native module's objects may share."""
     name = "mmap" if module == "mmap" else find_extension(str(module))
     return sys.modules.get(name) if name and name not in PURE_EXTENSIONS else None
 
@@ -191,15 +195,16 @@ def _find_attributes(owner: Any) -> object:
 
 @cache
 def _has_dict(kind: type) -> bool:
-    """A lazy proxy makes a property of `__dict__`, which would create its target."""
+    """Do the instances have a real `__dict__`? A lazy proxy's property would create its target."""
     member = next((vars(x)["__dict__"] for x in kind.__mro__ if "__dict__" in vars(x)), None)
     return type(member) in DESCRIPTORS
 
 
 def sketch_value(access: Access) -> object:
-    """What a branch is likely to ask of the accessed value: its presence, class and truth.
+    """Returns what a branch is likely to ask of the accessed value: its presence, class and truth.
 
-    Small numbers and words are kept, since they may name a state. Times and ids would never repeat.
+    tracer.py compares these to notice a schedule that may take a new branch. Small numbers and
+    words are kept, since they may name a state. Times and ids would never repeat.
     """
     value, key, _ = access
     if type(value) is types.CellType:
@@ -215,6 +220,8 @@ def sketch_value(access: Access) -> object:
 
 
 def touch_attribute(owner: Any, name: str, writes: bool) -> list[Access]:
+    """Returns the accesses of reading or writing `owner.name`. A read may fall back on the
+    class."""
     kind = type(owner)
     nature = _find_nature(owner)
     if nature is not INSTANCE:
@@ -248,6 +255,7 @@ def touch_attribute(owner: Any, name: str, writes: bool) -> list[Access]:
 
 
 def touch_item(owner: Any, key: object, writes: bool) -> list[Access]:
+    """Returns the accesses of `owner[key]`. Only in a dict are the keys told apart."""
     kind = type(owner)
     if not issubclass(kind, dict):
         return touch_contents([owner], writes)
@@ -268,7 +276,8 @@ def _has_identity(value: object) -> bool:
 
 
 def touch_by_search(container: Any, wanted: Any) -> list[Access]:
-    """What `wanted in container` reads of the elements. A constant is not compared in depth."""
+    """Returns what `wanted in container` reads of the elements. A constant is not compared in
+    depth."""
     if _find_nature(wanted) in (CONSTANT, INSTANCE) or issubclass(type(container), dict | set):
         return []
     own = touch_contents([wanted], deep=True)
@@ -331,7 +340,8 @@ def touch_contents(
 
 
 def _is_data(value: object) -> bool:
-    """Are its attributes followed? Those of a session or a logger lead to most of the process."""
+    """Are this object's attributes followed? A session's or a logger's lead to most of the
+    process."""
     package = str(type(value).__module__).partition(".")[0]
     is_infrastructure = package in FRAMEWORKS or package in sys.stdlib_module_names
     return _find_nature(value) is INSTANCE and not is_infrastructure and package != "spectrace"
@@ -377,6 +387,7 @@ def _list_sources(iterator: object) -> list[object]:
 
 
 def touch_by_call(function: Any, arguments: Sequence[Any]) -> list[Access]:
+    """Returns the accesses that a call makes in code which is not traced."""
     kind = type(function)
     if kind is types.FunctionType:
         module = function.__module__
@@ -408,6 +419,7 @@ def touch_by_call(function: Any, arguments: Sequence[Any]) -> list[Access]:
 
 
 def _touch_by_method(owner: Any, name: str, arguments: Sequence[Any]) -> list[Access]:
+    """Returns the accesses of the native method `name` of `owner`."""
     if arguments and (name in ATTRIBUTE_READERS or name in ATTRIBUTE_WRITERS):
         if not issubclass(type(arguments[0]), str):
             return []

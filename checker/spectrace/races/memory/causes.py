@@ -1,4 +1,4 @@
-"""Picks the two accesses that explain a failure.
+"""Picks the two accesses that explain a failure of `spectrace.race`, for its line "both touch …".
 
     thread 1   reads stock                           writes stock
     thread 2                reads and writes stock
@@ -6,6 +6,11 @@
 A shrunk schedule fails because of what has happened while a thread was interrupted. So the cause is
 something that another thread has used in the meantime. Best is a thing that the interrupted thread
 touches both before and after that, and then the one that is nearest to the switch.
+
+The input is the list of the schedule's accesses in order. Each `Touch` (conflicts.py) has its
+thread (`lane`), the object (`owner`), and the attribute or item (`key`, or `WHOLE` for all). A
+*stretch* is a series of them by one thread, and the *rivals* of one are those that conflict with
+it.
 """
 
 from __future__ import annotations
@@ -49,7 +54,10 @@ def find_cause(touches: Sequence[Touch]) -> Cause | None:
 
 
 def _list_pairs(touches: Sequence[Touch]) -> Iterator[tuple[tuple[bool, ...], Touch, Touch]]:
-    """The conflicts around each interruption. The one with the lowest rank explains the most."""
+    """Yields the conflicts around each interruption, as a rank and the two accesses in their order.
+
+    The one with the lowest rank explains the most.
+    """
     written = {touch.owner for touch in touches if touch.writes}
     stretches = [list(group) for _, group in groupby(touches, key=lambda touch: touch.lane)]
     for position, before in enumerate(stretches[:MAX_STRETCHES]):

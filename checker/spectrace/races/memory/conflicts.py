@@ -1,11 +1,17 @@
-"""Records the accesses of one schedule, and finds those that conflict.
+"""Records the accesses to memory in one schedule of `spectrace.race`, and finds those that
+conflict.
+
+tracer.py reports each access as an object, a key within it (an attribute, an item, or `WHOLE` for
+all), and its *site*, the instruction that makes it. Later schedules switch threads before the sites
+that have conflicted.
 
 Two accesses *conflict* if different threads make them to the same key of the same object, and one
 is a write. Two kinds are left out, since the switches at locks and queues decide their order:
 
 - Both threads hold the same lock.
 - One thread has handed work to the other in between, as a test client does with a request. Vector
-  clocks track that. They are not applied between two calls, which any lock orders by accident.
+  clocks track that. They are not applied between two of the test's calls, which any lock orders by
+  accident.
 
 Objects are known by their ids, so they are kept alive, or a new one could pass for an old one. But
 code relies on prompt finalizers, for example to close a file. So `release_garbage` drops whatever
@@ -26,9 +32,11 @@ from spectrace.races.memory.sites import Site
 from spectrace.races.schedules import Event, Place
 from spectrace.races.tasks import Task
 
+# The reference count that `release_garbage` sees for an object which only its dict holds.
 UNREFERENCED = min(map(getrefcount, {0: object()}.values()))
 OBJECTS_PER_ACCESS = 4  # whose references are counted, on average
 FEW_OBJECTS = 32  # so many are counted at every access
+# These guess from the text of a statement what it touches, and whether it only reads.
 TABLE = re.compile(r'(?i)\b(?:from|into|update) +"?([\w.]+)')
 TARGET = re.compile(r"(?i)(?!begin|savepoint|release|rollback|pragma)[\w.]+[ (]+'?([^\s',)]+)")
 READING = re.compile(r"(?i)select|[hm]?get|exists|read|l?stat")
@@ -44,6 +52,7 @@ class Segment:
     clock: Counter[Task]
 
     def may_overtake(self, earlier: Segment) -> bool:
+        """Could this segment have run before `earlier`, with no lock or handover to prevent it?"""
         if self.task is earlier.task or not self.locks.isdisjoint(earlier.locks):
             return False
         if self.call and earlier.call and self.call is not earlier.call:
@@ -82,14 +91,20 @@ class Recording:
         self._credit = 0
 
     def order(self, source: object, target: object) -> None:
-        """What `source` has seen precedes what `target` does. Each is a task, a lock or a queue."""
+        """Notes that all that `source` has seen precedes what `target` does next.
+
+        Each is a task, a lock or a queue.
+        """
         if isinstance(source, Task):
             self._clocks[source][source] += 1
         self._clocks[target] |= self._clocks[source]
         self._segment = None
 
     def add(self, task: Task, site: Site, accesses: list[Access], subject: type | None) -> None:
-        """subject: the class of the object whose attribute is used, if that is the access."""
+        """Records the accesses of one instruction, and marks the sites that they conflict with.
+
+        subject: the class of the object whose attribute is used, if that is the access.
+        """
         segment, call = self._segment, CALL.get(None)
         if segment is None or segment.task is not task or segment.call is not call:
             locks = frozenset(x for x, holder in task.scheduler.held.items() if holder is task)
@@ -122,6 +137,7 @@ class Recording:
             self.touches.append(Touch(event.thread, match[1], WHOLE, writes, Place(file, line)))
 
     def release_garbage_if_due(self) -> None:
+        """Calls `release_garbage` so seldom that its cost per access stays constant."""
         self._credit += OBJECTS_PER_ACCESS
         if self._credit + FEW_OBJECTS >= len(self._objects):
             self.release_garbage()
@@ -143,7 +159,7 @@ class Recording:
 
 
 def _list_rivals(uses: Uses, key: object, segment: Segment) -> list[Site]:
-    """The sites that have used this key, and could also have done so after `segment`."""
+    """Returns the sites that have used this key, and could also have done so after `segment`."""
     groups = uses.values() if key is WHOLE else (uses.get(key, {}), uses.get(WHOLE, {}))
     return [
         site

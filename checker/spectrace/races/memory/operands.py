@@ -1,5 +1,7 @@
 """Reads the operands of the instruction that a traced frame is about to execute.
 
+`spectrace.race` needs them to tell whether two threads touch the same object (tracer.py).
+
 A tracer learns that `STORE_ATTR count` comes next, but not whose `count` that is. The object is on
 the frame's stack, for which CPython has no interface. In all supported versions, a frame has one
 array of *slots*: its variables, and then its stack. The stack's depth at an instruction is always
@@ -23,6 +25,7 @@ from typing import Any
 from spectrace.races.patching import describe_unknown_version
 
 WORD = ctypes.sizeof(ctypes.c_size_t)
+# The whole address space as an array of words, so `MEMORY[address // WORD]` reads a pointer.
 MEMORY = (ctypes.c_size_t * (sys.maxsize // WORD)).from_address(0)
 DATA_POINTER = object.__basicsize__ // WORD + 1  # in a frame object, it follows `f_back`
 MAX_HEADER_WORDS = 16

@@ -2,6 +2,11 @@
 
 In `self.total += row`, those are the load of `total`, the addition, which would change a list in
 place, and the store. Local variables belong to one thread, so their instructions are no sites.
+
+`spectrace.race` watches the sites while the calls run (tracer.py), and switches threads before
+those at which they conflict. Each site has a *rule*, which `_TABLE` chooses by its opcode. It takes
+the operands from the frame's stack, and returns the *accesses*: triples of an object, a key within
+it, and whether it is written (accesses.py).
 """
 
 from __future__ import annotations
@@ -67,7 +72,7 @@ def use_global(site: Site, frame: FrameType, operands: list[Any]) -> list[Access
 
 
 def use_module(site: Site, frame: FrameType, operands: list[Any]) -> list[Access]:
-    """`import shop.cart` looks up both `shop.cart` and `shop` in `sys.modules`."""
+    """Returns the reads of an import: `import shop.cart` looks up `shop.cart` and `shop`."""
     level = operands[0]
     name = resolve_name("." * level + site.name, frame.f_globals.get("__package__"))
     return [(sys.modules, name, False), (sys.modules, name.partition(".")[0], False)]
@@ -148,7 +153,10 @@ RULES = {name: (rule, count) for names, rule, count in _TABLE for name in names.
 
 @lru_cache(maxsize=20_000)
 def find_sites(code: CodeType, file: str, module: str) -> dict[int, Site]:
-    """The sites by the offsets that a tracer reports. Code of two files can be equal."""
+    """Returns the sites of a function, by the offsets that a tracer reports.
+
+    `file` is an argument for the sake of the cache, since the code of two files can be equal.
+    """
     steps = list(dis.get_instructions(code))
     depths = find_depths(code, steps)
     variables = count_variables(code)
@@ -177,7 +185,7 @@ def find_sites(code: CodeType, file: str, module: str) -> dict[int, Site]:
 
 @lru_cache(maxsize=1_000)
 def find_while_loops(code: CodeType) -> list[range]:
-    """The offsets of each loop that no iterator drives."""
+    """Returns the range of offsets of each loop that no iterator drives."""
     steps = [x for x in dis.get_instructions(code) if x.opname != "EXTENDED_ARG"]
     loops = []
     for jump in steps:

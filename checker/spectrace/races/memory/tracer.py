@@ -1,11 +1,20 @@
-"""Traces the calls of `race`, and lets threads switch before the sites that have conflicted.
+"""Traces the calls of `spectrace.race`, and lets threads switch where they touch the same memory.
+
+A *site* is an instruction that may touch shared memory (sites.py). A *recording* (conflicts.py)
+collects the accesses of one schedule, and finds the sites that conflict: two threads use the same
+thing, and one writes it. In later schedules, the scheduler may switch threads before those sites.
 
 The set of those sites only grows. It starts with what the calls show when they run one after the
 other, and each schedule may add to it: a branch that only an overlap reaches has new accesses.
 
 To record every access is slow. So once a test has used up `RECORDED_ACCESSES`, only the functions
 with a switch are traced, and a schedule is repeated with a recording if it takes a new path. The
-*path* of a thread is the set of the switches that it has passed, each with a sketch of its value.
+*path* of a thread is the set of the switches that it has passed, each with a sketch of its value,
+such as its class and truth.
+
+The tracer also notices a thread that *spins*, as in `while not done: pass`, which would keep the
+turn for ever. It spins if it comes back to an instruction inside a `while` loop with the same local
+variables, and has written nothing in between. Only samples are compared.
 """
 
 from __future__ import annotations
@@ -48,8 +57,10 @@ PROGRESS_ACCESSES = 10_000  # after so many, a long schedule may show that it is
 
 
 class AccessTracer(Tracer):
-    """modules: if given, only these are traced. What the others do is unknown then, so every
-    access and every call is a switch.
+    """Finds the conflicting sites, and switches before them.
+
+    modules: if given, only these are traced. What the others do is unknown then, so every access
+    and every call is a switch.
     """
 
     def __init__(self, modules: Sequence[str] | None) -> None:
@@ -70,9 +81,9 @@ class AccessTracer(Tracer):
         self.report_progress: Callable[[], object] = lambda: None
         self._sites: dict[int, dict[int, Site]] = {}  # by the id of the code
         self._has_switch: dict[int, bool] = {}  # the same
-        self._unattributed: set[int] = set()
+        self._unattributed: set[int] = set()  # sites with unknown accesses, which always switch
         self._native_calls: set[Site] = set()
-        self._paths: set[object] = set()
+        self._paths: set[object] = set()  # of all schedules so far
         self._path: dict[int, set[object]] = {}  # of each thread in this schedule
         self._recorded = self._accesses = self._streak = 0
         self._overhead = 0  # the accesses of this schedule that only serve the scheduler
@@ -122,7 +133,7 @@ class AccessTracer(Tracer):
             self.must_record = False
 
     def measure_knowledge(self) -> object:
-        """A value that changes whenever there are new switches."""
+        """Returns a value that changes whenever there are new switches."""
         return self.is_needed and (not self.sees_all or len(self.switching))
 
     def forget(self) -> None:
@@ -190,10 +201,14 @@ class AccessTracer(Tracer):
         return frame.f_trace
 
     def _visit(self, site: Site, frame: FrameType) -> bool:
-        """Handles a site that is about to run. False if only a recording needs it."""
+        """Handles a site that is about to run: finds its accesses, may switch, and records them.
+
+        Returns False if only a recording needs this site, so that its events can be switched off.
+        """
         recording, task = self.recording, local.task
         is_switch = self.is_needed and (site.number in self.switching or not self.sees_all)
         if not (recording or is_switch) and (site in self.executed or not self.is_needed):
+            # Only the search for spins needs it: a write or a turn of a `for` loop is progress.
             is_progress = (site.writes or site.is_loop) and self._contains_switch(frame.f_code)
             if is_progress:
                 self._states.clear()
@@ -281,12 +296,17 @@ class AccessTracer(Tracer):
         return self._is_spinning
 
     def _repeats_state(self, frame: FrameType) -> bool:
+        """Notes the thread's local variables. Has it had the same before, and is it in a `while`
+        loop?"""
         known = len(self._states)
         self._states.add((local.task, *self._list_variables(frame)))
         return len(self._states) == known and self._is_in_while_loop(frame)
 
     def _is_in_while_loop(self, frame: FrameType) -> bool:
-        """Native loops make progress that no variable shows: `sum(map(price, ["tea"] * 60))`."""
+        """Is the thread in a `while` loop, with no native call between that and the current frame?
+
+        Native loops make progress that no variable shows: `sum(map(price, ["tea"] * 60))`.
+        """
         stack = (x for x, _ in traceback.walk_stack(frame) if not _is_machinery(x))
         for depth, each in enumerate(stack):
             if depth and self._get_site(each) in self._native_calls:

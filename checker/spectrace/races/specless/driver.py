@@ -1,4 +1,7 @@
-"""The driver that makes the calls of `race`, and records what they do.
+"""The driver that makes the calls of `spectrace.race`, and records what they do.
+
+`race` overlaps a few functions of the user without a spec. It reuses the machinery of `drive`,
+which needs a spec and a *driver*, the class that performs the spec's actions on the code.
 
 The spec (calls.spec) has one action, `Call(number)`, which is always enabled. `perform` calls the
 user's function with that number on what `setup` has returned. So the spec rejects nothing. With an

@@ -1,4 +1,6 @@
-"""Plays the calls of `race` one at a time, in each order, and compares schedules with that.
+"""The oracle of `spectrace.race`: compares overlapping calls with the same calls one at a time.
+
+A *schedule* is one interleaving of the calls, and an *order* runs them without any overlap.
 
 Without a spec, the code is its own reference. An *outcome* is the results of the calls and what
 `observe` gives after them. If two calls of `increment` leave 2 when one follows the other, a
@@ -56,7 +58,10 @@ class AllCalls(Scenarios):
         return self.make(range(len(self.inputs)), rng.getrandbits(32))
 
     def explore(self, scenario: Scenario, starts: Sequence[Node]) -> Orders:
-        """An invariant may need all calls, and one that is made first and alone may wait."""
+        """Accepts only the whole scenario, so that shrinking removes no call.
+
+        An invariant may need all calls, and one that is made first and alone may wait.
+        """
         return Orders(is_valid=len(scenario.calls) == len(self.inputs) and not scenario.prefix)
 
     def find_inputs(self, start: int, texts: Sequence[str]) -> list[AbstractInput] | None:
@@ -71,7 +76,7 @@ class SequentialFailure(Exception):
 
 
 class OrderSearcher(Searcher):
-    """A schedule also fails if no order of its calls has its outcome."""
+    """A searcher for which a schedule also fails if no order of its calls has its outcome."""
 
     scenarios: AllCalls
     tracer: AccessTracer
@@ -161,9 +166,10 @@ class OrderSearcher(Searcher):
         return run
 
     def _show_results(self, run: Run, outcome: Outcome) -> None:
-        """The driver returns nothing, since the spec has no results.
+        """Writes the results of the calls into the events of the report.
 
-        The line of spectrace that makes a native call is hidden.
+        The driver returns nothing, since the spec has no results. The line of spectrace that makes
+        a native call is hidden.
         """
         positions = {x.thread: self.scenarios.inputs.index(x.input) for x in run.calls.values()}
         events = run.schedule.events
@@ -185,7 +191,7 @@ class OrderSearcher(Searcher):
             yield from ((first, *order) for order in self._list_orders(others))
 
     def _find_outcome(self, order: Order, seed: int) -> Outcome | None:
-        """None if a call waits for a later one."""
+        """Plays one order and returns its outcome; None if a call waits for a later one."""
         run = self.play_order(order, seed)
         if isinstance(run.error, Stall) and run.waiting:
             return None
@@ -195,6 +201,8 @@ class OrderSearcher(Searcher):
         return self.subject.outcome
 
     def _list_outcomes(self, positions: Iterable[int]) -> list[Outcome]:
+        """Returns the outcomes of all orders of the calls at `positions`, which leave out aborted
+        calls."""
         key = tuple(sorted(positions))
         if key not in self.outcomes:
             found = {x: self._find_outcome(x, SEEDS[0]) for x in sorted(self._list_orders(key))}
@@ -205,7 +213,7 @@ class OrderSearcher(Searcher):
         return list(self.outcomes[key].values())
 
     def _list_paused_outcomes(self, key: Order, seed: int) -> list[Outcome]:
-        """Those of the orders in which some calls wait until all timers and their work have ended.
+        """Returns the outcomes of orders in which some calls begin only after all timers have run.
 
         A cache may expire between two calls, and that is no race.
         """
@@ -222,12 +230,13 @@ class OrderSearcher(Searcher):
         return self._paused_outcomes[key]
 
     def _list_results(self, kind: int) -> list[Any]:
-        """What a function has given in all orders of all calls."""
+        """Returns what a function has given in all orders of all calls."""
         outcomes = self._list_outcomes(range(len(self._kinds)))
         return [x for y in outcomes for i, x in y.results.items() if self._kinds[i] == kind]
 
     def has_varying_results(self) -> bool:
-        """If not, as with the status 200, they hardly say anything about the state."""
+        """Does any function give different results? A constant status 200 says little about the
+        state."""
         return any(x != own[0] for own in map(self._list_results, self._kinds) for x in own)
 
     def has_constant_state(self) -> bool:
@@ -247,7 +256,10 @@ class OrderSearcher(Searcher):
             subject.invariant = invariant
 
     def _require_returns(self, outcomes: list[Outcome]) -> None:
-        """A misspelt name fails in the same way in every schedule, and must not pass for that."""
+        """Raises DriverError if no order ends, or if a function raises in every order.
+
+        A misspelt name fails in the same way in every schedule, and must not pass for that.
+        """
         if not outcomes:
             text = "in every order of the calls, one stays waiting"
             raise DriverError(text, "if they have to overlap, pass an `invariant`")
@@ -266,7 +278,10 @@ class OrderSearcher(Searcher):
             self.require_same(first, self._find_outcome(order, seed) or Outcome())
 
     def require_same(self, first: Outcome, second: Outcome) -> None:
-        """Both are outcomes of one order."""
+        """Raises DriverError if two outcomes of one order differ.
+
+        Fields that `==` ignores may differ, and are left out of all comparisons from then on.
+        """
         names = enumerate(self.subject.names)
         pairs = [(name, first.results.get(i), second.results.get(i)) for i, name in names]
         for name, one, other in (*pairs, ("observe", first.state, second.state)):

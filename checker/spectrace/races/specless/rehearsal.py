@@ -1,7 +1,11 @@
-"""The first runs of `race`, which show where the calls conflict, and what `setup` does not reset.
+"""The first runs of `spectrace.race`, in which the calls are made one at a time and fully traced.
 
-A table that is filled on its first use stays filled, so no schedule can try two threads that both
-find it empty. Such code shows in that the very first run does what no later one does.
+They show at which instructions the calls touch the same memory, so that later schedules can switch
+threads there. They also show what the user's `setup` does not reset.
+
+A global table that is filled on its first use stays filled, so no schedule can try two threads that
+both find it empty. Such code shows in that the very first run executes an instruction that no later
+one does. The result then lists races at the first use as not checked.
 """
 
 from __future__ import annotations
@@ -49,9 +53,10 @@ def rehearse(searcher: OrderSearcher) -> None:
 
 
 def _list_places(tracer: AccessTracer, runs: Sequence[Run]) -> Iterator[tuple[Place, int]]:
-    """The sites of the project, and those of libraries that await or write what is shared.
+    """Yields the traced instructions of the project, and those of libraries that await or share.
 
-    Each has its number, since only a part of a line may run once: `pool = pool or Pool()`.
+    A library's instruction shares if it writes what another thread uses. Each comes with its
+    number, since only a part of a line may run once: `pool = pool or Pool()`.
     """
     writers = {site for run in runs if run.recording for site in run.recording.writers}
     for site in tracer.executed:

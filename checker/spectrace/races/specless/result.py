@@ -1,4 +1,10 @@
-"""What `spectrace.race` returns: the bound of a pass, or the cause of a failure."""
+"""What `spectrace.race` returns: how much a pass has covered, or the cause of a failure.
+
+`race` tries the schedules with the fewest *preemptions* first, which are switches away from a
+thread that could have gone on. So a pass can state a bound, such as "all 31 schedules with up to
+two preemptions". Threads switch only at *conflicts*, accesses of two threads to the same thing of
+which one is a write. These are found in schedules whose accesses are recorded, and not all are.
+"""
 
 from __future__ import annotations
 

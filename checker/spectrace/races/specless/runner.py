@@ -1,12 +1,15 @@
-"""The runner of `race`: it searches systematically first, and says what a pass has left out.
+"""The main loop of `spectrace.race`: it searches systematically first, and says what a pass left
+out.
 
-Most races need only one or two preemptions. So the schedules are played by *levels*, with one more
-preemption in each, and the rest of the budget goes to random ones. A pass can then state a bound:
-no schedule with at most so many preemptions fails.
+Most races need only one or two preemptions (switches away from a thread that could go on). So the
+schedules are played by *levels*, with one more preemption in each, and the rest of the budget goes
+to random ones. A pass can then state a bound: no schedule with at most so many preemptions fails.
 
-That bound holds only if threads can switch at every conflict. Conflicts are found in schedules
-whose accesses are *recorded*, which is slow and not always done. The result says so if a schedule
-within the bound was not.
+That bound holds only if threads can switch at every *conflict*, where two of them touch the same
+thing and one writes it. Conflicts are found in schedules whose accesses are *recorded*, which is
+slow and not always done. The result says so if a schedule within the bound was not.
+
+The base class in ../runner.py replays saved failures, shrinks and reports.
 """
 
 from __future__ import annotations
@@ -138,6 +141,7 @@ class RaceRunner(ConcurrentRunner):
             self._omit(Unchecked.VARIABLE, "changes", reason, remedy)
 
     def _judge_comparisons(self) -> None:
+        """Notes each reason why the comparisons may have been too weak to show a race."""
         result, subject = self.result, self.searcher.subject
         if names := sorted({subject.names[i] for i in subject.unawaited}):
             reason = f"`{names[0]}` is not async, so it runs on the event loop without a switch"

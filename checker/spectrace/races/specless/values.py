@@ -123,7 +123,10 @@ def _is_ignored(owner: object, name: str, value: object) -> bool:
 
 @uncontrolled()
 def freeze(value: Any, source: str, varying: set[str]) -> Any:
-    """A copy that later calls and schedules cannot change. source: the function that gave it."""
+    """Returns a copy that later calls and schedules cannot change.
+
+    source: the name of the function that gave the value. varying: see `WithFields`.
+    """
     if hasattr(value, "status_code"):
         body = value.get_data() if hasattr(value, "get_data") else getattr(value, "content", None)
         value = Response(value.status_code, body) if isinstance(body, bytes) else value
