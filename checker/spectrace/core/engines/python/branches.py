@@ -1,7 +1,9 @@
-"""Numbers the branches of an instance, so that compiled actions can report which ones they took.
+"""Numbers the `if` statements of a spec, so that compiled actions can report the branches they
+took.
 
-A set of branches is an integer with two bits for each condition in the source. An `if` in a
-definition is one condition, however many actions call it.
+Coverage reports use this to list the branches that a test or a log never exercised. A set of
+branches is an integer with two bits for each condition in the source. An `if` in a definition is
+one condition, however many actions call it.
 """
 
 from __future__ import annotations

@@ -1,9 +1,15 @@
-"""An instance as compiled Python functions: like the reference interpreter, but much faster.
+"""The actions and properties of a spec as Python functions: like the interpreter, but much faster.
+
+Checking logs, measuring coverage and other work that takes one step at a time use these functions.
+An *instance* is a spec with values for its parameters; source.py writes its code.
 
     compiled = CompiledInstance(instance)
     for outcome in compiled.successors(action, state, {"self": Id("RM", 0)}): ...
 
-States, values and outcomes are those of the interpreter, in the same order.
+The generated function runs an action once. This module enumerates what it needs: the parameters,
+the message that a handler receives, and the choices. A *site* is the number of a `require` or
+`choose` statement. States, values and outcomes are those of the reference interpreter, in the same
+order.
 """
 
 from __future__ import annotations
@@ -66,10 +72,10 @@ class CompiledProperty:
     holds: Callable[..., bool]  # holds(state, next state, log)
     reads: frozenset[str]  # the variables that it depends on
     asks: frozenset[str]  # the messages in its `sent` expressions
-    rounds: int = 1  # an estimate for its loops over whole types
+    rounds: int = 1  # an estimate of the iterations of its loops over whole types
 
     def depends(self, changed: Iterable[str]) -> bool:
-        """Can its value change with these variables?"""
+        """Can the property's value change with these variables?"""
         return not self.reads.isdisjoint(changed)
 
 
@@ -119,7 +125,8 @@ class CompiledInstance:
         self._render = lru_cache(maxsize=MAX_COMBINATIONS)(render)
 
     def _write_properties(self) -> list[tuple[str, Property, ExpressionWriter]]:
-        """Adds functions for the properties and the bound, and returns their names."""
+        """Adds a function for each property and the bound. Returns their names, each with its
+        writer."""
         instance = self.instance
         properties = {f"property_{i}": prop for i, prop in enumerate(instance.properties)}
         if instance.bound is not None:

@@ -1,8 +1,8 @@
-"""Counts the items of a long sequence without visiting them all.
+"""Lets the Python code that is generated from a spec count items of a long sequence without a loop.
 
 In `len({i for i in indices(log) if log[i].term <= t})`, a loop would make each step of a node
 slower as its log grows. Instead, the terms are kept sorted, which costs only the items that have
-changed since the last count, and a binary search gives the number.
+changed since the last count, and a binary search gives the number. loops.py recognises the pattern.
 """
 
 from __future__ import annotations

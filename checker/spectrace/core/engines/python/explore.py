@@ -1,8 +1,12 @@
-"""The reference for `check`: breadth-first search with the reference interpreter.
+"""The reference for `check` on `.spec` files: breadth-first search with the reference interpreter.
 
-It is slow and simple. Tests compare the native engine with it: states, transitions, verdicts and
-lengths of counterexamples. After a violation the search still finishes the level, so the numbers do
-not depend on the order of states.
+It is slow and simple. It runs for `--engine python` and for small models, and tests compare the
+native engine with it: states, transitions, verdicts and lengths of counterexamples.
+
+Each violation, deadlock or evaluation error (a *fault*) is noted as a *finding*. The search still
+finishes the level, and reports the least finding in a fixed order, so neither the numbers nor the
+verdict depend on the order of states. A step that leaves the spec's `bound` is *cut*: it is
+counted, but its state is not stored.
 """
 
 from __future__ import annotations
@@ -64,7 +68,8 @@ class ReferenceSearch:
         deadlock: bool = True,
         viewed: bool = False,
     ) -> None:
-        """`viewed`: identify states by the view of the instance, if it has one."""
+        """Prepares a search. With `viewed`, states are identified by the instance's view, if
+        any."""
         self.view_parts = view.view_expressions(instance) if viewed and instance.view else []
         instance = view.with_view_check(instance) if self.view_parts else instance
         self.instance = instance
@@ -72,6 +77,7 @@ class ReferenceSearch:
         self.deadlock = deadlock
         self.states: dict[Key, tuple[Key | None, Step | None, State]] = {}
         self.findings: list[Finding] = []
+        # For each `reachable` property, the depth and the key of the first state that satisfies it.
         self.witnesses: dict[str, tuple[int, Key]] = {}
         self.fired: Counter[str] = Counter()
         self.transitions = 0
@@ -223,6 +229,8 @@ class ReferenceSearch:
         text: str = "",
         error: EvaluationError | None = None,
     ) -> None:
+        """Notes a failure. `state` is a state, or (state, action, outcome) for the failure of a
+        step."""
         location = self.instance.model.place(error.node) if error else None
         error_kind = error.kind if error else None
         rank = Finding.RANKS[kind]

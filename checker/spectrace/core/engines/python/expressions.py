@@ -1,6 +1,20 @@
-"""Expressions as Python text.
+"""Translates the typed expressions of a spec to Python source (compiled.py runs the result).
 
-The text itself cannot raise an error: lines before it check partial operators and run loops.
+`ExpressionWriter.expr` returns the text of a Python expression, and first writes any statements
+that must run before it: loops, and the checks of partial operators. The text itself cannot raise an
+error, so it can be placed anywhere. `log[i] + 1` becomes roughly
+
+    if not (0 <= i < len(log)): apply_operator(N0, log, i)    # raises the EvaluationError
+
+followed by the text `(log[i] + 1)`. Where an operand is evaluated only conditionally, its
+statements are *captured* and put under an `if` or into the loop.
+
+Invariant: values and errors are those of the reference interpreter. There, a quantifier fails if
+its body fails for any element. So a loop may end early only if the counter `checks`, of the places
+that can raise an error, has not grown while its body was written.
+
+operators.py writes the plain operators, loops.py the domains of loops, and hoisting.py moves
+invariant expressions out of them.
 """
 
 from __future__ import annotations
@@ -124,6 +138,7 @@ class ExpressionWriter(FunctionWriter):
         return f"({then} if {cond} else {orelse})"
 
     def _write_conversion(self, e: ir.Fit) -> str:
+        """Writes the conversion of a value to a type, with a check if the value may not fit."""
         module = self.module
         value = self.expr(e.value)
         if isinstance(e.type, types.BagOf):  # the empty set is also the empty bag
@@ -140,7 +155,8 @@ class ExpressionWriter(FunctionWriter):
     # recursive definitions
 
     def _write_recursive(self, function: LazyFunction) -> str:
-        """The name of a recursive definition, which is interpreted if it cannot be compiled."""
+        """Compiles a recursive definition, and returns its name. If that fails, it is
+        interpreted."""
         module = self.module
         body_names: dict[str, str] = {}
         compiled = CompiledFunction(function, body_names, module.namespace)
@@ -300,7 +316,7 @@ class ExpressionWriter(FunctionWriter):
         return self._operators.apply(e, [self.expr(arg) for arg in e.args])
 
     def _write_membership(self, e: ir.Apply) -> str:
-        """`element in collection`; where possible, without building the collection."""
+        """Writes `element in collection`, if possible without building the collection."""
         element = e.args[0]
         collection = to_half_open(e.args[1])
         match collection:
@@ -323,6 +339,8 @@ class ExpressionWriter(FunctionWriter):
         return f"({self.expr(element)} in {self.expr(collection)})"
 
     def _write_sent(self, e: ir.Sent) -> str:
+        """Writes `sent M(...)`: a lookup in the log of messages, or a search in the network
+        variable."""
         message = self.instance.messages[e.message]
         self.queried_messages.add(e.message)
         pattern = list(e.args)  # None matches anything

@@ -1,6 +1,15 @@
-"""Checks refinements and temporal properties with the reference interpreter.
+"""Checks refinements and temporal properties of a `.spec` file with the reference interpreter.
 
-Each check takes the result of a search, and returns it with its own verdict.
+This is the Python engine's second phase, after the search for safety violations (explore.py). Each
+check takes the result of that search, and returns it with its own verdict. The reference semantics
+decides whether there is a violation; this module enforces the limits and finds a short
+counterexample.
+
+For a temporal property that is a *lasso*: a *stem* from an initial state, and a fair cycle. A
+violation is given as sets of states of the graph: those where it *begins*, those in which the
+behaviour *stays* from then on, those that the cycle *visits* at least one of, and the strongly
+connected *components* that have such a cycle. For "P leads to Q", it begins where P holds and Q
+does not, and stays where Q is false.
 """
 
 from __future__ import annotations

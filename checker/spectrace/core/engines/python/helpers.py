@@ -1,4 +1,8 @@
-"""Functions that the generated Python code calls."""
+"""The run-time library of the Python code that is generated from a spec (compiled.py).
+
+HELPERS are the global names of a generated module. A `node` is the part of the spec that gives an
+error its location.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,15 @@
-"""Moves costly loop-invariant expressions out of loops.
+"""Moves costly loop-invariant expressions out of loops, in the Python code generated from a spec.
 
 Such an expression is computed when the loop first needs it, and then kept. Because it is evaluated
-lazily, it raises no error that the original would not raise.
+lazily, it raises no error that the original would not raise, for example if the loop is empty:
+
+    h = NEW
+    for x in xs:
+        if h is NEW: h = costly(y)
+        ...
+
+An expression that depends on an inner loop but not on the outer one is hoisted too. Then `h` is a
+*table*: a dict by the elements of the inner loop, which all rounds of the outer loop share.
 """
 
 from __future__ import annotations
@@ -28,7 +36,7 @@ T = TypeVar("T")
 
 @memoized_in_tree
 def is_costly(e: ir.Expr) -> bool:
-    """Does it take more than a few steps to compute?"""
+    """Does an expression take more than a few steps to compute?"""
     if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Sent):
         return True
     if isinstance(e, ir.Apply) and e.op not in CHEAP_OPERATORS:
@@ -37,7 +45,7 @@ def is_costly(e: ir.Expr) -> bool:
 
 
 def _is_worth_a_table(e: ir.Expr) -> bool:
-    """Does it pay to keep its value for each element of an inner loop?"""
+    """Does it pay to keep an expression's value for each element of an inner loop?"""
     if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping):
         return True
     if isinstance(e, ir.Apply) and e.op in ("elems", "places"):
@@ -83,7 +91,10 @@ class LoopNest:
         return result
 
     def capture_body(self, name: str, element: str, write: Callable[[], T]) -> tuple[list[str], T]:
-        """`capture` for the body of a new loop. Adds the lines that must precede the loop."""
+        """Calls `write` for the body of a new loop, and returns the body's lines and its result.
+
+        The lines that must precede the loop are added to the current block.
+        """
         own_loop = frozenset({len(self.loops)})
         self.loops.append(_OpenLoop(element))
         lines, result = self.code.capture(lambda: self.bind(name, element, own_loop, write))

@@ -1,4 +1,13 @@
-"""Writes the lines of one Python function: names for values, nested blocks, and checks."""
+"""Collects the lines of one Python function that is generated from a spec, and names its locals.
+
+This is the base class of the writers of expressions and statements (expressions.py, source.py).
+They pass values around as Python text, and add the statements that must run first to `out`. A
+generated function gets the state as the dict `S`; a property also gets the next state `AFTER`, and
+`LOG`, the messages that a log has sent.
+
+Writers compare `checks` before and after writing something, to learn whether it can raise an
+evaluation error. Only code that cannot may be skipped or moved.
+"""
 
 from __future__ import annotations
 
@@ -55,7 +64,7 @@ class FunctionWriter:
         return name
 
     def checked_temp(self, call: str) -> str:
-        """`temp` for a call that can raise EvaluationError."""
+        """Like `temp`, for a call that can raise EvaluationError."""
         self.checks += 1
         return self.temp(call)
 
@@ -87,7 +96,8 @@ class FunctionWriter:
         return lines, result
 
     def try_total(self, write: Callable[[], T]) -> T | None:
-        """The result of `write`; None, and no lines, if they could raise an error."""
+        """Calls `write`, and returns its result. If its lines could raise, drops them and gives
+        None."""
         checks = self.checks
         lines, result = self.capture(write)
         if self.checks > checks:

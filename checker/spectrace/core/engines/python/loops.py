@@ -1,8 +1,19 @@
-"""Writes the iterables of loops, and leaves out elements that cannot matter.
+"""Writes what a loop iterates over, in the Python code generated from a spec, and narrows it.
 
-- A search for an item in a sequence uses a table of positions.
-- Comparisons at the start of a condition restrict a range.
-- For a huge type only the values in messages are tried, if no others can matter.
+Logs of real systems have long sequences and huge integer types, so a quantifier, comprehension or
+`choose` often cannot try its whole domain. The loop still tests its condition, so the iterable only
+has to include the elements that matter:
+
+    the condition starts with      the loop runs over
+    s[i] == item                   the positions of the item, from a table of the sequence s
+    lo <= x and x < hi             that part of a range
+    m[x] != value                  the keys that a sparse map lists, if `value` is its default
+    sent Chosen(x)                 the values that such messages carry (message_fields.py)
+
+Only the leading conjuncts are used, and bounds only if they cannot fail. So a skipped element is
+one for which the reference interpreter would have raised no error either.
+
+The methods return Python text; those named `try_...` return None if their pattern does not apply.
 """
 
 from __future__ import annotations
@@ -137,7 +148,10 @@ class DomainWriter:
         return iterable or self.write_all(domain, allow_repeats)[0]
 
     def _count_rounds(self, domain: ir.Expr, is_whole: bool, is_narrowed: bool) -> None:
-        """Inside a long loop, a subrange such as that of `x < y` counts as the whole type."""
+        """Updates `most_rounds`, the estimate of the iterations of nested loops, for a new loop.
+
+        Inside a long loop, a subrange such as that of `x < y` counts as the whole type.
+        """
         depth = len(self.nest.loops)
         self._rounds += self._rounds[-1:] * depth
         rounds = self._rounds[depth]
@@ -150,9 +164,10 @@ class DomainWriter:
     # positions of an item
 
     def _try_positions(self, name: str, domain: ir.Expr, where: ir.Expr) -> str | None:
-        """For the indices of `s` and a condition that starts with `s[i] == item`, its positions.
+        """Returns the positions of `item` in `s`, for a condition that starts with `s[i] == item`.
 
-        They come from a table that all iterations of an outer loop share.
+        The domain must be the indices of `s`. The positions come from a table that all iterations
+        of an outer loop share.
         """
         match domain, split_conjunction(where)[0]:
             case ir.Apply(op="indices", args=(sequence,)), ir.Apply(op="eq", args=(a, b)):
@@ -179,7 +194,8 @@ class DomainWriter:
         return positions
 
     def try_count(self, name: str, domain: ir.Expr, where: ir.Expr) -> str | None:
-        """How many items of a sequence meet a comparison (see counting.py), or None."""
+        """Returns text that counts the items of a sequence which meet a comparison
+        (counting.py)."""
         match domain, where:
             case ir.Apply(op="indices" | "elems" as over, args=(items,)), ir.Apply(
                 op=op, args=(a, b)
@@ -221,7 +237,8 @@ class DomainWriter:
     # subranges
 
     def try_subrange(self, name: str, domain: ir.Expr, where: ir.Expr) -> str | None:
-        """The part of a range that the first comparisons of a condition allow; None if all."""
+        """Returns the part of a range that a condition's first comparisons allow, if they narrow
+        it."""
         match domain:
             case ir.Apply(op="all", attr=types.Int(lo, hi)):
                 lower = [str(lo)]
@@ -251,7 +268,8 @@ class DomainWriter:
         return f"range({first}, {last} + 1)" if len(lower) + len(upper) > 2 else None
 
     def _match_sparse_test(self, name: str, cond: ir.Expr) -> tuple[str, str] | None:
-        """For `m[name] != value` with a sparse map, the texts of the map and the value."""
+        """Returns the texts of `m` and `value`, if a condition is `m[name] != value` with a sparse
+        m."""
         match cond:
             case ir.Apply(op="ne", args=(ir.Apply(op="index", args=(mapping, key)), value)):
                 is_sparse = isinstance(mapping.type, types.MapOf) and types.is_sparse(mapping.type)

@@ -1,8 +1,16 @@
 """Finds the message fields that contain all relevant values of a quantified variable.
 
-In `forall v: Value. sent Chosen(v) implies …`, only values that a Chosen message carries can make
-the body false. The type may be huge, while a run has few messages. A quantifier fails if its body
-fails for any value, so the other values are left out only if the body is defined for them.
+When a property is checked against a log, a type may be huge, while the run has few messages. In
+`forall v: Value. sent Chosen(v) implies …`, only values that a Chosen message carries can make the
+body false. So the generated loop (loops.py) tries only these. That field of Chosen is a *source*
+for v.
+
+The analysis follows the formula, asking what it takes for a part to have a given truth value, its
+*outcome*. `sent` is true only for values in its field; `not` flips the outcome; and `and`, `or` and
+`implies` are all conditionals, in which each branch needs sources of its own or from the condition.
+
+A quantifier fails if its body fails for any value, so the other values are left out only if the
+body is defined for them.
 """
 
 from __future__ import annotations
@@ -27,17 +35,21 @@ Sources = frozenset[SourceField]
 
 
 def find_source_fields(name: str, e: ir.Expr, outcome: bool) -> Sources | None:
-    """Fields such that `e` equals `outcome`, or fails, only if a sent message has `name` in one.
+    """Returns the sources of the variable `name` for which `e` can have this outcome.
 
-    The empty set means that `e` never equals `outcome`. None means that no such fields were found,
-    so any value can matter.
+    `e` equals `outcome`, or fails, only if a sent message has the variable's value in one of these
+    fields. The empty set means that `e` never equals `outcome`. None means that no such fields were
+    found, so any value can matter.
     """
     aliases: dict[str, str] = {}  # names that `let` binds to other names
 
     def search(
         e: ir.Expr, outcome: bool, copies: frozenset[str], nonempty: frozenset[str]
     ) -> Sources | None:
-        """`copies` are the names for the value of `name`, and `nonempty` those of nonempty sets."""
+        """Returns the sources for a subexpression.
+
+        `copies` are the names for the value of `name`, and `nonempty` those of nonempty sets.
+        """
         match e:
             case ir.Const(value=bool(value)):
                 return frozenset() if value != outcome else None
@@ -92,7 +104,7 @@ def _can_fail(e: ir.Expr) -> bool:
 
 
 def _is_one_of(e: ir.Expr | None, names: frozenset[str]) -> bool:
-    """Is it one of these variables, possibly converted to another type?"""
+    """Is an expression one of these variables, possibly converted to another type?"""
     if isinstance(e, ir.Fit):
         e = e.value
     return isinstance(e, ir.Local) and e.name in names

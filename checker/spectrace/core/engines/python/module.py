@@ -1,4 +1,9 @@
-"""The generated Python module of an instance, and the errors for specs that cannot become one."""
+"""Collects the Python functions that are generated from a spec, and executes them as one module.
+
+source.py writes a function for each action and property of an *instance*, which is a spec with
+values for its parameters. Objects that have no literal, such as types and constant sets, become
+global names of the module. The two exceptions say why a spec cannot be compiled.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +41,8 @@ class GeneratedModule:
     """The source of the functions of an instance, and the values that it refers to by name."""
 
     def __init__(self, instance: Instance, branches: bool = False) -> None:
-        """`branches`: actions also return the branches that they took (see branches.py)."""
+        """Starts an empty module. With `branches`, actions also return the branches that they
+        took."""
         self.instance = instance
         self.branch_bits = number_branches(instance) if branches else None
         self.namespace: dict[str, Any] = dict(HELPERS)

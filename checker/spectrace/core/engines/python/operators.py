@@ -1,7 +1,12 @@
-"""Operators as Python text.
+"""Translates the operators of the spec language to Python text, for the code generated from a spec.
 
 An operator is either in `TEMPLATES` or has a method `_op_NAME`. Any other becomes a call of its
-function in the operator table.
+function in the reference interpreter's operator table. Sets are frozensets, sequences are tuples,
+and an absent option is None, so most operators are Python's own.
+
+The text must not raise an error. So a partial operator, such as indexing, first adds a line that
+tests its operands. If the test fails, that line calls the function in the table, which raises the
+same error as in the interpreter.
 """
 
 from __future__ import annotations
@@ -84,7 +89,7 @@ def format_record(name: str, fields: Sequence[str]) -> str:
 
 
 def format_with_field(record: str, t: types.Record, position: int, value: str) -> str:
-    """A copy of the record with the name `record`, with one field replaced."""
+    """Returns the text for a copy of a record with one field replaced. `record` must be a name."""
     fields = [f"{record}.values[{i}]" for i in range(len(t.fields))]
     fields[position] = value
     return format_record(t.name, fields)
@@ -149,7 +154,7 @@ class OperatorWriter:
         return f"(compare({self.module.add_type(t)}, {a}, {b}) {sign} 0)"
 
     def _compare_options(self, a: str, a_type: types.Type, b: str, b_type: types.Type) -> str:
-        """`a < b`, where none is less than any value."""
+        """Returns the text of `a < b` for options, where none is less than any value."""
         a = self.code.atom(a)
         b = self.code.atom(b)
         text = f"{a} < {b}"

@@ -1,6 +1,13 @@
-"""Recursive definitions with compiled bodies.
+"""Runs the recursive definitions of a spec whose bodies were compiled to Python.
 
-The results are those of spec/semantics/functions.py. The latest ones are cached.
+The results are those of spec/semantics/functions.py. A compiled body does not call itself, but
+looks its arguments up in a dict of results, which computes a missing entry. So each call is
+evaluated once, and the latest outermost calls are also cached for later steps.
+
+A recursion over a long log would overflow Python's stack. So at MAX_DIRECT_DEPTH the lookup raises
+`PendingCall`. That call is then evaluated first, from an empty stack, and the outer one is tried
+again, and finds its result. Bodies have no side effects, so repeating them is harmless. A call that
+is pending twice is an endless recursion.
 """
 
 from __future__ import annotations

@@ -1,8 +1,22 @@
-"""Statements as Python source, which is compiled once and executed often.
+"""Translates the actions and properties of a spec to Python functions (compiled.py runs them).
 
 States and values are those of the reference interpreter (spec/typed/values.py); nothing is packed
-or converted. Partial operators raise the same errors as there. An action becomes straight-line code
-that calls `pick` at each `choose`, so its caller decides how to choose.
+or converted. Partial operators raise the same errors as there. An action that requires `x < 3` and
+increments x becomes roughly
+
+    def action_0(S, PARAMS, FIELDS, SENDER, pick):
+        v0_x = S['x']
+        SENT = []
+        if not (v0_x < 3): return 0
+        v0_x = (v0_x + 1)
+        return {**S, 'x': v0_x}, SENT
+
+It returns the next state and the messages that it sent, or the *site*, the number of the statement
+that disables it. FIELDS and SENDER belong to the message that a handler receives. The code is
+straight-line and calls `pick` at each `choose`, so its caller decides how to choose (choices.py).
+
+With `local`, the code is that of one process, whose variables hold only its own values. With `log`,
+the network is not a variable of the state.
 """
 
 from __future__ import annotations
@@ -140,7 +154,12 @@ class StatementWriter(ExpressionWriter):
         self.out.append(f"{name} = {updated}")
 
     def _record_prefix(self, e: ir.Expr, new: str) -> None:
-        """Records the prefix that a sequence shares with its source (spec/typed/sequences.py)."""
+        """Writes a call that notes which prefix a new sequence shares with the one it was made
+        from.
+
+        The common prefix of the two can then be found without comparing their items
+        (spec/typed/sequences.py).
+        """
         while isinstance(e, ir.Fit) or (isinstance(e, ir.Apply) and e.op == "concat"):
             e = e.value if isinstance(e, ir.Fit) else e.args[0]
         match e:

@@ -54,7 +54,8 @@ class TlaSearchOptions:
 @dataclass
 class TlaSearchResult:
     outcome: str = "complete"
-    """Or "invariant", "action_property", "initial_property", "deadlock", "error" or "limit"."""
+    """How the search has ended: "complete", "invariant", "action_property", "initial_property",
+    "deadlock", "error" or "limit"."""
     stopped_by: StopCause | None = None
     """The limit: "time", "memory", "interrupt", "work", "states", "depth", or "exit" if the spec
     has evaluated `TLCSet("exit", TRUE)`."""
@@ -73,7 +74,7 @@ class TlaSearchResult:
     levels: list[int] = field(default_factory=list)
     """The number of distinct states that were found at each depth."""
     states: list[State] = field(default_factory=list)
-    """In the order in which they are expanded."""
+    """The distinct states, in the order in which they are expanded."""
     parents: list[int] = field(default_factory=list)
     """The state from which each was first reached; -1 for an initial state."""
     edges: list[list[tuple[int, Step]]] = field(default_factory=list)
@@ -85,7 +86,8 @@ class TlaSearchResult:
 
     @property
     def depth(self) -> int:
-        """In steps, so one less than TLC's."""
+        """The greatest number of steps from an initial state, which is one less than TLC's
+        depth."""
         return max(len(self.levels) - 1, 0)
 
     @property
@@ -99,11 +101,12 @@ class TlaSearchResult:
         return levels
 
     def list_deepest(self, count: int) -> list[tuple[State, int]]:
-        """The states with the highest levels, and these."""
+        """Returns the `count` states with the highest levels, each with its level."""
         return nlargest(count, zip(self.states, self.list_levels()), key=lambda pair: pair[1])
 
     def keep_expanded(self) -> TlaSearchResult:
-        """The graph of the expanded states. `parents` stays whole, as it gives the queue."""
+        """Returns a copy with only the expanded states. `parents` stays whole, as it gives the
+        queue."""
         count = len(self.edges)
         edges = [[edge for edge in row if edge[0] < count] for row in self.edges]
         return replace(self, states=self.states[:count], edges=edges)
@@ -115,7 +118,7 @@ def search(evaluator: Evaluator, options: TlaSearchOptions | None = None) -> Tla
 
 
 class _Stop(Exception):
-    """The result has its outcome."""
+    """Ends the search, once the result has its outcome."""
 
 
 class _Search:
@@ -239,7 +242,7 @@ class _Search:
             self._stop_at_limit(StopCause.STATES)
 
     def _insert(self, step: Step) -> bool:
-        """Is the state new?"""
+        """Stores and queues the state of a step, unless it is known. Returns whether it was new."""
         result = self.result
         number = self.numbers.setdefault(self.key(step.state), len(result.states))
         if self.options.keep_graph and self.source >= 0:
@@ -260,7 +263,7 @@ class _Search:
         return True
 
     def _all_hold(self, formulas: Iterable[Formula], *states: State) -> bool:
-        """Leaves the formula that is false, or that fails, in `violated`."""
+        """Are all formulas true? One that is false, or that fails, is left in `result.violated`."""
         for formula in formulas:
             self.result.violated = formula
             if not self.evaluator.holds(formula.term, *states):  # type: ignore[arg-type]
@@ -278,6 +281,7 @@ class _Search:
         self.options.on_violation(outcome, self.result.violated, self._trace())
 
     def _enter_source(self) -> None:
+        """Makes `TLCGet` give the level and the action of the state that is being expanded."""
         self.context.level = self.depth + 1
         self.context.action = self.arrivals[self.source].action
 

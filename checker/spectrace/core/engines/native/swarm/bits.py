@@ -1,13 +1,19 @@
-"""The state space of a typed instance, whose states are packed into bits.
+"""Prepares an instance of a `.spec` file for swarm walks, the random search for deep bugs.
 
-Swarm walks (__init__.py) know no types. They see a state as *features*, which are variables or
-their fields, and as *groups*, which stand for processes (../kernels/walks/swarm_fields.py). This
+The compiled instance packs a state into a *row* of 64-bit words. Swarm walks (__init__.py) steer
+towards states that look new, and shorten a counterexample by looking for similar steps, so they
+must see some structure in a row. But they know no types. They see *features*, which are variables
+or their fields, and *groups*, which stand for processes (../kernels/walks/swarm_fields.py). This
 module derives both from the types, and lists the *parts*: the ranges of bits that make up each
-feature.
+feature. From the parts, the kernels compute *facts*, which are hashes of single details of a state.
 
 For a map from nodes to records with the fields `term` and `votes`, there are two features, and a
-group for each node. The parts of `term` are SCALARs. A set of nodes is stored as a MASK, and each
-of its bits is a fact of its own, so two sets that differ in one element still look similar.
+group for each node. The parts of `term` are SCALARs, which give one fact for a whole value. A set
+of nodes is stored as a MASK, and each of its bits is a fact of its own, so two sets that differ in
+one element still look similar.
+
+A part is the list [kind, word, shift, bits, group, salt]. The salt is a hash of the part's name,
+and keeps equal values in different fields from giving the same fact.
 """
 
 from __future__ import annotations
@@ -41,6 +47,7 @@ from spectrace.core.spec.typed.traversal import reads
 from spectrace.core.spec.typed.types import MapOf, Record, Tuple, Type
 
 KERNELS = get_kernels("walks/swarm_bits")
+# For each status with which a walk can fail, the kind of event that reports it.
 KINDS = {
     f.OVERFLOWING_STEP: "fault",
     f.OVERFLOWING_PREDICATE: "predicate",
@@ -63,6 +70,7 @@ class BitSpace(StateSpace):
         self.words = self.code.layout.words
         self.actions = [action.name for action in self.program.actions]
         self.initial = np.ascontiguousarray(exploration.initial)
+        # The compiled check returns a mask of predicates. Several predicates may share one bit.
         self._bits = [
             [self.program.predicates[index] for index in members]
             for members in predicate_bits(self.program)
@@ -76,6 +84,11 @@ class BitSpace(StateSpace):
         self._features = self._describe_features()
 
     def make_fields(self) -> Fields:
+        """Returns the kernels' arguments for one more thread.
+
+        The masks of predicates tell failures (STOP) from `reachable` properties (WATCH), and mark
+        those which only say that a value has exceeded its capacity (OVERFLOWING).
+        """
         watch = sum(1 << bit for bit in self.watched)
         overflowing = [
             all(member.site and member.site.kind is ErrorKind.OVERFLOW for member in members)
@@ -112,7 +125,7 @@ class BitSpace(StateSpace):
         return {field: self.code.addresses[name] for field, name in names.items()}
 
     def report(self, result: Result, path: FailingPath) -> Result:
-        """The result with the failure at the end of a path, which is replayed.
+        """Replays a failing path, and returns the result with that failure.
 
         An overflow is an evaluation error whose trace has only the last state.
         """
@@ -148,7 +161,10 @@ class BitSpace(StateSpace):
 
 
 def _list_readers(features: Sequence[Feature], words: int) -> Fields:
-    """For each word of a row, which of its bits belong to which feature and group."""
+    """Returns the table from which a kernel tells which features and groups a step has changed.
+
+    For each word of a row it has triples: a mask of bits, and the masks of their feature and group.
+    """
     by_word: list[dict[tuple[int, int], int]] = [{} for _ in range(words)]
     for number, feature in enumerate(features):
         for _, first, shift, bits, group, _ in feature.parts:
@@ -167,7 +183,7 @@ def _offset(slot: Slot, inner: Slot) -> Slot:
 
 
 def _split(t: Type, slot: Slot, field: str, group: int) -> Iterator[tuple[str, list[int]]]:
-    """The parts of a value, each with the name of its feature.
+    """Yields the parts of a value at `slot`, each with the name of its feature.
 
     Records have a feature for each field, and the outermost map has a group for each key.
     """

@@ -1,4 +1,9 @@
-"""Threads that each have a walker, and work on numbered tasks.
+"""A pool of threads for swarm walks, the random search for deep bugs (__init__.py).
+
+A task is a series of walks (hunt.py) or an attempt to shorten a counterexample (shortening.py). It
+borrows a *walker*, which has the buffers that one thread needs to run the machine code of the spec
+(the *space*). Tasks run in short slices, so that they can be paused and cancelled. Meanwhile the
+calling thread has the code optimised.
 
 Results are delivered in the order of the tasks, so they do not depend on the number of threads.
 """
@@ -41,14 +46,16 @@ class Pace:
 
     @property
     def stopped_by(self) -> StopCause | None:
-        """ "interrupt" or "time" if the flag is set."""
+        """Returns INTERRUPT or TIME once the halt flag is set, and otherwise None."""
         if self.halt.interrupted:
             return StopCause.INTERRUPT
         return StopCause.TIME if self.halt.cell[0] else None
 
 
 class Crew:
-    """Use it within the block of the pace's halt flag, and one at a time.
+    """The threads and walkers for one space.
+
+    Use only one crew at a time, and only within the `with` block of the pace's halt flag.
 
     max_seconds: the CPU time for which tasks may run.
     """
@@ -66,12 +73,12 @@ class Crew:
         space.release()  # the walkers of the previous crew
 
     def may_continue(self) -> bool:
-        """Tasks ask this between two slices of work."""
+        """Returns whether a task should run its next slice. Blocks while the walks are paused."""
         self.pace.pause()
         return not self._cancelled.is_set() and time.process_time() < self._cpu_end
 
     def map(self, work: Callable[[Walker, T], R], tasks: Iterable[T]) -> Generator[R]:
-        """The result of each task. Closing the generator cancels the others."""
+        """Yields the result of each task, in order. Closing the generator cancels the others."""
         remaining = iter(tasks)
         pending: deque[Future[R]] = deque()
         window = 1 if self._threads == 1 else self._threads * TASKS_PER_THREAD
@@ -91,6 +98,7 @@ class Crew:
             pool.shutdown(cancel_futures=True)
 
     def _tend(self) -> None:
+        """Lets the space optimise its code, and has the halt flag stop that new code too."""
         if not self.pace.stopped_by:
             self.space.optimise()
         self.pace.halt.others = set(self.space.halts)

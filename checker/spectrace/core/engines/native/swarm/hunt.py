@@ -1,7 +1,14 @@
-"""Runs walks until one fails, and minimises its path.
+"""Runs swarm walks until one fails, and minimises its path, for `simulate --swarm` and `check`.
 
-The walks are divided into runs, which share nothing. The first run that fails decides, whichever
-thread is faster, so a seed gives the same counterexample on any number of cores.
+Swarm walks are random walks that restart from states with new coverage (__init__.py). They are
+divided into *runs* of some thousand walks. The walks of a run share their coverage, but runs share
+nothing, so threads can take them in parallel. The first run that fails decides, whichever thread is
+faster, so a seed gives the same counterexample on any number of cores.
+
+The *space* is the compiled spec (space.py). Its capacities are fixed, so a walk may *overflow*, for
+example by growing a sequence beyond the room that it has. The caller can then build a larger space,
+and the hunt continues with its first unfinished run. A *halt* stops the machine code at once: at
+Ctrl-C, at the time limit, or when a TLA+ space has no room for more values.
 """
 
 from __future__ import annotations
@@ -31,15 +38,18 @@ STAGE_SECONDS = 10.0  # of CPU time for each stage of minimising, if steps are v
 
 @dataclass(frozen=True)
 class RunOutcome:
+    """How one run has ended. `status` is FINE, HALTED or a failure of swarm_fields.py."""
+
     status: int
     tally: Tally
     rows: Rows | None
     """The path of the last walk; None after a halt."""
     which: int
+    """The predicate, error site or step property that has failed."""
 
 
 class Hunt:
-    """Its methods may get a new state space of the same spec, and continue there.
+    """The progress of the walks through one spec, which carries over from one space to the next.
 
     max_walks: None for no limit.
     until_saturated: end when no new states have been seen for long.
@@ -63,12 +73,12 @@ class Hunt:
         self.tally = Tally.empty(0)
         """The statistics of all calls of `search`."""
         self.cut_tally = self.tally
-        """Those of the run that a halt has cut short; it is repeated, unless it is skipped."""
+        """The statistics of the run that a halt has cut short. It is repeated or skipped."""
         self._last_growth = 0  # the steps until the last new state
         self.deepest: Rows | None = None
         """The longest among the last walks of its runs."""
         self.is_halted = False
-        """Did the halt flag or the state space end it?"""
+        """Did the halt flag or the state space end the last call of `search`?"""
         self.is_paused = False
         self.stopped_by: StopCause | None = None
         """"interrupt" or "time", once that has happened."""
@@ -89,7 +99,9 @@ class Hunt:
     def search(
         self, space: StateSpace, should_pause: Callable[[], bool] | None = None
     ) -> FailingPath | None:
-        """The path of the first walk that fails or overflows. That run is not finished.
+        """Returns the path of the first walk that fails or overflows, or None if there is none.
+
+        The run of that walk does not count as finished.
 
         should_pause: is asked after each run.
         """
@@ -127,6 +139,7 @@ class Hunt:
                 if should_pause and should_pause():
                     self.is_paused = True
                     break
+        # After Ctrl-C or the time limit, a failure in a later run is better than none.
         for outcome in failures if self.stopped_by else ():
             assert outcome.rows is not None
             return FailingPath(outcome.rows, outcome.status, outcome.which)
@@ -138,6 +151,7 @@ class Hunt:
         self.finished_runs += 1
 
     def _count(self, tally: Tally) -> None:
+        # The registers are a HyperLogLog sketch of the states, so one grows only for a new state.
         if (tally.registers > self.tally.registers).any():
             self._last_growth = self.tally.steps + tally.steps
         self.tally.add(tally)
@@ -152,9 +166,10 @@ class Hunt:
         path: FailingPath,
         on_draft: Callable[[FailingPath], None] | None = None,
     ) -> FailingPath:
-        """A path to a failure that is no longer. A halt ends this early.
+        """Returns a failing path that is at most as long as `path`. A halt ends the work early.
 
-        Local search cannot change what a counterexample is about, so it is applied to several.
+        Local search cannot change what a counterexample is about, so more walks look for other
+        counterexamples, and it is applied to these too.
 
         on_draft: gets the path after a first, quick search.
         """
@@ -176,7 +191,7 @@ class Hunt:
 
 
 def _divide(max_walks: int | None) -> Iterator[range]:
-    """Divides the walks into runs. None is empty, since that would look like a halt."""
+    """Yields the numbers of the walks of each run. No run is empty: that would look like a halt."""
     if max_walks == 0:
         return
     first = 0
@@ -190,6 +205,7 @@ def _divide(max_walks: int | None) -> Iterator[range]:
 
 
 def _run(crew: Crew, failures: list[RunOutcome], walker: Walker, walks: range) -> RunOutcome:
+    """Takes the walks of one run in slices. A failure is also appended to `failures`."""
     walker.begin_run(walks.start)
     status = f.FINE
     for first in walks[::SLICE_WALKS]:
@@ -208,7 +224,8 @@ def _run(crew: Crew, failures: list[RunOutcome], walker: Walker, walks: range) -
 
 
 def _find_failures(crew: Crew) -> list[FailingPath]:
-    """The failures of the first runs."""
+    """Returns up to FURTHER_PATHS failing paths, each from another run, within a budget of
+    steps."""
     paths: list[FailingPath] = []
     steps_left = FURTHER_STEPS // crew.space.step_cost
     with closing(crew.map(partial(_run, crew, []), _divide(None))) as outcomes:

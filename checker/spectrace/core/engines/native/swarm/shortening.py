@@ -1,4 +1,10 @@
-"""Minimises the path to a failure (kernels/walks/swarm_shorten.py).
+"""Shortens the counterexamples of random walks, which are full of steps that do not matter.
+
+The local search itself is machine code (../kernels/walks/swarm_shorten.py). It drops, moves or
+replaces some steps, imitates the others, and accepts a path that still fails in no more steps. This
+module gives it buffers, runs several searches in the threads of a `Crew`, and decides when to give
+up. A search ends when it has taken `patience` times the squared length of the path in steps without
+a gain.
 
 Budgets are counted in steps and not in seconds, so the result depends only on the seed, unless the
 crew runs out of time.
@@ -33,7 +39,9 @@ class FailingPath:
     """States from an initial one to one that fails, or has a step that does."""
 
     rows: Rows
+    """The packed states."""
     status: int
+    """The kind of failure, as in ../kernels/walks/swarm_fields.py."""
     which: int
     """The predicate, error site or step property."""
 
@@ -47,7 +55,10 @@ class FailingPath:
 
 
 class Shortener:
-    """One local search. It borrows a walker."""
+    """One local search, which runs in the buffers of a thread's walker.
+
+    `records` has the current path: for each step its action, its changes and the state after it.
+    """
 
     def __init__(self, walker: Walker, rows: Rows, seed: int) -> None:
         self.walker = walker
@@ -65,7 +76,7 @@ class Shortener:
         return int(self.walker.q[f.LENGTH])
 
     def run(self, crew: Crew, patience: int) -> FailingPath | None:
-        """The shortest path that it finds; None if it was halted."""
+        """Returns the shortest failing path that the search finds, or None if it was halted."""
         self._call("label_path")
         idle_steps = 0
         while idle_steps < patience * min(self.length, PATIENT_LENGTH) ** 2 and crew.may_continue():
@@ -80,7 +91,10 @@ class Shortener:
         return FailingPath(rows, status, int(self.walker.q[f.WHICH]))
 
     def _call(self, kernel: str, *arguments: int) -> int:
-        """Repeats a kernel until the successors fit, as if they had fitted at once."""
+        """Calls a kernel. If the successors do not fit, undoes the call and retries with more room.
+
+        The result is thus the same as if they had fitted at once.
+        """
         walker = self.walker
         records = self.records.copy()
         fields = {f.LENGTH: self.length, f.RANDOM: int(walker.q[f.RANDOM])}
@@ -94,7 +108,7 @@ class Shortener:
 def shorten(
     crew: Crew, paths: Sequence[FailingPath], patience: int = FIRST_PATIENCE
 ) -> list[FailingPath]:
-    """The result of a local search from each path; the path itself after a halt."""
+    """Runs one local search from each path. A path whose search is halted is returned as it is."""
 
     def attempt(walker: Walker, task: tuple[int, FailingPath]) -> FailingPath:
         number, path = task

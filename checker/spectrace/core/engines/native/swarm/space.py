@@ -1,4 +1,13 @@
-"""A compiled spec as swarm walks see it."""
+"""The interface between swarm walks, the random search for deep bugs, and a compiled spec.
+
+The same kernels (precompiled machine code) walk through `.spec` files and TLA+ models; bits.py and
+tla.py implement the interface for the two. A state is a *row* of 64-bit words. A kernel gets all
+that it needs as one array of *fields*, which are numbers or addresses
+(../kernels/walks/swarm_fields.py).
+
+To tell whether a state looks new, the walks see it as *features*, such as `votes` and `log`, and
+*groups*, one for each process. The *parts* of a feature say where its pieces are in a row.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +57,7 @@ class StateSpace(ABC):
 
     @abstractmethod
     def make_fields(self) -> Fields:
-        """The fields of the spec for a further thread."""
+        """Returns the fields that describe the spec to the kernels of one more thread."""
 
     @property
     @abstractmethod
@@ -57,13 +66,14 @@ class StateSpace(ABC):
 
     @abstractmethod
     def optimise(self) -> None:
-        """Makes the code faster, if that seems to pay. It may be running."""
+        """Makes the code faster, if that seems to pay. Other threads may be running it."""
 
     def release(self) -> None:  # noqa: B027
-        """Is called when the fields that were made so far are no longer used."""
+        """Frees what `make_fields` has handed out so far, which is no longer used."""
 
     def get_functions(self) -> Mapping[int, int]:
-        """The fields that `optimise` changes."""
+        """Returns the fields with the addresses of the compiled functions, which `optimise`
+        changes."""
         return {}
 
 

@@ -1,12 +1,18 @@
-r"""The state space of a TLA+ model, whose states are rows of ids (../tla/).
+r"""Prepares a TLA+ model for swarm walks, the random search for deep bugs.
 
-Swarm walks (__init__.py) see a state as *features*, which are variables or their fields, and as
-*groups*, which stand for processes (../kernels/walks/swarm_fields.py). TLA+ has no types that would
-give these, so they are guessed from the first initial state. Each field of a record is a feature,
-and the keys of the outermost other function are the groups.
+The model is compiled by ../tla/, where a state is a *row* of 32-bit ids of interned values. Swarm
+walks (__init__.py) steer towards states that look new. For that they see a state as *features*,
+which are variables or their fields, and as *groups*, which stand for processes
+(../kernels/walks/swarm_fields.py). TLA+ has no types that would give these, so they are guessed
+from the first initial state. Each field of a record is a feature, and the keys of the outermost
+other function are the groups.
 
-So `node = [n \in Node |-> [term |-> 0, log |-> <<>>]]` has the features `node[_].term` and
-`node[_].log`, with a group for each n. A poor guess only steers the walks less well.
+So `node = [n \in Node |-> [term |-> 0, log |->
+<<>>]]` has the features `node[_].term` and `node[_].log`, with a group for each n. A poor guess
+only steers the walks less well.
+
+The kernels find a feature by its *part*: the index of the variable, and a path of positions in
+nested functions, padded with END. On that path, EACH stands for the `[_]`.
 """
 
 from __future__ import annotations
@@ -153,7 +159,10 @@ class TlaSpace(StateSpace):
             yield path
 
     def _is_record(self, function: int) -> bool:
-        """Has it strings as keys, and is no function from the names of processes?"""
+        """Is a function a record, rather than a function from the names of processes?
+
+        Both have strings as keys, but processes usually all start with the same value.
+        """
         heap = self.machine.heap
         value = heap.decode(function)
         has_names = isinstance(value, dict) and all(isinstance(key, str) for key in value)

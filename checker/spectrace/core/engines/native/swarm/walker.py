@@ -1,8 +1,12 @@
-"""The fields and buffers with which one thread runs the kernels of swarm walks.
+"""The buffers with which one thread takes swarm walks, and the statistics of these walks.
 
-A kernel takes one array, whose fields are numbers or addresses of buffers
-(kernels/walks/swarm_fields.py). A *run* is a series of walks that share their coverage. No states
-are stored, so their number is estimated, and the path to a failure is *retraced* from the seeds.
+Swarm walks are the random search for deep bugs (__init__.py). They run in *kernels*, which are
+precompiled machine code. A kernel takes one array `q`, whose fields are numbers or addresses of
+buffers (../kernels/walks/swarm_fields.py); a `Walker` owns that array and the buffers.
+
+A *run* is a series of walks that share their coverage, and may restart from each other's states,
+the *checkpoints*. No other states are stored. So their number is estimated, and the path to a
+failure is *retraced*, by repeating the walks that led there from their seeds.
 """
 
 from __future__ import annotations
@@ -52,7 +56,7 @@ class Tally:
     least_steps: Cells
     """The fewest steps to each predicate."""
     registers: Cells
-    """For the estimate of the distinct states."""
+    """The HyperLogLog registers from which the number of distinct states is estimated."""
     walks: int = 0
     steps: int = 0
     restarts: int = 0
@@ -78,7 +82,7 @@ class Tally:
         self.depth = max(self.depth, other.depth)
 
     def describe(self, result: Result, actions: Sequence[str], seed: int) -> Result:
-        """The result with these statistics. An action that only stuttered counts as fired."""
+        """Returns `result` with these statistics. An action that only stuttered counts as fired."""
         fired = dict.fromkeys(actions, 0)
         for name, times in zip(actions, self.taken.tolist(), strict=True):
             fired[name] += times
@@ -99,7 +103,7 @@ class Tally:
 
 
 class Walker(KernelArguments):
-    """The arguments of one thread's kernels. halt: the flag that ends them."""
+    """The arguments of one thread's kernels. They return at once when `halt` is set."""
 
     def __init__(self, space: StateSpace, settings: WalkSettings, halt: Cells) -> None:
         super().__init__(len(f.FIELDS))

@@ -1,8 +1,26 @@
-"""What a term costs, what its value depends on, and which sets are better not listed.
+r"""Static analysis of TLA+ terms for the compiler to machine code: what they cost and what they
+read.
 
-These answers decide which terms get a memo, and under which keys. `Len(log[i])` reads only the path
-`log[i]`, so its memo still hits when another entry of `log` changes. A wrong cost only loses time,
-but the keys must determine the value.
+Above all, the answers decide which terms get a *memo*, a cache of their values, and under which
+keys. The keys are *paths* such as `log[i].term`. `Len(log[i])` reads only the path `log[i]`, so
+its memo still hits when another entry of `log` changes. A wrong cost only loses time, but the keys
+must determine the value.
+
+Other answers shorten the loop of a *binder*, which is a quantifier, a CHOOSE, or a set or function
+constructor. In
+
+    \E m \in msgs : state[n] = "leader" /\ m.type = "vote" /\ m.term > term[n]
+
+the first conjunct is a *precondition*: it does not depend on m, so it is tested before the loop.
+The second *narrows* the set to a *selection*, the messages of that type. Only leading conjuncts
+are used, since skipping an earlier one could hide an evaluation error that TLC would report.
+
+Three more terms are used here:
+
+    lazy set  a set that may be too large to list, such as `Nat` or `SUBSET S`
+    missing   the variables to which an action has not yet assigned a value
+    ways      TLC branches on a disjunction in an action even if it assigns nothing. So the guard
+              `a \/ b` may be true in two ways, and each generates a successor (steps.py)
 """
 
 from __future__ import annotations
@@ -65,6 +83,7 @@ _LAZY_FORMS = frozenset(
     }
 )
 
+# The operators that draw random values.
 _DRAWS = ("TLC!RandomElement", "Randomization!RandomSubset", "Randomization!RandomSetOfSubsets")
 
 Paths = frozenset[Term]
@@ -123,9 +142,10 @@ class Analysis:
         return operator_of(term) in _LAZY_FORMS
 
     def hides_draws(self, term: Term) -> bool:
-        """Would its code draw other values than the reference evaluator, because of a lazy set?
+        """Would a term's code draw other random values than the reference evaluator does?
 
-        A test of membership evaluates the parts of one repeatedly, and a call lists its arguments.
+        A lazy set can cause that: a test of membership evaluates its parts repeatedly, and a call
+        lists its arguments. Such a term is left to the reference evaluator.
         """
         if not term.has_effects or term.kind not in (Kind.IN, Kind.SUBSETEQ, Kind.CALL):
             return False
@@ -154,7 +174,7 @@ class Analysis:
         return min(MAX_COST, own + sum(map(self.cost, term.operands)))
 
     def _has_ways(self, term: Term) -> bool:
-        """Does TLC evaluate this guard differently while some variable has no next value?"""
+        """May a guard be true in several ways, as TLC evaluates it while a variable is missing?"""
         if term.kind in (Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.CALL):
             return True
         if term.kind is Kind.IF:
@@ -170,7 +190,9 @@ class Analysis:
         return term.kind in LITERALS or self.is_path(term)
 
     def _narrow(self, binder: Term, passed: tuple[Term, ...] = ()) -> Term:
-        """The set of a binder, or a selection without the elements that cannot matter.
+        """Returns the set of a binder, or a selection without the elements that cannot matter.
+
+        Each leading conjunct of the form `x.field = value` adds one selection.
 
         passed: tests that are known to be true.
         """
@@ -192,9 +214,12 @@ class Analysis:
         return elements
 
     def _preconditions(self, binder: Term, missing: frozenset[Term]) -> tuple[Term, ...]:
-        """Tests for the start of a binder's loop. If one is false, no element matters or fails.
+        """Returns tests to make before a binder's loop. If one is false, no element matters or
+        fails.
 
-        They are the first conjuncts that do not depend on the element, also of nested quantifiers.
+        They are the first conjuncts that do not depend on the element, also those of nested
+        quantifiers. To reach these, a test that the nested set is not empty is added. Comparisons
+        of numbers are skipped over, since they cannot fail.
 
         missing: variables without a value.
         """
@@ -226,9 +251,10 @@ class Analysis:
         return tuple(tests[:wanted])
 
     def _filter_by_guards(self, binder: Term, missing: frozenset[Term]) -> Term:
-        """An equal EXISTS of an action, whose first guards filter its set if that is large.
+        r"""Moves the first guards of an action's EXISTS into its set, if that set is lazy.
 
-        A filter has a memo, which saves the loop over all subsets or functions in each state.
+        `\E Q \in SUBSET S : G(Q) /\ A` becomes `\E Q \in {Q \in SUBSET S : G(Q)} : A`. The filter
+        has a memo, which saves the loop over all subsets or functions in each state.
 
         missing: variables without a value.
         """
@@ -250,13 +276,16 @@ class Analysis:
         return make(Kind.EXISTS, elements, make(Kind.AND, *rest), data=name)
 
     def _limits_elements(self, guard: Term, subset: Term) -> bool:
-        """Does a guard say of each element, in at most one way, whether a subset may have it?"""
+        r"""Is a guard `\A x \in subset : P(x)`, where P does not read the subset and has one way?
+
+        Then the subsets that pass it are those of `{x \in S : P(x)}`.
+        """
         if guard.kind is not Kind.FORALL or guard.operands[0] is not subset:
             return False
         return subset not in guard.operands[1].free and not self.has_ways(guard.operands[1])
 
     def _reads(self, term: Term) -> Paths:
-        """Paths whose values decide the value of a term."""
+        """Returns paths whose values decide the value of a term."""
         if self.is_path(term):
             return frozenset((term,))
         if not term.free:
@@ -278,7 +307,7 @@ class Analysis:
         return frozenset().union(*paths)
 
     def _keys(self, term: Term) -> tuple[Term, ...] | None:
-        """The paths under which a memo keeps the value of a term; None if it can have none."""
+        """Returns the paths that a term's memo is keyed by, or None if it can have no memo."""
         if term.has_effects:
             return None
         paths = self.reads(term)
@@ -290,7 +319,7 @@ class Analysis:
 
 
 def is_tail_recursive(action: Function, missing: frozenset[Term]) -> bool:
-    """Is each call within an action that may assign one of these variables a last conjunct?"""
+    """Is each call in an action's body that may assign a missing variable a last conjunct?"""
     conjunctions = [term for term in walk([action.body]) if term.kind is Kind.AND]
     earlier = [part for term in conjunctions for part in term.operands[:-1]]
     calls = [term for term in walk(earlier) if term.kind is Kind.CALL]
@@ -298,7 +327,7 @@ def is_tail_recursive(action: Function, missing: frozenset[Term]) -> bool:
 
 
 def are_parallel_tuples(left: Term, right: Term) -> bool:
-    """Can these be compared part by part, without building them?"""
+    """Are both terms written as tuples of one length, so that they can be compared part by part?"""
     is_tuple = left.kind is right.kind is Kind.TUPLE and not right.has_effects
     return is_tuple and len(left.operands) == len(right.operands)
 
@@ -313,7 +342,7 @@ def list_updates(term: Term) -> tuple[Term, list[tuple[Term, Term]]]:
 
 
 def find_written_part(term: Term) -> Term | None:
-    """The operand that an application selects from a tuple or record that is written out."""
+    """Returns the b of `<<a, b>>[2]` or of `[f |-> b].f`; None for a term of another form."""
     if term.kind is not Kind.APPLY or term.has_effects:
         return None
     whole, key = term.operands
@@ -341,7 +370,10 @@ def _compares_numbers(test: Term, numbers: set[Term]) -> bool:
 
 
 def _premise(formula: Term) -> Term:
-    """A formula is true in exactly one way if this is false. So a disjunction has none."""
+    """Returns a condition without which a formula is true in exactly one way, or else TRUE.
+
+    That is the P of `P => Q` and of `~P`. A disjunction has none, as it may be true in more ways.
+    """
     if formula.kind is Kind.IF and formula.operands[2] is TRUE:
         return formula.operands[0]
     return formula.operands[0] if formula.kind is Kind.NOT else TRUE
@@ -382,12 +414,16 @@ def _without_names(paths: Paths, names: set[Term]) -> Paths:
 
 
 def _prefixes(path: Term) -> list[Term]:
-    """From its name to the whole path."""
+    """For `log[i].term`, returns `log`, `log[i]` and `log[i].term`."""
     return [*_prefixes(path.operands[0]), path] if path.operands else [path]
 
 
 def _merge_paths(paths: Paths) -> Paths:
-    """Replaces paths that begin alike by their common prefix and their remaining indices."""
+    """Replaces paths that begin alike by their common prefix and their remaining indices.
+
+    This saves keys: `log[i].term` and `log[i].value` become `log[i]`. A few different entries of a
+    variable, such as `log[i]` and `log[j]`, stay apart.
+    """
     by_name: dict[Term, list[list[Term]]] = {}
     for path in paths:
         prefixes = _prefixes(path)

@@ -1,10 +1,13 @@
-"""Keeps the values of stored states in a form in which similar ones share most of their memory.
+"""Stores the values of a TLA+ search compactly, if its collections grow in every step.
 
-A trace spec may add an element to a set in each step. Machine code needs each of these sets as one
-array, so a heap with all of them is quadratic in the steps. When a search finds that it stores such
-values, it starts an *archive*. That has long lists as trees of shared chunks
-(../kernels/heap/archive.py), and from then on rows hold its ids. The heap is only a workspace: a
-row is *restored* before code reads it, and the heap is emptied whenever it has grown.
+A state is a *row* of ids, and the sets and functions behind the ids are in a *heap*, each as one
+array, as machine code needs them. A spec that follows a recorded trace may add an element to a set
+in each step. A heap with all of these sets is quadratic in the steps.
+
+When a search finds that it stores such values, it starts an *archive*. That has long lists as trees
+of shared chunks (../kernels/heap/archive.py), and from then on stored rows hold the archive's ids.
+The heap is only a workspace: a row is *restored* into it before code reads the row, and it is
+emptied whenever it has grown.
 
 The objects that the heap had at the start stay there, and keep their ids in rows. So the rows that
 are already stored remain valid, and each value still has one id.
@@ -32,14 +35,16 @@ WORKSPACE_BYTES = 1 << 23  # by which the heap may grow before it is emptied, at
 
 
 def adapt_kernel(kernel: Kernel) -> Kernel:
-    """The same functions for rows with the ids of the archive."""
+    """Returns the search's entry points, wrapped to work on rows with the ids of the archive."""
     return replace(
         kernel, successors=ARCHIVE.address("successors"), screen=ARCHIVE.address("screen")
     )
 
 
 class Archive:
-    """`make_room` and `restore` may be called only while no machine code is running.
+    """The archived values of one search, and the translation between their ids and the heap's.
+
+    `make_room` and `restore` may be called only while no machine code is running.
 
     words: the length of a row, which must have nothing but ids.
     empty_heap: drops the objects of the heap from an offset on.
@@ -56,6 +61,7 @@ class Archive:
         self._lists.words[h.TOP] = self._kept_bytes  # so that its ids differ from the kept ones
         self._own_context = Context(self._lists, 0, 0, 0, is_thrifty=True)
         self._context = Context(heap, 0, 0, 0, is_thrifty=True)
+        # These cache the translation of ids: from the heap to the archive, and back.
         self._tables = [reserve(limit // 2, huge_pages=False) for _ in range(2)]
         self._fields = fields = np.zeros(a.WORDS, np.int64)
         fields[a.CONTEXT] = self._own_context.address
@@ -72,9 +78,10 @@ class Archive:
 
     @property
     def workspace_bytes(self) -> int:
-        """It grows with the work of emptying the heap, as far as there is room.
+        """The bytes by which the heap may grow before it is emptied again.
 
-        The objects that stay have to be indexed again, and the archived ones restored.
+        They grow with the work of emptying it, as far as there is room: the objects that stay have
+        to be indexed again, and the archived ones restored.
         """
         wanted = max(WORKSPACE_BYTES, self._emptied_top // 2, self.used_bytes // 2)
         return min(wanted, (self._heap.words[h.LIMIT] - self._emptied_top) // 4)
@@ -89,7 +96,7 @@ class Archive:
         self._emptied_top = self._heap.words[h.TOP]
 
     def store(self, rows: Rows) -> None:
-        """Replaces the ids of the heap in some rows. Raises MemoryLimitExceeded."""
+        """Archives the values of some rows, and replaces their ids. Raises MemoryLimitExceeded."""
         if len(rows):
             self._convert(a.ARCHIVED_IDS, rows, h.MAX_HEAP_BYTES)
 

@@ -1,4 +1,14 @@
-"""The code for the operators on bags: functions from elements to their numbers of copies."""
+"""Compiles the operators of the TLA+ module Bags to machine code.
+
+A bag is a function from its elements to their numbers of copies, so `a (+) b` is built as the
+function on the union of the domains that adds the two counts.
+
+Each *rule* here writes LLVM IR through `code` (emitter.py), and returns the register with the
+result: a condition for the rules in TESTS, and the id of an interned value for those in VALUES.
+`code.call` emits a call of a precompiled *kernel* (../kernels/heap/). If an operand is no proper
+bag, the code raises a *doubt*, which leaves the term to the reference evaluator in Python. That
+alone decides whether it is an error.
+"""
 
 from __future__ import annotations
 
@@ -22,6 +32,7 @@ def _read_bag(code: Emitter, term: Term) -> Operand:
 
 
 def _count(code: Emitter, bag: Operand, element: Operand) -> Operand:
+    """Emits the number of copies of an element. Adding 0 raises a doubt if it is no number."""
     return code.call("add", code.call("count_copies", bag, element), ZERO)
 
 

@@ -1,8 +1,12 @@
-"""The code that draws values. It uses each random number just as the reference evaluator does.
+"""Compiles the random choices of TLA+: `RandomElement`, the module Randomization, and simulation.
 
-Invariant: with the same seed, machine code and the reference evaluator draw the same values, so
-either can repeat a walk of the other. Each rule here must therefore take its random numbers in the
-evaluator's order. Where it cannot, it sets the flag DOUBT, which leaves the term to the evaluator.
+The functions here write LLVM IR through `code` (emitter.py). Values are the ids of interned values,
+but sizes and positions are plain numbers.
+
+Invariant: with the same seed, machine code and the reference evaluator in Python
+(core/tla/semantics/sampling.py) draw the same values, so either can repeat a walk of the other.
+Each rule here must therefore take its random numbers in the evaluator's order. Where it cannot, it
+raises a *doubt*, which leaves the term to the evaluator.
 
 A set such as `[1..30 -> S]` is too large to list. A `Population` draws from it by its form: here, a
 value of S for each key.
@@ -25,7 +29,12 @@ from spectrace.core.tla.semantics.terms import Kind, Term
 
 
 class Population(NamedTuple):
-    """A set whose parts have been evaluated. Drawing from `[1..30 -> S]` lists only those."""
+    """A set to draw from, of which only the parts have been evaluated: `1..30` and S above.
+
+    size: its number of elements, which saturates for a huge set.
+    draw: writes the code that draws one element.
+    build: writes the code that lists the whole set.
+    """
 
     size: Operand
     draw: Code
@@ -74,7 +83,7 @@ def _from_elements(code: Emitter, elements: Operand) -> Population:
 
 
 def _get_item(code: Emitter, elements: Operand, position: Operand) -> Operand:
-    """After a doubt, the set may lack that position."""
+    """Emits the element at a position, or 0 after a doubt, when the set may lack that position."""
     item = partial(code.call, "item", elements, position)
     return code.choose(code.check("has_stopped"), lambda: 0, item)
 
@@ -95,7 +104,7 @@ def _evaluate_product(code: Emitter, term: Term, build: Code) -> Population:
 
 
 def _draw_part(code: Emitter, whole: Operand, numerator: Operand, denominator: Operand) -> Operand:
-    """A subset that has each element with this probability."""
+    """Emits a random subset, which has each element with probability numerator / denominator."""
 
     def is_kept(_: Operand) -> Operand:
         return code.compare("slt", code.call("draw_position", denominator), numerator)
@@ -111,6 +120,10 @@ def _read_count(code: Emitter, number: Operand, most: Operand) -> Operand:
 
 
 def _random_subset(code: Emitter, term: Term) -> Operand:
+    """The rule for `RandomSubset(k, S)`: draws until it has k elements.
+
+    S is listed first if at least half of it is wanted.
+    """
     count = _read_count(code, code.value(term.operands[0]), MAX_SHUFFLED)  # inserting is quadratic
     whole = _evaluate_population(code, term.operands[1])
     wanted = code.select(code.compare("slt", count, whole.size), count, whole.size)
@@ -134,6 +147,7 @@ def _random_subset(code: Emitter, term: Term) -> Operand:
 
 
 def _random_subsets(code: Emitter, term: Term) -> Operand:
+    """The rule for `RandomSetOfSubsets(count, mean, S)`. `mean` is the average size of a subset."""
     count, mean, whole = map(code.value, term.operands)
     size = code.call("count_elements", whole)
     mean = _read_count(code, mean, size)
@@ -161,7 +175,11 @@ def shuffle_positions(code: Emitter, size: int, visit: Callable[[Operand], None]
 
 
 def shuffle_elements(code: Emitter, term: Term, visit: Callable[[Operand], Operand]) -> None:
-    """Visits those of a set until the result is true, in the order of `RandomActions`."""
+    """Visits the elements of a set in random order, until the result of `visit` is true.
+
+    The order is that of the evaluator's `RandomActions`. A small set is shuffled. From a large one,
+    as many elements are drawn as it has, and only then is it listed, so that none is missed.
+    """
     population = _evaluate_population(code, term)
     size = population.size
     is_small = code.compare("sle", size, MAX_SHUFFLED)

@@ -1,4 +1,12 @@
-"""Turns `A \\cdot B` into conjuncts, with a name for each variable of the state in between."""
+r"""Rewrites the action composition `A \cdot B` as conjuncts, which steps.py can compile.
+
+A composition takes a step of A and then one of B. Each variable gets a fresh name for its value in
+the state in between, here m for x:
+
+    (x' = x + 1) \cdot (x' = 2 * x)    becomes    BEGIN(m), m = x + 1, END(m, x), x' = 2 * m
+
+The marks tell steps.py that A has to assign m. If it does not, END gives m the value of x.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +18,7 @@ END = "end"  # its operands are these names, and then the values that they have 
 
 
 def expand_composition(term: Term, variables: tuple[Variable, ...]) -> tuple[Term, ...] | None:
-    """The conjuncts and marks; None if the variables of a part cannot be renamed."""
+    """Returns the conjuncts and marks, or None if the variables of a part cannot be renamed."""
     if term.kind is not Kind.COMPOSE:
         return None if any(map(reads_state_itself, walk([term]))) else (term,)
     first, second = (expand_composition(operand, variables) for operand in term.operands)
@@ -28,6 +36,7 @@ def expand_composition(term: Term, variables: tuple[Variable, ...]) -> tuple[Ter
 
 
 def reads_state_itself(term: Term) -> bool:
+    """Does a term reach variables other than through its operands, so that renaming misses them?"""
     return term.kind in (Kind.COMPOSE, Kind.ENABLED) or (
         term.kind is Kind.CALL and bool(term.data.free)
     )

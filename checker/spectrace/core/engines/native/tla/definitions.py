@@ -1,7 +1,9 @@
-"""Expands a built-in operator by its definition in tla/language/Library.tla.
+r"""Lets the TLA+ compiler inline a built-in operator that has no hand-written code.
 
-`Cons(e, s)` gets the code of `<<e>> \\o s`. Only the code is replaced: after a doubt, the reference
-evaluator still gets `Cons`, so a definition need not cover errors and unusual operands.
+Such an operator may have a definition in TLA+ itself, in core/tla/language/Library.tla:
+`Cons(e, s)` gets the code of `<<e>> \o s`. Only the code is replaced. If it meets something
+unusual, the reference evaluator in Python still gets the original `Cons`, so a definition need not
+cover errors and unusual operands.
 """
 
 from __future__ import annotations
@@ -15,7 +17,7 @@ from spectrace.core.tla.semantics.terms import BINDERS, Kind, Term, make, new_bo
 
 
 def expand_builtin(model: Model, rewriter: Rewriter, call: Term) -> Term | None:
-    """The definition with the operands of a call; None if there is none to use."""
+    """Returns the definition of a call's operator with the operands substituted, or None."""
     # A definition may evaluate an operand more often, and in another order.
     if call.kind is not Kind.BUILTIN or call.has_effects:
         return None
@@ -28,10 +30,11 @@ def expand_builtin(model: Model, rewriter: Rewriter, call: Term) -> Term | None:
 
     @cache
     def visit(term: Term) -> Term:
-        """Each expansion gets bound names of its own, so that they capture none of an operand."""
+        """Copies a term of the definition. Bound names are fresh, to capture none of an operand."""
         if term.kind is Kind.BOUND:
             return arguments.get(term) or new_bound(term.data.text)
         parts = list(map(visit, term.operands))
+        # The library writes the call of an operator argument as a function application.
         if term.kind is Kind.APPLY and parts[0] in operators:
             return make(Kind.BUILTIN, parts[0], *parts[1].operands, data=APPLY_OPERATOR)
         if term.kind is Kind.LAMBDA:

@@ -1,14 +1,22 @@
-"""The search from disk that keeps the order of the states, and in which values leave memory too.
+"""Continues the breadth-first search of a TLA+ model on disk when memory is full.
 
-States are serialised (serialiser.py) and stored in the order in which one thread finds them. So the
-heap is only a workspace, and is emptied when it grows large.
+In memory, a state is a *row* of ids, and the values behind the ids are in a *heap* that only grows.
+The general search from disk (../searching/external.py, here `SortedSearch`) writes sorted rows, so
+it loses their order and needs the whole heap. `TlaDiskSearch` instead serialises the values
+(serialiser.py), and stores the states in the order in which one thread would find them. So the heap
+is only a workspace, and is emptied when it grows large.
 
-A level is explored in *rounds* of a few *chunks* for each thread. A thread expands a chunk, drops
-the successors whose keys are stored, and checks and serialises the others: a *batch*. Meanwhile the
+The visited states are a `KeySet` on disk. The *key* of a state is the serialised part of its row
+that tells it from others: under VIEW or SYMMETRY its view or canonical form, and else all of it.
+
+A level is explored in *rounds* of a few *chunks* of states for each thread. A thread expands a
+chunk in its `Partition`, a table of rows in memory that filters out recent duplicates. It drops the
+successors whose keys are stored, and checks and serialises the others: a *batch*. Meanwhile the
 main thread stores the batches in order. If memory runs out, the rest of the round is discarded and
 tried again in smaller chunks.
 
-Invariant: counts, events and paths are those of a search in memory with one thread.
+Invariant: counts, paths and *events* (violations, errors and deadlocks) are those of a search in
+memory with one thread.
 """
 
 from __future__ import annotations
@@ -84,20 +92,24 @@ class Batch:
     """The state, parent and action for each key; None if the keys are those of the chunk."""
     counters: Cells | int = 0
     events: dict[int, int] = field(default_factory=dict)
-    """The first source for each index of EVENT_STATES."""
+    """For each kind of event (an index of EVENT_STATES), the first state that has one."""
     violation: int = -1
     """The position of the first successor in which an invariant is not true."""
 
 
 class _ParentFound(Exception):
-    """Its argument is the id."""
+    """Ends the search for the parent of a state. Its argument is the parent's id."""
 
 
 Work = Callable[[Partition, int, int], Batch]
 
 
 class SortedSearch(DiskSearch):
-    """A level of sorted ids has no first error, so the counts end before a level with one."""
+    """The general search over sorted levels, for rows whose heap stays in memory.
+
+    A sorted level has lost the order that says which evaluation error is the first. So the counts
+    end before a level with one.
+    """
 
     def __init__(self, heap: Heap, *settings: Any) -> None:
         super().__init__(*settings)
@@ -118,7 +130,10 @@ class SortedSearch(DiskSearch):
 
 
 class TlaDiskSearch(SpilledSearch):
-    """The id of a state is its number. The arguments are those of `DiskSearch`."""
+    """The search over serialised states, whose ids are their positions in the order of discovery.
+
+    The arguments after `machine` are those of `DiskSearch`.
+    """
 
     sample_runs = 1 << 12  # a larger sample consists of this many runs of adjacent states
 
@@ -151,9 +166,9 @@ class TlaDiskSearch(SpilledSearch):
         self._at_level_end = counters
         self._keys: KeySet | None = None
         self._events: dict[int, int] = {}  # of this level
-        self._unexpanded = 0
+        self._unexpanded = 0  # the states of this level that remain
         self._max_chunk = max(1, min(MAX_CHUNK, partition_memory // (256 * kernel.words)))
-        self._chunk = 1
+        self._chunk = 1  # the states in a chunk; adapted after each round
         self._futures: list[Future[Batch]] = []
         # A partition drops the successors that it has seen, so it must get its chunks in order.
         self._own = own = threading.local()
@@ -163,6 +178,9 @@ class TlaDiskSearch(SpilledSearch):
     # -- running
 
     def take_over(self, search: MemorySearch | DiskSearch) -> StopCause | None:
+        """Serialises the levels of the search that has run out of memory. Returns a limit, if
+        hit."""
+
         def store() -> None:
             parents = search.list_parents() if isinstance(search, MemorySearch) else None
             with self._machine.borrow() as context:
@@ -237,7 +255,10 @@ class TlaDiskSearch(SpilledSearch):
     # -- rounds
 
     def _run_rounds(self, work: Work, first: int, last: int) -> None:
-        """Stores the batches for the states first..last-1."""
+        """Does `work` on the states first..last-1, and stores its batches.
+
+        When memory runs out, the chunks shrink. The last try is one state in an empty heap.
+        """
         is_last_try = False
         while first < last:
             self._update_peak(self._machine.used_bytes)
@@ -259,7 +280,7 @@ class TlaDiskSearch(SpilledSearch):
             first = reached
 
     def _plan_round(self, first: int, last: int) -> list[int]:
-        """The bounds of its chunks."""
+        """Returns the bounds of the chunks of the next round."""
         chunks = 1 if self.threads == 1 else CHUNKS_PER_THREAD * self.threads
         size = min(self._chunk, max(MIN_CHUNK, -((first - last) // chunks)))
         last = min(last, first + chunks * size)
@@ -283,6 +304,8 @@ class TlaDiskSearch(SpilledSearch):
                     self._report_progress()
         except MemoryLimitExceeded:
             return reached, True
+        # The next chunks should use an eighth of the heap in a round, fit the memory for batches,
+        # and end in time for progress reports. A load of 1 just meets the tightest of these.
         load = max(
             8 * (shared[h.TOP] - top) / shared[h.LIMIT],
             (self._disk_bytes - disk_bytes) / (BATCH_SHARE * self._memory),
@@ -293,7 +316,7 @@ class TlaDiskSearch(SpilledSearch):
         return reached, False
 
     def _make_batches(self, work: Work, bounds: list[int]) -> Generator[Batch]:
-        """When it is closed, no thread is running."""
+        """Yields the batch of each chunk, in order. Once it is closed, no thread is running."""
         if len(bounds) == 2:
             yield work(self._parts[0], *bounds)
             return
@@ -312,7 +335,7 @@ class TlaDiskSearch(SpilledSearch):
         self._futures = []
 
     def _store(self, batch: Batch) -> bool:
-        """False if the keys need more room."""
+        """Stores the new states of a batch. Returns False if the keys need more room first."""
         if batch.keys is None:
             return True
         assert self._keys
@@ -425,7 +448,7 @@ class TlaDiskSearch(SpilledSearch):
     # -- figures
 
     def _sum_counters(self) -> Cells:
-        """The partitions have also counted what was discarded."""
+        """Returns the counts of the stored batches. The partitions also count discarded ones."""
         return self._base_counters
 
     @property
@@ -462,7 +485,7 @@ class TlaDiskSearch(SpilledSearch):
         return self._find_parent(state_id) if parent == UNKNOWN_PARENT else parent
 
     def _find_parent(self, state_id: int) -> int:
-        """Expands the level before a state again."""
+        """Finds a parent that was not recorded, by expanding the level before the state again."""
         first, last = [0, *self._ends][self.depth_of(state_id) - 1 :][:2]
         self._end = self.progress = None  # a violation always gets its path
         self._start_afresh()
@@ -519,7 +542,8 @@ class TlaDiskSearch(SpilledSearch):
         return self._find_all(rows) >= 0
 
     def sample(self, count: int) -> Rows:
-        """Fewer than `count` if they would fill a quarter of the heap."""
+        """Returns `count` random states, or fewer if their values would fill a quarter of the
+        heap."""
         heap = self._machine.heap
         length = 1 + min(count, self._distinct) // self.sample_runs
         starts = range(0, self._distinct, length)
@@ -531,7 +555,11 @@ class TlaDiskSearch(SpilledSearch):
         return np.random.default_rng(0).permutation(np.concatenate(runs))
 
     def thin_out(self, stride: int) -> Iterator[Rows]:
-        """Each block is valid until the next is read. Rows from before stay valid."""
+        """Yields the rows of every `stride`-th state, in blocks.
+
+        Each block is valid until the next is read. Rows that were loaded before the call stay
+        valid.
+        """
         shared = self._machine.heap.words
         top = self._machine.heap.close_blocks()
         count = max(1, self._chunk // stride)

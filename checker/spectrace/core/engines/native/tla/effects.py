@@ -1,4 +1,14 @@
-"""The code for text and output, and for reading the clock."""
+"""Compiles the TLA+ operators for text, output and time, such as `ToString`, `Print` and
+`JavaTime`.
+
+Each *rule* in VALUES writes LLVM IR through `code` (emitter.py), and returns the register with the
+id of an interned value. What is rare or hard is left to the reference evaluator in Python, which
+the generated code calls. That is slow, so the rules keep the frequent cases in machine code.
+
+Output needs care. Code that meets something unusual raises a *doubt*, and the evaluator then
+evaluates the whole enclosing *unit*, a term with a function of its own, again. That would repeat
+what the unit has already printed. So each operator with output is made a unit by itself.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +22,8 @@ from spectrace.core.engines.native.tla.writer import Operand
 from spectrace.core.tla.semantics.builtins import GET_RECENT
 from spectrace.core.tla.semantics.terms import Kind, Term, with_operands
 
-# A clock is updated when its reads have grown by this part, or by this many.
+# A cached time is refreshed when its reads have grown by 1/UPDATE_SHARE, or by
+# MAX_READS_PER_UPDATE.
 UPDATE_SHARE = 64
 MAX_READS_PER_UPDATE = 1 << 14
 
@@ -23,7 +34,8 @@ def _ask_reference(code: Emitter, term: Term) -> Operand:
 
 
 def apply_by_reference(code: Emitter, term: Term, *operands: Operand) -> Operand:
-    """Leaves only the operator to the reference evaluator."""
+    """Has the reference evaluator apply a term's operator to operands that the code has
+    computed."""
     names = [code.units.name_for((term, index)) for index in range(len(operands))]
     call = with_operands(term, names)
     code.units.origins[call] = term
@@ -32,13 +44,14 @@ def apply_by_reference(code: Emitter, term: Term, *operands: Operand) -> Operand
 
 
 def _shows_form(code: Emitter, term: Term) -> bool:
-    """May its text have a set that is not listed, such as `1..100`? An id does not tell."""
+    """May a value be printed as it was written, like `1..100`? Its id would give the elements."""
     if term.kind in (Kind.TUPLE, Kind.RECORD, Kind.IF):
         return any(_shows_form(code, part) for part in term.operands)
     return code.analysis.is_lazy(term) or operator_of(term) == INTERVAL
 
 
 def _show(code: Emitter, term: Term) -> Operand:
+    """The rule for `ToString`, `Print` and `PrintT`."""
     if any(_shows_form(code, operand) for operand in term.operands):
         return _ask_reference(code, term)
     if term.kind is Kind.BUILTIN:
@@ -50,7 +63,8 @@ def _show(code: Emitter, term: Term) -> Operand:
 
 
 def _write_row(code: Emitter, term: Term) -> Operand:
-    """Simulations write statistics that are costly to compute."""
+    """The rule for `CSVWrite`. Its operands are compiled, as simulations write costly
+    statistics."""
     if any(_shows_form(code, operand) for operand in term.operands):
         return _ask_reference(code, term)
     if term is not code.unit.term:  # as for printing
@@ -66,7 +80,10 @@ def _assert_equal(code: Emitter, term: Term) -> Operand:
 
 
 def _read_recent(code: Emitter, term: Term) -> Operand:
-    """The value is a number, so its id stays valid when the heap is emptied."""
+    """The rule for reading a clock, which asks Python only now and then and caches the answer.
+
+    The cached value is a number, so its id stays valid when the heap of values is emptied.
+    """
     counter, due, last = (
         code.word(code.units.word_of(code.units.name_for((term, purpose))))
         for purpose in ("reads", "due", "value")

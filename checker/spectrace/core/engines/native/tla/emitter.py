@@ -1,7 +1,24 @@
-"""Writes the code for terms within one unit, and decides which become units themselves.
+"""The core of the TLA+ code generator: walks the terms of one function, and writes their LLVM IR.
 
-Bound names live in the context, where other units and the reference evaluator find them. Whoever
-binds a name restores it, so recursion needs nothing more.
+A term that has a function of its own is a *unit* (units.py). For each subterm, `Emitter.value`
+takes the first of these that applies:
+
+- The term was evaluated earlier on this path through the code (`known`), or is a simple constant.
+- It is costly and becomes a unit. The code *recalls* it: it looks into the unit's *memo*, a cache
+  keyed by the *paths* that the unit reads, such as `log[i]`, and calls the unit only on a miss.
+- Its operator has a *rule*: a Python function that writes the code, mostly as a call of a
+  precompiled *kernel*, and calls the emitter back for the operands (expressions.py and others).
+- Its operator has a definition in TLA+, which is inlined.
+- It is left to the reference evaluator in Python, as is anything that raises a *doubt* at run time.
+
+A value is the 32-bit *id* of an interned value. A set or function is built by pushing ids on a
+stack and interning them. Bound names live in the *context*, the memory of the running thread, where
+other units and the reference evaluator find them. Whoever binds a name restores it, so recursion
+needs nothing more. A variable may be *split* into several ids, its *columns* (partition.py); this
+class joins them when it reads the variable, and splits what it assigns.
+
+The code works for values of any shape. Some methods are trivial here, and exist for flat.py and
+flat_parts.py to override, which write specialised code.
 """
 
 from __future__ import annotations
@@ -21,12 +38,14 @@ from spectrace.core.tla.semantics.terms import NAMES, Kind, Term, make, walk
 
 MEMO_COST = 12  # from this cost on, looking a term up is likely to be faster than evaluating it
 KEY_COUNTS = (0, 1, 3, 7)  # there is a kernel for each
+# For each step of a path, the kernel that reads it as a key of a memo, without ever failing.
 _PEEKS: dict[Kind | str, str] = {
     Kind.APPLY: "peek",
     Kind.DOMAIN: "peek_domain",
     SELECTION: "select",
 }
-# These need more than the ids of their operands.
+# The built-in operators whose operands must not be evaluated in advance, since they need more than
+# the ids of these.
 _DELAYING = ("TLCExt!AssertError", "TLCExt!TLCCache", "TLC!ToString", "Sequences!Len")
 
 Rule = Callable[["Emitter", Term], Operand]
@@ -37,9 +56,9 @@ class Rules:
     """How to write the code for each kind of term, and for each built-in operator."""
 
     values: Mapping[Kind | str, Rule]
-    """These give an id."""
+    """The rules whose code gives the id of a value."""
     tests: Mapping[Kind | str, Rule]
-    """These give a condition."""
+    """The rules whose code gives a condition (i1)."""
 
     def without(self, operators: frozenset[Kind | str]) -> Rules:
         values = {key: rule for key, rule in self.values.items() if key not in operators}
@@ -69,7 +88,7 @@ class Emitter(Writer):
     # terms
 
     def value(self, term: Term) -> Operand:
-        """The id of a term's value."""
+        """Writes the code for a term, and returns the operand with the id of its value."""
         result = self.known.get(term)
         if result is None:
             result = self._look_up(term) or self.evaluate(term)
@@ -78,7 +97,8 @@ class Emitter(Writer):
         return result
 
     def test(self, term: Term) -> Operand:
-        """The condition that a formula is true. That is a number if it is known already."""
+        """Writes the code for a formula, and returns its condition: 0 or 1 if it is known
+        already."""
         known = self.units.encode_constant(term) if is_constant(term) else 0
         if known in (h.FALSE, h.TRUE):
             return int(known == h.TRUE)
@@ -98,7 +118,8 @@ class Emitter(Writer):
         self.value(term)
 
     def compare_later(self, left: Term, right: Term, kernel: str = "equal") -> Code:
-        """Evaluates two terms. Returns what writes the test whether they are equal."""
+        """Evaluates two terms, and returns a function that writes the test whether they are
+        equal."""
         partitions = self.units.partitions
         if (partition := partitions.of_name(left)) and partition is partitions.of_name(right):
             addresses = self._locate(left), self._locate(right)
@@ -127,7 +148,10 @@ class Emitter(Writer):
         return self.value(self.expand(term))
 
     def _evaluate_effects(self, term: Term) -> dict[int, Operand]:
-        """The operands with effects, by position. A rule might repeat them, or change the order."""
+        """Evaluates the operands that have side effects, and returns their values by position.
+
+        Doing so in advance keeps a rule from repeating the effects, or changing their order.
+        """
         is_strict = term.kind in (Kind.BUILTIN, Kind.CUP) and term.data not in _DELAYING
         return {
             position: self.value(operand)
@@ -138,7 +162,8 @@ class Emitter(Writer):
         }
 
     def expand(self, call: Term) -> Term:
-        """The definition of a built-in operator. Its operands are evaluated, since any may fail."""
+        """Returns the definition of a built-in operator, and evaluates its operands, as any may
+        fail."""
         definition = self.units.expand_builtin(call)
         assert definition
         if definition not in self.units.uses:
@@ -151,7 +176,7 @@ class Emitter(Writer):
         return definition
 
     def _look_up(self, term: Term) -> Operand | None:
-        """The value of a term that needs no code in this unit."""
+        """Returns the value of a constant or of a separate unit; None if a term needs code here."""
         if is_constant(term) and (known := self.units.encode_constant(term)):
             return known
         if not self.is_separate(term):
@@ -166,7 +191,11 @@ class Emitter(Writer):
         return is_constant(term) or term.kind is Kind.ENABLED or self.deserves_unit(term)
 
     def deserves_unit(self, term: Term) -> bool:
-        """Is a term costly, and either written before or more often the same than this unit?"""
+        """Should a term be a unit of its own?
+
+        It must be costly. It must also have other memo keys than this unit, so that its memo can
+        hit where this one misses, or have been written before.
+        """
         # A negation shares the unit of its operand.
         if self.analysis.cost(term) < MEMO_COST or term.kind in (Kind.CALL, Kind.NOT):
             return False
@@ -201,7 +230,7 @@ class Emitter(Writer):
         self.call("doubt")
 
     def recall(self, unit: Unit) -> Operand:
-        """The value of a unit."""
+        """Emits the value of a unit, through its memo if it has one."""
         if unit.keys is None or unit.skips_memo:
             return self.call("call", unit.number)
         keys = [self._peek(path) for path in unit.keys]
@@ -209,7 +238,7 @@ class Emitter(Writer):
         return self.call(f"recall{size}", unit.number, *keys, *[0] * (size - len(keys)))
 
     def enter(self, unit: Unit) -> None:
-        """Takes the steps of a unit."""
+        """Emits a call of a unit that generates steps."""
         self.call("enter", unit.number)
 
     def until_stopped(self) -> AbstractContextManager[None]:
@@ -217,10 +246,10 @@ class Emitter(Writer):
         return nullcontext()
 
     def skip_if_stopped(self) -> None:
-        """Follows a call in that block of a unit which may have found the step."""
+        """Leaves the block of `until_stopped` if the unit that was just called has found a step."""
 
     def _peek(self, path: Term) -> Operand:
-        """The value of a path, or 0 if it has none."""
+        """Emits the value of a path as a key of a memo. An undefined path gives 0, and no doubt."""
         is_selection = operator_of(path) == SELECTION
         if path.kind in NAMES and isinstance(path.data, Column):
             return self._read(path)
@@ -247,7 +276,8 @@ class Emitter(Writer):
         return self.call("count_elements", self.value(term))
 
     def list_elements(self, term: Term) -> Operand:
-        """A set for `each`, `make_subset` and the kernel `item`. It need not be an id."""
+        """Emits a set's elements for `each`, `make_subset` or the kernel `item`; not always an
+        id."""
         return self.value(term)
 
     def list_entries(self, function: Term) -> tuple[Operand, Operand]:
@@ -261,7 +291,8 @@ class Emitter(Writer):
         return elements, self.call("count_elements", elements)
 
     def divide(self, binder: Term, write: Callable[[Term], Operand]) -> list[Code]:
-        """Code for the same binder over each of some parts of its set, if that is faster."""
+        """Returns writers for a binder over each part of a split set, or none if that is not
+        faster."""
         return []
 
     def list_candidates(
@@ -270,7 +301,10 @@ class Emitter(Writer):
         missing: frozenset[Term] = frozenset(),
         passes: Callable[[Emitter, Term], Operand] | None = None,
     ) -> tuple[Operand, Operand]:
-        """The elements of a binder's set that can matter, and their number.
+        """Emits the elements of a binder's set that can matter, and returns them with their number.
+
+        The number is 0 if a conjunct that does not depend on the element is false. A conjunct such
+        as `m.type = "vote"` leaves only the elements with that field (analysis.py).
 
         missing: variables without a value. An equation that assigns one selects nothing.
         passes: tests a guard as the loop would, if that is not by `test`.
@@ -288,6 +322,8 @@ class Emitter(Writer):
         if selection is binder.operands[0]:
             elements = self.list_elements(selection)
         else:
+            # If the field cannot be tested in some element, the kernel gives the whole set with the
+            # lowest bit (UNDECIDED) set. The loop then runs over all of it.
             elements = self.compute(f"and i64 {self._peek(selection)}, -2")
             size = self.call("count_elements", elements)
         if preconditions:
@@ -336,7 +372,7 @@ class Emitter(Writer):
 
     @contextmanager
     def preserve(self, names: Iterable[Term]) -> Iterator[None]:
-        """A block in which these names may be assigned."""
+        """Returns a block in which these names may be assigned. Its end restores their values."""
         changed = dict.fromkeys(names)
         columns = [
             column for name in changed for column in self.units.partitions.list_columns(name)

@@ -2,9 +2,9 @@ r"""Writes the machine code for the operators of TLA+ itself: logic, binders, se
 
 A *rule* writes the LLVM IR for one kind of term through an `Emitter`, and returns the operand that
 has the result (writer.py). The rules in TESTS give a condition, and those in VALUES the *id* of an
-interned value (../kernels/heap/). Most only call a kernel with the ids of their operands:
-`S \cap T` calls `intersection`. A collection is built by *pushing* its items on a stack, and
-interning them.
+interned value. Most only call a *kernel*, a precompiled function in ../kernels/heap/, with the ids
+of their operands: `S \cap T` calls `intersection`. A collection is built by *pushing* its items on
+a stack, and interning them.
 
 The special cases avoid interning values that are needed only for a moment. `S \cup {x}` inserts x
 without making `{x}`, `<<a, b>> = <<c, d>>` compares the parts, and nested EXCEPTs intern only the
@@ -75,7 +75,7 @@ def _choose_equality(term: Term) -> str:
 
 
 def _compare_parts(code: Emitter, left: Term, right: Term) -> list[Code]:
-    """Evaluates all parts of written tuples, since any may fail. The tests are left to do."""
+    """Evaluates all parts of written tuples, since any may fail, and returns the tests to write."""
     if not are_parallel_tuples(left, right):
         return [code.compare_later(left, right)]
     pairs = zip(left.operands, right.operands, strict=True)
@@ -252,6 +252,10 @@ def _evaluate_updates(code: Emitter, term: Term) -> Operand:
 
 
 def _evaluate_except(code: Emitter, term: Term) -> Operand:
+    """The rule for `[f EXCEPT ![k] = v]`. Outside the domain it is f, and v is not evaluated.
+
+    The position of k is found once, and also serves to read the old entry `@`.
+    """
     earlier = term.operands[0]
     is_needed = earlier in code.known or make(Kind.APPLY, *term.operands[:2]) in code.units.uses
     if earlier.kind is Kind.EXCEPT and not is_needed:

@@ -1,8 +1,14 @@
-"""The calls from machine code to the reference evaluator, for whatever the code leaves open.
+"""The callbacks through which the machine code of a TLA+ model asks the reference evaluator in
+Python.
 
-When code doubts a unit, as in `f[k]` with a missing key, its inputs are decoded and the evaluator
-computes it. If that fails too, the doubt passes outwards, up to a whole formula or all steps of the
-state. Only a failure there is an error of the spec.
+Machine code handles only the usual case. On anything else, such as `f[k]` with a missing key, it
+sets the status DOUBT in its thread's *context*. At the end of the running *unit*, a term that was
+compiled to a function, it calls `_evaluate`. That decodes the unit's inputs from their 32-bit ids,
+has the evaluator compute the term, and encodes the result.
+
+If the evaluator fails too, the doubt passes to the calling unit, up to a whole formula or all steps
+of the state (`_expand`). Only a failure there is an error of the spec, and sets the status FAILED.
+The time in Python is charged to the *culprit*, the unit where the doubt began (slowness.py).
 
 Exceptions cannot cross machine code, so `halt` stores them for `Machine.raise_error`.
 """
@@ -59,7 +65,7 @@ class _HaltingMeter(Meter):
 
 
 class Fallback:
-    """Serves the threads of one search, one at a time.
+    """The callbacks of one model. A lock lets one thread at a time use the evaluator.
 
     level: the name that stands for `TLCGet("level")`, if states hold it.
     """
@@ -67,19 +73,20 @@ class Fallback:
     def __init__(self, evaluator: Evaluator, heap: Heap, units: Units, level: Term | None) -> None:
         self.evaluator = evaluator
         self.contexts: dict[int, Context] = {}
-        """By their addresses."""
+        """The contexts of all threads, by their addresses."""
         self.error: BaseException | None = None
         """What has halted the search, and could not be raised through the machine code."""
         self.evaluations = 0
-        """The units that the reference evaluator has evaluated."""
+        """How many units the reference evaluator has evaluated."""
         self.expansions = 0
-        """The states that it has expanded."""
+        """How many states it has expanded."""
         self.doubts: Counter[int] = Counter()
         """How often the code of each unit has raised a doubt."""
         self.has_had_effects = False
         """Might the model have printed or written anything so far?"""
         self.prepare: Callable[[Context], AbstractContextManager[object]] = nullcontext
         """Gives a block in which the evaluator has the registers of a context."""
+        # Simulation and the sequential search replace these two, to take steps in their own way.
         self.emit_steps: Callable[[Context], int] = self._emit_steps
         self.emit: Callable[[int], object] = STEPS.emit
         self.seconds: defaultdict[int, float] = defaultdict(float)
@@ -104,6 +111,7 @@ class Fallback:
             heap.words[field] = ctypes.cast(callback, ctypes.c_void_p).value or 0
 
     def _evaluate(self, address: int, number: int) -> int:
+        """Returns the id of a unit's value, or 0 with a status that passes the problem outwards."""
         context = self.contexts[address]
         unit = self._units.by_number[number]
         context.words[self._culprit] = context.words[self._culprit] or number
@@ -112,6 +120,8 @@ class Fallback:
         if unit.mode is not Mode.FORMULA and not (is_term and context.failures < MAX_FAILURES):
             context.words[h.STATUS] = h.DOUBT
             return 0
+        # Specialised code (flat.py) may have to start the state again, which would repeat the
+        # effect. So the general code takes over first.
         if unit.term.has_effects and context.words[h.MAY_RETRY]:
             context.words[h.STATUS] = h.RETRY
             return 0
@@ -149,6 +159,7 @@ class Fallback:
         return result
 
     def _serve(self, context: Context, work: Callable[[], int]) -> int:
+        """Runs `work` under the lock. An exception halts the search and gives the status FAILED."""
         started = time.thread_time()
         # Only the first thread is in a session, which allows deep recursion.
         is_first = threading.get_ident() == self._first_thread

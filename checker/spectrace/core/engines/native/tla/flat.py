@@ -1,8 +1,21 @@
-"""Writes *flat* code for a busy unit: code for the shapes that its values have had so far.
+"""Writes *flat* code for a hot TLA+ term: LLVM IR that is specialised to the values seen so far.
 
-A function whose domain never changed is read like an array, loops over constant sets are unrolled,
-and units whose memos do not pay are written in place. Each assumption is tested. If one fails, the
-general code of the unit runs instead, or for steps that of the whole state.
+A term with a function of its own is a *unit*. Its *general* code (emitter.py) calls a precompiled
+*kernel* for each operator, so `pc[self]` searches the domain of `pc`. When a unit has run often,
+linker.py has it written again by the same rules, but with this emitter, which intercepts them:
+
+- Kernels are replaced by inline *shortcuts* (shortcuts.py). If `pc` has had one domain in all
+  sampled states, it is read like an array.
+- Loops over constant sets are unrolled (speculation.py), and a unit that is the same in each round
+  of a loop is evaluated only once.
+- A called unit is inlined if that is estimated to be cheaper than its *memo*, the cache of its
+  values. Costs are *work*, in machine instructions, and sizes are lines of IR.
+- A successor is written straight into the output buffer, as a copy of its source with the changed
+  variables replaced.
+
+Each assumption is tested. If one fails, the function jumps to its block `miss`, and the general
+code of the unit runs instead. A unit that generates steps may have emitted some already, so then
+the general code starts the whole state again. A wrong guess thus costs only time.
 """
 
 from __future__ import annotations
@@ -35,16 +48,19 @@ LINES_PER_WORK = 4  # that code in place of a memo may have
 
 @dataclass(frozen=True)
 class Profile:
-    """What the search has shown about the units, each by its number."""
+    """How often each unit has run and its memo has hit so far, by the unit's number."""
 
     runs: Sequence[int]
     hits: Sequence[int]
     doubted: frozenset[int]
-    """Those that the reference evaluator has had to evaluate."""
+    """The units that the reference evaluator in Python has had to evaluate."""
 
 
 class FlatEmitter(Emitter, ShapeWriter):
-    """write_body: writes the code of a unit with this emitter."""
+    """Writes the flat function of one unit, the root. `unit` changes while another is inlined.
+
+    write_body: writes the code of a unit with this emitter.
+    """
 
     _revocable = (
         *ShapeWriter._revocable,
@@ -70,10 +86,10 @@ class FlatEmitter(Emitter, ShapeWriter):
         self._root = unit
         self._profile = profile
         self._write_body = write_body
-        self._too_long: set[Unit] = set()
-        self._open: tuple[Unit, ...] = (unit,)
-        self._overwritten: dict[Term, None] = {}
-        self._stop_label = ""
+        self._too_long: set[Unit] = set()  # the units whose inlining was taken back
+        self._open: tuple[Unit, ...] = (unit,)  # those being written; recursion is not inlined
+        self._overwritten: dict[Term, None] = {}  # the names that the block `miss` has to restore
+        self._stop_label = ""  # where an ENABLED goes on once it has found a step
         self._saved: dict[Term, Operand] = {}  # what a jump to that label has to restore
         self._state = {make(Kind.VARIABLE, data=variable) for variable in units.variables}
         self._cells: dict[tuple[object, ...], Operand] = {}  # for the values of units
@@ -95,6 +111,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         return self.compute_once(f"load i64, ptr {field}")
 
     def _recover(self) -> Operand:
+        """Writes the block `miss`, which undoes the bindings and hands over to the general code."""
         if self.unit.emits_steps:
             return self.call("retry_steps", self.unit.number)
         for name in self._overwritten:
@@ -127,6 +144,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         return self._describe(super()._peek(path), path)
 
     def _describe(self, operand: Operand, term: Term) -> Operand:
+        """Notes which term a register holds, so that shortcuts can guess its shape."""
         if isinstance(operand, str):
             self.terms.setdefault(operand, term)
         return operand
@@ -205,7 +223,10 @@ class FlatEmitter(Emitter, ShapeWriter):
         self._stop_if(self.compare("ne", self.load(self.word(h.STATUS)), 0))
 
     def _stop_if(self, condition: Operand) -> None:
-        """The action of an ENABLED may be the one that is being taken, with the same names."""
+        """Emits a jump to the end of the current ENABLED, which first restores the assigned names.
+
+        The action of an ENABLED may be the one that is being taken, with the same names.
+        """
         with self.when(condition):
             for name, value in self._saved.items():
                 self.assign(name, value)
@@ -214,7 +235,7 @@ class FlatEmitter(Emitter, ShapeWriter):
     # steps
 
     def _emit(self, constraint: Term) -> Operand:
-        """Does what the kernel does for a step within the constraints."""
+        """Inlines the kernel `emit`. A step that violates the constraint still goes to a kernel."""
         changes = self._list_changes()
         different: Operand = 0
         for column, value in changes.items():
@@ -240,6 +261,11 @@ class FlatEmitter(Emitter, ShapeWriter):
         return changes
 
     def _write_row(self, changes: dict[Term, Operand], is_step: Operand) -> Operand:
+        """Emits code that counts a step, and appends its successor to the output buffer.
+
+        A stuttering step does not advance the number of rows. If the buffer is full, the successor
+        goes to a spare state, which needs no branch.
+        """
         layout = self.units.layout
         weight = self.load(self.word(h.WEIGHT))
         action = self.load(self.word(h.ACTION))
@@ -320,6 +346,8 @@ class FlatEmitter(Emitter, ShapeWriter):
         return self._profile.runs[unit.number], self._profile.hits[unit.number]
 
     def enter(self, unit: Unit) -> None:
+        """Emits the steps of a unit, in place if it runs often and starts with a guard or is a
+        test."""
         assert unit.goal
         is_guarded = conjuncts(unit.term)[0].free.isdisjoint(unit.goal.missing)
         share = self._count(unit)[0] / (1 + self._count(self._root)[0])
@@ -338,7 +366,8 @@ class FlatEmitter(Emitter, ShapeWriter):
             self.skip_if_stopped()
 
     def _inline(self, unit: Unit, lines: float, work: float) -> Operand | None:
-        """Writes the code of a unit in place, if it is short enough."""
+        """Writes a unit's code in place. Returns None if it may not, or exceeds `lines` or
+        `work`."""
 
         def write() -> Operand:
             outer = self.unit, self.written

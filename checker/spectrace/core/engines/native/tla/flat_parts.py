@@ -1,6 +1,23 @@
-"""Flat code that works on the parts of split variables, so that it need not join them.
+r"""Specialised TLA+ code that works on the parts of split variables, so that it need not join them.
 
-It does so where it has a rule. Any other operator gets the whole value, as in general code.
+Values are interned, and a state holds their ids. A variable with very many values, such as a set
+of messages, is *split*: the state has one id for each range of its elements or keys
+(partition.py). Each of these *parts* has few values. Joining them would intern the whole value in
+every state, which is what splitting is meant to avoid. So this emitter extends that of *flat* code
+(flat.py), the optimised code for hot terms, with rules for the parts:
+
+    msgs' = msgs \cup {m}    finds the part for m, inserts m there, and copies the other ids
+    m \in msgs               looks only into that part
+    log[n], log EXCEPT ![n]  read or replace an entry in the part that has the key n
+    \A m \in msgs : P(m)     tests each part by itself, so that its result can be cached
+    other loops              copy the items of all parts to a buffer, a *list*, which has no id
+
+Any other operator gets the joined value. A *selection* is the subset with a given field, such as
+the messages with `m.type = "vote"` (analysis.py); it is taken from each part, and then joined.
+
+The methods write LLVM IR, and `Parts` are the operands with the ids. `require` emits the test of
+an assumption, for example that a value *fits*: that it is a set or function which can be split. If
+a test fails, the unspecialised code runs instead.
 """
 
 from __future__ import annotations
@@ -25,13 +42,16 @@ Parts = Sequence[Operand]
 
 
 class PartsEmitter(FlatEmitter):
+    """Writes flat code for a model that has split variables."""
+
     _buffers = 0  # for lists, at the bottom of this function's stack
 
     def write_body(self) -> Operand:
         self._hoisted: dict[tuple[Term, str], Parts] = {}
-        self._lists: set[Operand] = set()  # the registers that have one, and no id
-        self._listed_domains: dict[Operand, Term] = {}  # the function of each
+        self._lists: set[Operand] = set()  # the registers that hold a list, and no id
+        self._listed_domains: dict[Operand, Term] = {}  # for a list of keys, their function
         result = super().write_body()
+        # The number of buffers is known only now, so their room is reserved in retrospect.
         if self._buffers:
             with self.at_start(has_tests=False):
                 self.store(self.word(h.STACK), self._find_buffer(self._buffers))
@@ -43,11 +63,16 @@ class PartsEmitter(FlatEmitter):
         return self.compute(f"and i64 {above}, -16")
 
     def _find(self, term: Term) -> Partition | None:
-        """The partition of a term whose whole value is not at hand."""
+        """Returns the partition by which to compute a term; None if it has none, or is known
+        whole."""
         return None if term in self.known else self.units.partitions.find(term)
 
     def _keep(self, term: Term, purpose: Hashable, write: Callable[[], Parts], count: int) -> Parts:
-        """Operands that are available wherever the value of a term would be."""
+        """Calls `write` once for a term and purpose, and reuses its operands from then on.
+
+        They are entered in `known` under alias terms with the same free names, so they are
+        forgotten exactly when the value of the term would be.
+        """
         aliases = [make(Kind.ACTION, term, data=(purpose, index)) for index in range(count)]
         if aliases[0] not in self.known:
             operands = write()
@@ -57,6 +82,7 @@ class PartsEmitter(FlatEmitter):
     # parts
 
     def split(self, term: Term, partition: Partition) -> Parts:
+        """Emits the parts of a term's value, if possible without building the whole."""
         return self._keep(term, partition, partial(self._split, term, partition), partition.width)
 
     def _split(self, term: Term, partition: Partition) -> Parts:
@@ -90,6 +116,7 @@ class PartsEmitter(FlatEmitter):
         return self._split_binder(term, parts, partition)
 
     def _split_value(self, value: Operand, partition: Partition) -> Parts:
+        """Emits the parts of a value that was computed as a whole."""
         pivots = self.units.partitions.pivot_ids[partition]
         parts = [
             self.call("take_part", pivots, 2 * index + partition.by_prefix, value)
@@ -113,6 +140,10 @@ class PartsEmitter(FlatEmitter):
         return list(map(self.load, cells))
 
     def _split_pointwise(self, term: Term, partition: Partition) -> Parts:
+        """Applies a union, difference, `@@` or bag operator part by part.
+
+        If one operand is `{x}` or `x :> y`, only the part for x is touched.
+        """
         kernel = POINTWISE[operator_of(term)]
         left, right = term.operands
         for is_first, single, other in ((False, right, left), (True, left, right)):
@@ -159,7 +190,7 @@ class PartsEmitter(FlatEmitter):
         return self._put(parts, index, self.call("replace", part, position, self.value(value)))
 
     def _split_binder(self, term: Term, parts: Parts, partition: Partition) -> Parts:
-        """A FILTER or a FUNCTION, with the parts of its set."""
+        """Emits the parts of a set filter or function constructor, given the parts of its set."""
         name, body = term.data, term.operands[1]
 
         def build(keys: Operand) -> Operand:
@@ -185,7 +216,11 @@ class PartsEmitter(FlatEmitter):
     def _find_slot(
         self, parts: Parts, key: Operand, partition: Partition
     ) -> tuple[Operand, Operand, Operand] | None:
-        """The index, the part and the position for a key, if the domain has never changed."""
+        """Locates a key in a split function whose domain was the same in all sampled states.
+
+        Returns the index of the part, the part, and the key's position in it; None for other
+        functions.
+        """
         name = make(Kind.VARIABLE, data=self.units.variables[partition.variable])
         guessed = map(self.shapes.guess_domain, self.units.partitions.list_columns(name))
         domains = list(filter(None, guessed))
@@ -211,18 +246,21 @@ class PartsEmitter(FlatEmitter):
         return index, part, position
 
     def _find_part(self, key: Operand, partition: Partition) -> Operand:
+        """Emits the index of the part whose range has a key."""
         pivots = self.units.partitions.pivot_ids[partition]
         index = self.call("find_part", pivots, int(partition.by_prefix), key)
         self.require(self.compare("ult", index, partition.width))
         return index
 
     def _pick(self, parts: Parts, index: Operand) -> Operand:
+        """Emits `parts[index]` for an index that is known only at run time, without a branch."""
         picked = parts[0]
         for own, part in enumerate(parts[1:], 1):
             picked = self.select(self.compare("eq", index, own), part, picked)
         return picked
 
     def _put(self, parts: Parts, index: Operand, new: Operand) -> Parts:
+        """Emits the parts with `new` in place of `parts[index]`."""
         return [
             self.select(self.compare("eq", index, own), new, old) for own, old in enumerate(parts)
         ]
@@ -305,7 +343,11 @@ class PartsEmitter(FlatEmitter):
         return self._hoist(path, "select", partial(self._select_anew, path, partition))
 
     def _select_anew(self, path: Term, partition: Partition) -> Parts:
-        """Leaves out the parts in which a constant has never been found."""
+        """Emits the selection from each part.
+
+        A part in which the sample never had the wanted constant is left out, and required to be
+        empty of it.
+        """
         elements, field, wanted = path.operands
         operands = self._peek(field), self._peek(wanted), int(operator_of(elements) == SELECTION)
         parts = [self.call("select", part, *operands) for part in self._select(elements, partition)]
@@ -324,7 +366,8 @@ class PartsEmitter(FlatEmitter):
         return kept or [empty]
 
     def _hoist(self, term: Term, purpose: str, write: Callable[[], Parts]) -> Parts:
-        """What depends only on the state is computed at the start, if it may be needed often."""
+        """Moves code that depends only on the state to the function's start, if it may run
+        often."""
         if (term, purpose) in self._hoisted:
             return self._hoisted[term, purpose]
         is_frequent = self._open_loops or self._root.number == self.shapes.heap.words[h.STEPS]
@@ -340,7 +383,10 @@ class PartsEmitter(FlatEmitter):
         missing: frozenset[Term] = frozenset(),
         passes: Callable[[Emitter, Term], Operand] | None = None,
     ) -> tuple[Operand, Operand]:
-        """A selection takes a lookup for each part, so those of a formula precede its loop."""
+        """Lists a binder's elements, and computes the selections in its formula before the loop.
+
+        They would be costly inside it, as each takes a lookup for every part.
+        """
         candidates = super().list_candidates(binder, missing, passes)
         for path in () if missing else sort_terms(self.analysis.reads(binder)):
             if operator_of(path) == SELECTION and self._find(_find_base(path)):
@@ -382,6 +428,8 @@ class PartsEmitter(FlatEmitter):
         return function, self.list_entries(function)[0]
 
     def _list(self, term: Term, partition: Partition, kind: int) -> Operand:
+        """Emits code that copies the items of all parts to a buffer, and returns that list."""
+
         def write() -> Parts:
             parts = self.split(term, partition)
             self.require(self.has_class(parts[0], kind))
@@ -395,7 +443,12 @@ class PartsEmitter(FlatEmitter):
         return self._keep(term, kind, partial(self._hoist, term, f"list {kind}", write), 1)[0]
 
     def divide(self, binder: Term, write: Callable[[Term], Operand]) -> list[Code]:
-        """Each part has few values, so a memo knows the result for it, unless much else is read."""
+        """Returns a writer of the binder's code for each part of its set, or none if that is no
+        gain.
+
+        Each part has few values, so a cache usually has the result for it, unless the formula also
+        reads a whole variable.
+        """
         elements, formula = binder.operands
         whole = elements.operands[0] if elements.kind is Kind.DOMAIN else elements
         partition = self._find(whole)
@@ -442,7 +495,11 @@ class PartsEmitter(FlatEmitter):
         return self.check("contains", part, element)
 
     def _list_tests(self, term: Term, partition: Partition) -> list[Code]:
-        """Tests of the parts of its first operand, whose conjunction is the formula; or none."""
+        r"""Returns a test for each part of the left operand, whose conjunction is the formula.
+
+        That works for `f \in [S -> T]`, `x \subseteq S`, `x \in SUBSET S` and comparisons with an
+        empty value. For other formulas the list is empty.
+        """
         left, right = term.operands
         name = self.units.name_for(("part", partition))
         if term.kind is Kind.IN and right.kind is Kind.FUNCTION_SET:
@@ -477,7 +534,7 @@ def _find_base(path: Term) -> Term:
 
 
 def _reads_only_state(term: Term) -> bool:
-    """Is it a variable, its domain, or a selection of these by constants? These cannot fail."""
+    """Is a term a variable, its domain, or a selection of these by constants? These cannot fail."""
     if operator_of(term) == SELECTION and term.operands[2].free:
         return False
     if operator_of(term) == SELECTION or term.kind is Kind.DOMAIN:

@@ -1,8 +1,11 @@
-"""The graph of the stored states, and the values of formulas in it, for temporal properties.
+"""Builds the state graph of a finished TLA+ search, for the check of temporal properties.
 
-The search stores no edges, so all successors are computed again. The edges of state n are
-targets[ends[n]:ends[n + 1]], without stuttering steps. An *atom* is a formula without temporal
-operators, about a state or a step. It is evaluated on demand, for many states or edges at once.
+The search stores only states, as *rows* of ids, and no edges. So the machine code computes all
+successors again, and looks them up. The edges of state n are targets[ends[n]:ends[n + 1]], without
+stuttering steps.
+
+An *atom* is a formula without temporal operators, about a state or a step, such as P and Q in
+`P ~> Q`. It is compiled, and evaluated on demand for many states or edges at once.
 
 With a VIEW, the state that is stored for a target may differ from the successor that led there. An
 atom about a step must see that successor, so it is kept for each edge, as its *arrival*.
@@ -130,6 +133,8 @@ class TlaGraph:
         return targets[: self.ends[-1]]
 
     def _collect_chunk(self, states: range, columns: list[Array]) -> EdgeChunk:
+        """Returns the edges of some states. The kernel stops at a full buffer, which is then
+        grown."""
         ends = np.zeros(len(states) + 1, np.int64)
         buffer = np.empty((self._partition.cap, self._machine.words), np.uint64)
         done = 0
@@ -147,6 +152,11 @@ class TlaGraph:
                     return EdgeChunk(ends[: done + 1], columns)
 
     def _evaluate(self, atom: int, sources: Numbers, edges: Edges) -> NDArray[np.bool_]:
+        """Returns the truth of an atom in each state, or on each edge from these sources.
+
+        If the machine code fails somewhere, the reference evaluator is run there to raise the
+        error.
+        """
         sources = np.ascontiguousarray(sources, np.int32)
         results = np.zeros(len(sources), np.bool_)
         unit = self._units[self._atoms[atom]]
@@ -181,7 +191,8 @@ class TlaGraph:
         return done
 
     def _watching(self, count: int) -> AbstractContextManager[object]:
-        """A block that can be halted, unless its work is small: watching costs a thread."""
+        """Returns a block that Ctrl-C and limits can halt. Small work gets none: it costs a
+        thread."""
         return self._search.halting() if count > SAMPLE else nullcontext()
 
     def _end_round(self, items: int = ROUND) -> None:

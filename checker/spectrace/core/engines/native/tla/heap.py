@@ -1,10 +1,21 @@
-"""The heap of interned values, the context of a thread, and conversions between values and ids.
+"""The memory in which the machine code of a TLA+ model keeps its values, as Python sees it.
 
-Equal values have the same 32-bit id, so comparing them is comparing ids. An odd id is a small
-number: 3 has the id 7. The id of a string or model value holds its rank, and that of a set or
-function gives its offset in the heap. The id 0 is no value.
+Values are interned: equal values have the same 32-bit *id*, so comparing them is comparing ids, and
+a state is a short array of ids. The low bits of an id give its kind
+(../kernels/heap/heap_fields.py):
 
-The heap's memory never moves, since machine code holds its address.
+    ...1    a small number, shifted left: 3 has the id 7
+    ..10    an *atom*: a Boolean, string, model value or big number. The id holds its class and
+            its *rank*, which is its index in an `AtomTable`, and also gives the order of strings
+    .000    a set, and .100 a function. These *objects* are in the `Heap`, at twice their id
+
+The id 0 is no value. Objects are added by *kernels*, which are precompiled functions, through a
+hash table with a lock for each shard. All threads share the heap, and each has a `Context` for its
+stack and caches. Python allocates all this, and converts between ids and the values of the
+reference evaluator.
+
+The heap's memory never moves, since machine code holds its address. It is reserved at its full
+size, and may be *paged*: backed by files, if it does not fit in memory.
 """
 
 from __future__ import annotations
@@ -82,7 +93,7 @@ class Unrepresentable(Exception):
 
 @cache
 def _operator(name: str) -> Callable[..., int]:
-    """A kernel with three arguments. It keeps the GIL, which is faster for short calls."""
+    """Returns a kernel with three arguments. It keeps the GIL, which is faster for short calls."""
     return ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 4)(OPERATORS.address(name))
 
 
@@ -107,7 +118,11 @@ def decode_text(words: bytes) -> str:
 
 
 class AtomTable:
-    """Ranks texts or numbers, for Python and for machine code (../kernels/heap/atoms.py)."""
+    """Gives each text or big number a rank, for Python and machine code (../kernels/heap/atoms.py).
+
+    The table's fields are at `address`. Below it, growing downwards, is the address of the entry
+    for each rank.
+    """
 
     def __init__(self) -> None:
         capacity = min(h.MAX_RANK + 1, address_space_left() // (ATOM_ADDRESS_SHARE * ATOM_BYTES))
@@ -155,7 +170,7 @@ class AtomTable:
 
 
 def _share_texts(order: Order) -> AtomTable:
-    """The table of an order, which all its heaps use."""
+    """Returns the table of strings that an evaluator's order shares with all heaps that use it."""
     if not isinstance(order.table, AtomTable):
         table = AtomTable()
         if any(table.rank(text) > h.MAX_RANK for text in order.list_texts()):
@@ -313,7 +328,7 @@ class Heap:
 
     @property
     def has_room(self) -> bool:
-        """May values be added that the search does not need?"""
+        """Is the heap empty enough for values that only serve optimisation?"""
         return 2 * self.used_bytes < self.words[h.LIMIT] and not self.words[h.FULL]
 
     @property
@@ -330,7 +345,10 @@ class Heap:
             self.words[h.LIMIT] = limit
 
     def close_blocks(self) -> int:
-        """Returns the bytes in use, and ensures that no thread will add an object within them."""
+        """Ends the blocks in which threads allocate, and returns the bytes in use.
+
+        No thread will add an object within these bytes afterwards.
+        """
         return OPERATORS.close_blocks(self.address)
 
     def truncate(self, end: int, context: Context) -> None:
@@ -410,7 +428,10 @@ class Heap:
         return atom
 
     def list_atoms(self) -> list[int]:
-        """The ids that the heap may hold. Encoded in this order, their values get them again."""
+        """Returns the ids of all atoms that the heap may hold.
+
+        A new heap that encodes their values in this order gives them the same ids.
+        """
         ranks = {
             h.BIG_NUMBER: range(self._big_numbers.count),
             h.STRING: range(self._texts.count if self.words[h.HAS_MADE_STRINGS] else 0),
@@ -458,6 +479,7 @@ def decode_number(value: int) -> int:
 
 
 def class_of(value: int) -> int:
+    """Returns the kind of value that an id stands for, such as NUMBER, STRING, SET or FUNCTION."""
     if value & h.SMALL_BIT or value & h.CLASS_MASK == h.BIG_NUMBER:
         return h.NUMBER
     return value & (h.CLASS_MASK if value & h.ATOM_BIT else h.FUNCTION)

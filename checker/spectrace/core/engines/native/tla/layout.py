@@ -1,4 +1,16 @@
-"""Where the variables of a state are in a row, and which words tell it from other states."""
+"""Plans how a TLA+ state is laid out in a *row*, the array of 64-bit words that the search stores.
+
+A value is a 32-bit id, so a word holds two. A variable has one id, or several if it is split into
+parts (partition.py). If the spec reads `TLCGet("level")`, the *level* follows as one more id.
+
+The search takes two rows for the same state if their first `compared` words are equal. Under VIEW
+or SYMMETRY these words are a *key*, the value of the view or the canonical state, and the state
+follows as it was found. For the variables x, y and z, with `|` between words:
+
+    plain              x y | z -                   the whole row is compared
+    VIEW <<x + y, z>>  x+y z | x y | z -           a key of one word
+    VIEW <<y>>         y - | x z                   no key: y comes first, and one word is compared
+"""
 
 from __future__ import annotations
 
@@ -11,7 +23,10 @@ from spectrace.core.tla.semantics.terms import Kind, Term
 
 @dataclass(frozen=True)
 class Layout:
-    """A row is a key, which may be empty, and then the ids of a state. Its text is saved."""
+    """The positions in a row, which is a key (maybe empty) and then the ids of a state.
+
+    Its `repr` is hashed into checkpoints, so changing it invalidates saved searches.
+    """
 
     places: tuple[int, ...]
     """The position of each variable among the ids."""
@@ -45,7 +60,11 @@ class Layout:
 def plan_layout(
     widths: tuple[int, ...], view: Term | None, has_symmetry: bool, has_level: bool
 ) -> Layout:
-    """view: a TUPLE of its ids. One that only lists variables needs no key: they come first."""
+    """Returns the layout for variables with these numbers of ids.
+
+    view: a TUPLE with a term for each id of the view. A view that only lists variables needs no
+    key.
+    """
     if view and view.operands and not has_symmetry:
         shown = {part.data.index for part in view.operands if part.kind is Kind.VARIABLE}
         shown &= set(range(len(widths)))
@@ -60,7 +79,8 @@ def plan_layout(
 
 
 def plan_layout_with_action(widths: tuple[int, ...], view: Term, has_level: bool) -> Layout:
-    """The key ends with a word that is not compared, for the action that has reached the state."""
+    """Returns a layout whose key ends with an uncompared word: the action that reached the
+    state."""
     compared = _count_words(len(view.operands))
     return _keep_order(widths, has_level, compared + 1, compared)
 
@@ -72,6 +92,7 @@ def _keep_order(widths: tuple[int, ...], has_level: bool, key_words: int, compar
 
 
 def _put_first(shown: list[int], widths: tuple[int, ...], has_level: bool) -> Layout:
+    """Returns a layout without a key, in which the variables `shown` fill the compared words."""
     compared = _count_words(sum(widths[index] for index in shown))
     hidden = [index for index in range(len(widths)) if index not in shown]
     places = [0] * len(widths)

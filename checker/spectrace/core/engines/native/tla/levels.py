@@ -1,7 +1,12 @@
-"""The finished levels of the search in disk.py, and the checkpoint to resume from.
+"""The files in which the TLA+ search from disk (disk.py) keeps its breadth-first levels.
 
-The files `records`, `links` and `dictionary` are append-only. checkpoint.json says how much of them
-is valid, and is replaced after they have been synced. Keys are not saved, but computed again.
+They also let `--resume` continue after the last finished level. `records` has the serialised
+states, `links` their positions and parents, and `dictionary` the values that records refer to by
+number (serialiser.py).
+
+These files are append-only. checkpoint.json says how much of them is valid, and is replaced only
+after they have been synced, so a crash leaves the previous checkpoint intact. The set of visited
+states is not saved, but computed again from the records.
 """
 
 from __future__ import annotations
@@ -40,6 +45,8 @@ class SerialLevels:
         self.committed = saved is not None  # can a later search resume from here?
         self._layout_hash = layout_hash
         saved = saved or _EMPTY
+        # The number of states up to the end of each level. `_bytes` and `_reached` are also as of
+        # the last finished level, since only that is committed.
         self.ends: list[int] = list(saved["ends"])
         self._bytes = saved["bytes"]
         self.reached: Counter[int] = Counter(dict(saved["reached"]))
@@ -59,7 +66,7 @@ class SerialLevels:
         self._reached = list(self.reached.items())
 
     def due(self) -> bool:
-        """Is it time to save?"""
+        """Is it time for the next checkpoint?"""
         return perf_counter() >= self._next_commit
 
     def commit(self, search: dict[str, Any]) -> None:
@@ -82,6 +89,7 @@ class SerialLevels:
         self.committed = True
         for name in ("states", "parents", "values", "sorted", "index"):  # of the search before
             (self.folder.path / name).unlink(missing_ok=True)
+        # The next commit is put off so that syncing takes only SYNC_SHARE of the time.
         self._next_commit = began + (perf_counter() - began) / SYNC_SHARE
 
     def close(self) -> None:

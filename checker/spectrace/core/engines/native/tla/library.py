@@ -1,8 +1,15 @@
-"""The code for the built-in operators that the definitions of the others are made of.
+"""Compiles the operators of TLA+'s standard and community modules: numbers, sequences, sets, folds.
 
-TESTS has the rules that emit a condition, and VALUES those that emit an id. Many are one call of a
-kernel, as for `Append`. One with an operator argument, such as `SelectSeq`, emits a loop with that
-argument inlined: it pushes items on the stack, and interns them once at the end.
+Only the basic operators are here. The others are defined by these in TLA+ (definitions.py).
+
+Each *rule* writes LLVM IR through `code` (emitter.py). Those in TESTS give a condition, and those
+in VALUES the *id* of an interned value; sizes and positions are plain numbers until `to_id`
+converts them. Many rules are one call of a *kernel*, a precompiled function in ../kernels/heap/, as
+for `Append`. One with an operator argument, such as `SelectSeq`, emits a loop with that argument
+inlined: it notes the top of a stack (`mark`), pushes items, and interns them once at the end.
+
+A kernel that gets a wrong operand raises a *doubt*, which leaves the term to the reference
+evaluator in Python. So some calls are there only to check an operand, and their result is unused.
 """
 
 from __future__ import annotations
@@ -60,7 +67,10 @@ def list_values(code: Emitter, term: Term) -> tuple[Operand, Operand]:
 
 
 def _calculate(code: Emitter, term: Term, flags: int = 0) -> Operand:
-    """The product in `(a * b) % c` is intermediate: however big it is, it takes no memory."""
+    """The rule for arithmetic.
+
+    The product in `(a * b) % c` is marked as intermediate: however big it is, it is not interned.
+    """
 
     def evaluate(part: Term) -> Operand:
         is_own = code.units.uses[part] == 1 and not code.is_separate(part)
@@ -85,7 +95,7 @@ def _quantify(code: Emitter, term: Term) -> Operand:
 
 
 def _count_matches(code: Emitter, matches: Term) -> Operand:
-    """The size of a FILTER."""
+    r"""Emits the size of `{x \in S : P}` without building that set. The count is kept as an id."""
     total = code.cell(ZERO)
 
     def visit(_: Operand) -> None:
@@ -125,6 +135,7 @@ def _tail(code: Emitter, term: Term) -> Operand:
 
 
 def _flatten(code: Emitter, term: Term) -> Operand:
+    """The rule for `FlattenSeq`: joins strings if the first item is one, and else sequences."""
     parts, length = _list_sequence(code, term.operands[0])
 
     def visit(index: Operand) -> None:
@@ -153,9 +164,9 @@ def _is_string(code: Emitter, value: Operand) -> Operand:
 
 
 def _list_texts(code: Emitter, term: Term) -> tuple[Operand, list[Operand]]:
-    """Whether the operands are strings, and the operands as sequences.
+    """Emits whether the operands are strings, and the operands with strings as code points.
 
-    A search among code points makes no strings on the way, which would each get a rank.
+    A search among code points makes no strings on the way, which would each be interned for good.
     """
     values = list(map(code.value, term.operands))
     is_text = _is_string(code, values[-1])
@@ -168,6 +179,7 @@ def _list_texts(code: Emitter, term: Term) -> tuple[Operand, list[Operand]]:
 
 
 def _search(code: Emitter, term: Term) -> Operand:
+    """The rule for finding or replacing a subsequence: its TLA+ definition, run on code points."""
     is_text, values = _list_texts(code, term)
     names = [code.units.name_for((term, index)) for index in range(len(values))]
     call = make(term.kind, *names, data=term.data)
@@ -179,7 +191,8 @@ def _search(code: Emitter, term: Term) -> Operand:
 
 
 def _sort(code: Emitter, term: Term) -> Operand:
-    """By insertion from the right, which decides the result for ties and for partial orders."""
+    """Emits an insertion sort from the right, which decides the result for ties and partial
+    orders."""
     collection, precedes = term.operands
     items, length = (_list_sequence if term.data == "TLC!SortSeq" else list_set)(code, collection)
     first = code.mark()
@@ -305,7 +318,7 @@ def _fold_left(code: Emitter, term: Term) -> Operand:
 
 
 def _map_then_fold(code: Emitter, term: Term) -> Operand:
-    """The element that is chosen first is combined last."""
+    """The rule for `MapThenFoldSet`. The element that is chosen first is combined last."""
     operator, base, image, choose, collection = term.operands
     elements, size = list_set(code, collection)
     remaining = code.cell(elements)

@@ -1,8 +1,17 @@
-"""Turns units into machine code: all of them quickly, and the busy ones again with optimisation.
+"""The tiered JIT compiler for TLA+: compiles all code quickly, and the hot code again with more
+care.
 
-Most units run too rarely to repay LLVM's optimiser. So each starts with general code, and counts
-its runs. A busy one gets flat code for the shapes seen so far, and a very busy one gets all of
-LLVM's passes. After MAX_FAILURES wrong guesses of shapes it keeps general code.
+A *unit* is a term with a function of its own (units.py). Most run too rarely to repay LLVM's
+optimiser. So each counts its runs, and goes through these levels:
+
+    0  *general* code, unoptimised, which calls a precompiled *kernel* for each operator
+    1  once it is busy: *flat* code, specialised to the shapes of the values so far (flat.py)
+    2  once it is very busy: flat code with longer unrolled loops, and all of LLVM's passes
+
+Flat code that meets another shape falls back on the general code, which counts as a *retry*. A
+*doubt* is a fall back on the reference evaluator in Python. With too many of either, the unit is
+written again for a new sample. After MAX_FAILURES such wrong guesses, or if it has side effects, a
+busy unit gets lightly optimised general code instead.
 
 Units are called through a table, so their code can be replaced while threads run.
 """
@@ -71,7 +80,7 @@ RULES = Rules(
     tests={**expressions.TESTS, **library.TESTS, **bags.TESTS, **membership.TESTS},
 )
 STATEFUL_RULES = Rules({**RULES.values, **registers.VALUES, **chance.VALUES}, RULES.tests)
-"""For contexts that have a bank of registers."""
+"""The rules for models that use the registers of `TLCSet`, or random values."""
 WALKS = get_kernels("walks/tla_walks")
 
 # Optimising a unit takes about as long as it saves in this many runs, whatever its length.
@@ -95,6 +104,7 @@ MAX_FAILURES = 3  # after these, a unit gets general code
 _EFFORTS = {1: Effort.QUICK, 2: Effort.FULL}
 _UNROLLED_LINES = {1: 1000, 2: 2500}  # of the longest loop that is unrolled
 
+# Matches a kernel in LLVM IR: its name, its parameters and its body.
 _DEFINITION = re.compile(r"^define i64 @(\w+)(\(.*?\)) nounwind \{$(.*?)^\}$", re.M | re.S)
 
 
@@ -131,7 +141,7 @@ class Linker:
         self.functions = np.zeros(h.MAX_UNITS, np.int64)
         """The address of each unit's fastest code."""
         self.general = np.zeros(h.MAX_UNITS, np.int64)
-        """That of its code for values of all shapes."""
+        """The address of each unit's general code, on which flat code falls back."""
         self._units = units
         self._rules = rules
         self._in_background = in_background
@@ -166,6 +176,8 @@ class Linker:
         return bool(self._list_busy(records, 2 * busy_runs))
 
     def _list_busy(self, records: NDArray[np.int64], busy_runs: int) -> list[Unit]:
+        """Returns the units that have earned their next level, or whose flat code has to be
+        replaced."""
         runs: list[int] = records[:, h.RUNS].tolist()
         retries = records[:, h.RETRIES].tolist()
         least_seconds = LEVEL_RATIO * self._first_level_seconds * min(busy_runs / BUSY_RUNS, 1)
@@ -210,6 +222,7 @@ class Linker:
         if not synchronise_code():
             return  # running threads could not safely switch to new code
         runs, hits, retries = (records[:, field].tolist() for field in (h.RUNS, h.HITS, h.RETRIES))
+        # New code bypasses the memo (the cache of values) of a cheap unit if it rarely hits.
         for number, unit in self._units.by_number.items():
             is_missed = runs[number] > MIN_LOOKUPS_PER_HIT * hits[number] + busy_runs // 4
             is_cheap = unit.mode is not Mode.REFERENCE and not unit.loop_depth
@@ -219,6 +232,8 @@ class Linker:
         called: set[Unit] = set()
         unused: set[Unit] = set()  # the new code has them only in place, so they may be idle now
         busy = self._list_busy(records, busy_runs)
+        # A unit that new code has only inlined comes last and is skipped: it may not be called
+        # again.
         while busy:
             unit = min(busy, key=lambda unit: (unit in unused, unit.number))
             busy.remove(unit)
@@ -301,7 +316,7 @@ class _Module:
 
 
 def _compile(ir: str, effort: Effort) -> Any:
-    """An engine with the code of a module.
+    """Compiles LLVM IR, and returns the execution engine that owns the code.
 
     Inlining and register allocation give most of the speed, so only FULL runs LLVM's usual passes.
     """

@@ -1,9 +1,16 @@
 """A TLA+ model as machine code, with the heap of its values and the contexts of its threads.
 
-A `Machine` joins the parts of this package, whose docstring defines the terms. Creating one
-rewrites the model's formulas and plans the rows. `compile` makes a unit of each formula, and puts
-what the kernels need into the heap's shared fields. `make_kernel` gives the search its entry
-points, and `optimise` recompiles busy units meanwhile.
+A `Machine` joins the parts of this package, and is what searches and simulations run. In short
+(__init__.py has more): a value is a 32-bit *id* into a *heap* of interned values, and a state is a
+*row* of ids, after a *key* if VIEW or SYMMETRY needs one. A *unit* is a term that is compiled to a
+function, and its *memo* caches its values. Units call *kernels*, which are precompiled, and fall
+back on the reference evaluator in Python. Each thread has a *context* with its stack and memos. Hot
+units are compiled again as *flat* code, which is specialised to the values seen so far.
+
+Creating a machine rewrites the model's formulas and plans the rows. `compile` makes a unit of each
+formula, and puts what the kernels need into the shared fields at the start of the heap (`h.*`, see
+../kernels/heap/heap_fields.py). `make_kernel` gives the search its entry points, and `optimise`
+recompiles busy units meanwhile.
 
 Machine code holds raw addresses and ids. So several attributes exist only to keep an array or a
 callback alive, and whatever holds an id must be kept or reset by `forget_values`.
@@ -80,7 +87,7 @@ from spectrace.core.tla.semantics.terms import (
 from spectrace.core.tla.semantics.values import Function, LazySet, State, Value
 
 FORMAT_VERSION = 3  # of ids, objects and rows; saved searches are valid only under the same one
-SPLIT_AFTER = 20_000
+SPLIT_AFTER = 20_000  # states, after which a search considers splitting variables (splitting.py)
 ADDRESS_SHARE = 10  # under `ulimit -v`; the heap reserves three times what it may use
 MEMO_SHARE = 16  # the memos of all threads get one part in this many of the memory
 MANY_INITIAL_STATES = 1 << 20
@@ -157,7 +164,7 @@ class Machine:
             memory = min(memory, pager.memory)
         self.heap.words[h.IS_SHARED] = int(threads > 1)
         self.archive: Archive | None = None
-        """If there is one, stored rows have its ids, and code can read only restored ones."""
+        """Compact storage for growing values. With it, stored rows need `restore_rows`."""
         self.initial_generated: int | None = None
         """How many initial states TLC generates, once they have been listed."""
         self.failed_initial: State | None = None
@@ -253,7 +260,8 @@ class Machine:
     # compiling
 
     def _rewrite_model(self, for_init: Rewriter) -> dict[int, Term]:
-        """The term for each of the heap's fields that name a unit."""
+        """Returns the rewritten formulas, by the field of the heap that will name each one's
+        unit."""
         model = self.model
         assert model.init and model.next
         roots = {
@@ -276,21 +284,26 @@ class Machine:
         return roots
 
     def find_originals(self) -> dict[Term, Term]:
-        """For each rewritten term, one as it was written."""
+        """Returns for each rewritten term one that it came from, with its place in the source."""
         return self._rewriters[0].find_originals() | self._rewriters[1].find_originals()
 
     def _list_columns(self, terms: Iterable[Term]) -> list[Term]:
         return [column for term in terms for column in self.partitions.list_columns(term)]
 
     def _fill_view(self) -> Term:
-        """A view that fills whole words. Without one in the model, it lists the variables."""
+        """Returns the view, padded to whole words. Without one in the model, it lists the
+        variables."""
         view = self._roots.get(h.VIEW)
         variables = (make(Kind.VARIABLE, data=variable) for variable in self.model.variables)
         parts = view.operands if view else self._list_columns(variables)
         return make(Kind.TUPLE, *parts, *[number(0)] * (len(parts) % 2 if parts else 2))
 
     def _rank_variables(self) -> list[int]:
-        """The order in which permuted states are compared, as far as it matters for the view."""
+        """Returns the positions of a state's ids, in the order in which symmetry compares them.
+
+        The least of the permuted states is the canonical one. Variables after the last that the
+        view reads are left out, and earlier ones that it does not read are marked HIDDEN.
+        """
         order = list(self.model.comparison_order or range(len(self.model.variables)))
         view = self._roots.get(h.VIEW)
         shown = {name.data.index for name in view.free} if view else set(order)
@@ -315,11 +328,16 @@ class Machine:
         return np.array(list(map(self.layout.place_of, view.operands)), np.int64)
 
     def _may_defer_keys(self) -> bool:
+        """May the keys of a state's successors be computed together, after the last is
+        generated?"""
         is_pure = not (self.units.is_stateful or self._roots.get(h.VIEW, TRUE).has_effects)
         return is_pure and self.may_flatten and not self._names_actions
 
     def _prime_constraint(self) -> Term | None:
-        """The state constraint over primed variables; None if each step needs `emit`."""
+        """Returns the state constraint over primed variables, which flat code tests in place.
+
+        Returns None if steps need more than that, so that each must go through the kernel `emit`.
+        """
         has_checks = h.STEP_PROPERTY in self._roots or not self._can_skip_stuttering()
         if has_checks or self.labels_steps or not self._may_defer_keys():
             return None
@@ -382,11 +400,15 @@ class Machine:
         self._linker.compile_pending()
 
     def stop_naming_actions(self) -> None:
-        """From now on, rows have 0 in place of an action."""
+        """Makes all further rows have 0 in place of the number of an action."""
         self.heap.words[h.VIEW] = self.units.get(Mode.VIEW, self._roots[h.VIEW]).number
 
     def _can_skip_stuttering(self) -> bool:
-        """A step property allows stuttering only if its subscript is the same in equal states."""
+        """May a step that changes nothing go unchecked?
+
+        A step property allows stuttering only if its subscript is the same in equal states, which
+        the level and side effects break. An action constraint may cut such a step.
+        """
         checked = (h.CONSTRAINT, h.STEP_CONSTRAINT, h.STEP_PROPERTY, h.VIEW)
         has_effects = any(
             self._roots[field].has_effects for field in checked if field in self._roots
@@ -394,6 +416,7 @@ class Machine:
         return not (self.has_level or has_effects or h.STEP_CONSTRAINT in self._roots)
 
     def _encode_group(self) -> int:
+        """Returns the id of the set of all permutations of the SYMMETRY, or 0 if there is none."""
         if not self._group:
             return 0
         moved = {value for permutation in self._group for value in permutation}
@@ -431,7 +454,10 @@ class Machine:
             return 0 if isinstance(value, LazySet) else self.heap.encode(value, context)
 
     def _fold(self, kernel: str, pushed: list[int], arguments: list[int]) -> int | None:
-        """The result of a kernel that is called now, if code may hold it in place of the call."""
+        """Runs a kernel at compile time, for constant folding. `pushed` is put on its stack first.
+
+        Returns None if the kernel fails, or if code may not hold its result.
+        """
         if not self.heap.has_room:
             return None
         with self.borrow() as context:
@@ -485,7 +511,10 @@ class Machine:
                 words[field] = unit
 
     def rehearse_invariant(self, rows: Rows, share: float) -> None:
-        """Optimises the invariant for many states, of which these rows are a share."""
+        """Runs the invariant on a sample, so that it is optimised before many states are checked.
+
+        share: the fraction of these states that `rows` are.
+        """
         if not self.is_flat or self.has_effects or h.INVARIANT not in self._roots:
             return
         states = np.arange(len(rows), dtype=np.int32)
@@ -547,7 +576,7 @@ class Machine:
 
     @contextmanager
     def borrow(self) -> Iterator[Context]:
-        """A context for a block. It reports every event, and evaluates no property."""
+        """Lends a context to a block. It reports every event, and evaluates no property."""
         context = self._take_context()
         context.words[h.REPORTED] = 0
         context.words[h.UNCHECKED] = 1
@@ -640,7 +669,8 @@ class Machine:
         return _GENERATE(call)
 
     def _list_initial(self, _row: int, out: int, cap: int, _stats: int, event: int) -> int:
-        """`Kernel.initial`."""
+        """Writes the initial states to `out`, and returns their number. This is
+        `Kernel.initial`."""
         with self.borrow() as context:
             context.words[h.UNCHECKED] = 0
             rows = STEPS.list_steps(context.address, 0, out, cap)
@@ -654,12 +684,12 @@ class Machine:
             return max(rows, self._expected_initial if rows > cap else 0)
 
     def _list_successors(self, row: int, out: int, cap: int, _stats: int, _event: int) -> int:
-        """`Kernel.expand`, which the search needs only to find a path."""
+        """Writes a row's successors to `out`, as `Kernel.expand`. Only finding a path needs it."""
         with self.borrow() as context:
             return max(STEPS.list_steps(context.address, row, out, cap), 0)
 
     def raise_error(self) -> None:
-        """Raises what has halted the machine code, if it was not the search."""
+        """Raises what a callback has stored, or MemoryLimitExceeded if the heap is full."""
         error = self.fallback.error
         self.fallback.error = None
         if error:

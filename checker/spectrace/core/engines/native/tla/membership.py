@@ -1,15 +1,19 @@
-r"""The code for `\in` and `\subseteq`. Membership in a lazy set is decided by its form.
+r"""Compiles TLA+'s `\in` and `\subseteq` to machine code, without listing large sets.
 
 A *lazy* set is one that is not listed, because it is infinite or large, such as
 `[Node -> SUBSET Nat]`. To test whether f is in it, the code compares the domain of f with `Node`,
-and tests each element of each value for being a natural number. `_FORMS` has one such rule for each
-way to build a set, and the rules recurse by making smaller `\in` terms.
+and tests each element of each value for being a natural number. `_FORMS` has one such rule for
+each way to build a set, and the rules recurse by making smaller `\in` terms.
 
 The rules may use the element several times, so it is a *path*: a term that is cheap to read again,
 such as `log[i]`. Any other element is first bound to a name.
 
 Invariant: the code evaluates everything in which TLC could find an error, even where the answer
 does not depend on it. Otherwise an erroneous spec would pass.
+
+The rules write LLVM IR through `code` (emitter.py), and return the operand with the condition.
+`code.check` calls a precompiled test on the ids of interned values. On an error, the code raises a
+*doubt*, which leaves the term to the reference evaluator in Python.
 """
 
 from __future__ import annotations
@@ -103,6 +107,7 @@ def _test_items(code: Emitter, collection: Operand, size: Operand, elements: Ter
 
 
 def _test_listed(code: Emitter, value: Operand, elements: Term) -> Operand:
+    """Tests membership in a written set `{a, b, c}` by comparisons, without building the set."""
     result: Operand = 0
     for element in elements.operands:
         is_equal = code.check("equal", value, code.value(element))
@@ -134,7 +139,7 @@ def _in_function_set(code: Emitter, element: Term, elements: Term) -> Operand:
 
 
 def _in_sequences(code: Emitter, element: Term, elements: Term) -> Operand:
-    """Seq(S), or the sequences up to a length."""
+    """Tests membership in `Seq(S)`, or in the set of the sequences up to a length."""
     sequence = code.value(element)
     tests: list[Code] = [partial(code.check, "is_any_sequence", sequence)]
     if len(elements.operands) == 2:

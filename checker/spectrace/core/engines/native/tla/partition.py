@@ -1,8 +1,17 @@
-"""Variables that a state holds in several parts, each of which has an id.
+"""Describes the variables of a compiled TLA+ model that a state holds in several parts.
 
-A set of messages has about as many values as there are states, so each step would add an object to
-the heap, and no cache would know it. Its messages of one kind have few values. The same goes for a
-function and some of its entries. ../kernels/heap/parts.py describes the parts.
+Values are interned in a heap, and a state normally has one id for each variable. But a set of
+messages has about as many values as there are states, so each step would add an object to the heap,
+and no cache would know it. Its messages of one kind have few values. The same goes for a function
+and some of its entries.
+
+So such a variable is *split* at some *pivots*, which splitting.py chooses. Each part has the
+elements or keys in one range, and its id is one *column* of the state:
+
+    {1, 4, 7, 9} with the pivots {3, 8}    is stored as    {1}, {4, 7}, {9}
+
+A value that cannot be split like this is whole in the first column, and the others hold UNSPLIT
+(../kernels/heap/parts.py).
 """
 
 from __future__ import annotations
@@ -41,9 +50,11 @@ class Partition:
     """How the values of a variable are split."""
 
     variable: int
-    """Its index."""
+    """The index of the variable."""
     pivots: frozenset[Value]
+    """The elements or keys at which the second and later parts begin."""
     by_prefix: bool
+    """Does a pivot count only up to its first entry that a symmetry could permute?"""
 
     @property
     def width(self) -> int:
@@ -61,13 +72,17 @@ class Partition:
 
 @dataclass(eq=False, slots=True)
 class Column(Variable):
-    """The id of one part of the variable with the same index."""
+    """One part of a split variable, as a variable for the compiler. `index` is that of the
+    whole."""
 
     offset: int = 0
 
 
 class Partitions:
-    """Those of one machine. `expand_builtin` gives the definition of a term's operator, or None."""
+    """The partitions of one compiled model.
+
+    expand_builtin: gives the definition of a term's operator, or None.
+    """
 
     def __init__(
         self,
@@ -103,7 +118,11 @@ class Partitions:
         return [make(term.kind, data=column) for column in self._columns[term.data]]
 
     def _find(self, term: Term) -> Partition | None:
-        """The partition of a split variable, or of a term whose value is close to one."""
+        r"""Returns the partition by which a term can be computed part by part, or None.
+
+        For a split `msgs`, that is its partition for `msgs` itself and for terms like
+        `msgs \cup {m}`.
+        """
         if self.of_name(term) or not any(map(self.of_name, term.free)) or term.has_effects:
             return self.of_name(term)
         operator = operator_of(term)

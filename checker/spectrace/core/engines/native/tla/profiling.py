@@ -1,9 +1,14 @@
-"""Measures where a finished search of a TLA+ model has spent its time and its states.
+"""Measures for `check --profile` where the search of a TLA+ model has spent its time and its
+states.
 
-The search itself has no timers. Instead, each *part* (an action, a property, the symmetry) is run
-alone on a sample of the stored states, and its time is scaled to one state. ../profiling.py does
-the same for specs. Parts are timed without memos, since those of the search already have the values
-of the sample.
+The search itself has no timers. Instead, after it has finished, each *part* (an action, a property,
+the symmetry) is run alone on a sample of the stored states, and its time is scaled to one state.
+The compiled formulas are named by fields of the heap of values, such as `h.STEPS` for `Next`, so a
+part is run alone by replacing these fields for a while.
+
+Parts are timed without *memos*, the caches of subexpressions, since those of the search already
+have the values of the sample. ../profiling.py does the same for `.spec` files, and works out from
+the stored states (*rows* of ids) how much each variable adds to their number.
 """
 
 from __future__ import annotations
@@ -39,9 +44,9 @@ from spectrace.core.tla.semantics.terms import FALSE, Kind, Term, make
 
 @with_deep_stack
 def measure_profile(exploration: TlaExploration, result: Result) -> Profile | None:
-    """The profile of a search whose states are still stored.
+    """Returns the profile of a search whose states are still stored.
 
-    None without any, after Ctrl-C, and if there is no room for more values or code.
+    Returns None without any states, after Ctrl-C, and if there is no room for more values or code.
     """
     if exploration.search is None or not result.distinct_states:
         return None
@@ -166,6 +171,8 @@ class _Timer:
         return self._time(evaluate, len(sources))
 
     def _time_keys(self, rows: Rows) -> float:
+        """Returns the seconds that canonicalising one row takes, without the overhead of the
+        call."""
         addresses = [address_of(row) for row in rows]
 
         def write_keys(count: int) -> None:
@@ -177,7 +184,7 @@ class _Timer:
         return max(self._time(write_keys, len(rows)) - overhead, 0.0)
 
     def _time(self, work: Callable[[int], None], rows: int) -> float:
-        """The seconds for one row. `work` handles the first so many."""
+        """Returns the seconds that `work` takes for one row. `work(n)` handles the first n rows."""
 
         def run(count: int) -> float:
             started = time.thread_time()

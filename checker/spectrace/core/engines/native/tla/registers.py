@@ -1,9 +1,18 @@
-"""The registers of `TLCSet` and the random generator, for machine code and the reference alike.
+r"""Compiles `TLCSet` and `TLCGet`, and holds their registers and the random generator.
 
-When the code of a unit gives up halfway, the reference evaluator evaluates the whole unit again. In
-`TLCSet(1, TLCGet(1) + 1) /\\ 6 \\div RandomElement(0..9) > 0` it would count twice, and probably
-draw a number that hides the error. So such a unit has a savepoint, to which an undo log restores
-the registers and the generator.
+These are the only mutable state of a TLA+ evaluation. Machine code and the reference evaluator in
+Python take turns in one evaluation, so both use the same `Bank`: an array with a word for each
+register, which holds the id of an interned value, or 0 if it is not set. Number keys have the odd
+words, and strings the even ones. Appending to a sequence in a register only adds a link to a
+chain, since interning each longer sequence would take quadratic memory
+(../kernels/heap/registers.py).
+
+When the code of a *unit* (a compiled term) gives up halfway, the reference evaluator evaluates the
+whole unit again. In `TLCSet(1, TLCGet(1) + 1) /\ 6 \div RandomElement(0..9) > 0` it would count
+twice, and probably draw a number that hides the error. So such a unit has a savepoint, to which an
+undo log restores the registers and the generator.
+
+The rules in VALUES write LLVM IR for the operators through `code` (emitter.py).
 """
 
 from __future__ import annotations
@@ -37,11 +46,12 @@ from spectrace.core.tla.semantics.values import Value
 
 REGISTERS = get_kernels("heap/registers")
 
+# The words of the registers, and by their indices the decoded values of those in the heap.
 SavedBank = tuple[NDArray[np.uint64], dict[int, Value]]
 
 
 class Bank(MutableMapping[Value, Value]):
-    """The registers of one thread, as a mapping. Writing to it raises NotCompilable."""
+    """The registers of one thread, as a mapping. Writing to it may raise NotCompilable."""
 
     def __init__(self, heap: Heap) -> None:
         memory = self._memory = reserve(8 * fields.BANK_WORDS, huge_pages=False)
@@ -53,7 +63,8 @@ class Bank(MutableMapping[Value, Value]):
         self._context.words[fields.BANK] = self.address
 
     def locate(self, key: Value) -> int:
-        """The word of a key, as `find_word` of the kernels has it."""
+        """Returns the index of a key's word, or NO_REGISTER. It must match the kernels'
+        `find_word`."""
         word = fields.LOG
         if type(key) is str:
             word = fields.FIRST_REGISTER + 2 * (self._encode(key) >> RANK_SHIFT)
@@ -127,7 +138,7 @@ class Bank(MutableMapping[Value, Value]):
 
 
 def decode_register(heap: Heap, word: int) -> Value:
-    """The value that the word of a register stands for."""
+    """Returns the value of a register's word: an id, and above it the number of appended links."""
     count, link = divmod(word, fields.ONE_APPENDED)
     appended = []
     for _ in range(count):
@@ -139,7 +150,10 @@ def decode_register(heap: Heap, word: int) -> Value:
 
 @contextmanager
 def savepoint(code: Emitter) -> Iterator[None]:
-    """Encloses the code of a unit. Steps also have the effects of the formulas that check them."""
+    """Encloses the code of a unit in a savepoint, if the unit may have side effects.
+
+    A unit that generates steps also has the effects of the formulas that check them.
+    """
     unit = code.unit
     is_needed = code.units.is_stateful and (unit.term.has_effects or unit.mode is Mode.STEPS)
     position = code.call("open_savepoint") if is_needed else None
@@ -156,7 +170,7 @@ def _get(code: Emitter, term: Term) -> Operand:
 
 
 def _find_appended(key: Term, value: Term) -> Term | None:
-    """The item, if the value is the register of this key with one more."""
+    r"""Returns the x of `TLCSet(key, Append(TLCGet(key), x))`, or of the same with `\o <<x>>`."""
     operator = operator_of(value)
     if key.has_effects or operator not in ("Sequences!Append", "Sequences!\\o"):
         return None
@@ -182,7 +196,10 @@ def _set(code: Emitter, term: Term) -> Operand:
 
 
 def _measure(code: Emitter, term: Term) -> Operand:
-    """`Len`. That of a register is often read after each item, to decide when to write it out."""
+    """The rule for `Len`, which measures the sequence in a register without joining its chain.
+
+    Specs often read that length after each item, to decide when to write the sequence out.
+    """
     (sequence,) = term.operands
 
     def measure_whole() -> Operand:

@@ -1,7 +1,20 @@
-"""Rewrites terms to the forms that the code generator knows.
+r"""Normalises the terms of a TLA+ model before they are compiled to machine code.
 
-The results have no locations, so equal text is shared, and the reference evaluator gives them the
-values of the originals.
+The code generator then needs fewer cases, and fewer terms are left to Python. For example:
+
+    P => Q               IF P THEN Q ELSE TRUE
+    a > b                b < a
+    S \cap Nat           {x \in S : x \in Nat}, since `Nat` is *lazy*: it cannot be listed
+    TLCGet("level")      a hidden variable of the state
+    TLCEval(e)           e
+
+The results have no source locations, so equal text at different places becomes one term, and
+shares its code and its cache. Invariant: the reference evaluator gives a result the value of the
+original, since machine code falls back on it with the rewritten term. That includes evaluation
+errors, so a rewrite must not drop an operand that may fail.
+
+On the way, the rewriter notes what the model needs from the search, such as the level. A
+*register* is what `TLCGet` and `TLCSet` name by their first argument.
 """
 
 from __future__ import annotations
@@ -34,10 +47,12 @@ GET = "TLC!TLCGet"
 SET = "TLC!TLCSet"
 LEVEL = string("level")
 EXIT = string("exit")
+# These never change during a search, so reading one is no side effect.
 _STEADY_REGISTERS = frozenset({"config", "revision"})
 _SEARCH_OPERATORS = frozenset(
     {"TLCExt!Trace", "TLCExt!CounterExample", "Toolbox!_TETrace", "Toolbox!_TEPosition"}
 )
+# The operators that only return their first argument.
 _IDENTITIES = frozenset({"TLC!TLCEval", "TLCExt!TLCNoOp", "TLCExt!TLCCache"})
 _ACTION_FORMS = frozenset({Kind.AND, Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.EQUAL, Kind.IN})
 _MIRRORED = {"Naturals!>": "Naturals!<", "Naturals!>=": "Naturals!<="}
@@ -47,13 +62,15 @@ _BOOLEAN_FORMS = frozenset({*_ACTION_FORMS, *_MIRRORED.values(), Kind.NOT, Kind.
 class Rewriter:
     """Rewrites terms, and notes which facts about the search they need.
 
-    level: what replaces `TLCGet("level")`. Other such facts raise NotCompilable.
+    Raises NotCompilable for a fact that this search cannot give, such as `TLCGet("distinct")`.
+
+    level: what replaces `TLCGet("level")`.
     """
 
     refused = frozenset({*STATISTICS, "stats", "action", "all", "pause"})
     """The registers that the search cannot give."""
     is_stateful = False
-    """Has it seen registers or chance?"""
+    """Does a rewritten term use registers or random values?"""
 
     def __init__(self, analysis: Analysis, level: Term) -> None:
         self._analysis = analysis
@@ -65,6 +82,7 @@ class Rewriter:
         self.may_exit = False
 
     def rewrite(self, term: Term) -> Term:
+        # `TLCGet("stats").generated` is read as `TLCGet("generated")`, without building the record.
         if term.kind is Kind.APPLY and _has_register(term.operands[0], GET, string("stats")):
             key = term.operands[1]
             if key.kind is Kind.STRING and key.data in (*STATISTICS, "duration"):
@@ -134,7 +152,7 @@ class Rewriter:
         return term
 
     def _filter_finite_side(self, term: Term) -> Term:
-        """An intersection or difference with a lazy set tests the elements of the other."""
+        """Turns an intersection or difference with a lazy set into a filter of the other set."""
         left, right = term.operands
         is_lazy = self._analysis.is_lazy
         if term.kind is Kind.CAP and is_lazy(left):
@@ -186,7 +204,11 @@ def _as_formula(term: Term) -> Term:
 
 
 def _simplify_assertion(condition: Term, message: Term) -> Term:
-    """TLC evaluates the message of an assertion that holds, too. Only what may fail is kept."""
+    """Rewrites `Assert` as an IF, so that its message is built only if the assertion fails.
+
+    TLC evaluates the message of an assertion that holds, too. So the parts of it that may fail are
+    still evaluated, as `part = part`.
+    """
     tests = [make(Kind.EQUAL, part, part) for part in _list_fallible_parts(message)]
     success = make(Kind.IF, make(Kind.AND, *tests), TRUE, TRUE)
     failure = make(Kind.BUILTIN, FALSE, message, data="TLC!Assert")
@@ -232,7 +254,8 @@ def _are_distinct(left: Term, right: Term) -> bool:
 
 
 def replace_part(term: Term, old: Term, new: Term) -> Term:
-    """Replaces a part, except where a binder gives its names another meaning."""
+    """Replaces the subterm `old` by `new`, except where a binder gives its names another
+    meaning."""
 
     @cache
     def visit(part: Term) -> Term:

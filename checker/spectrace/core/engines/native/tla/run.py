@@ -1,6 +1,18 @@
-"""One exploration of a TLA+ model by machine code.
+"""Runs the exhaustive search of a TLA+ model in machine code, from compiling it to the outcome.
 
-The machine code says only where something is wrong. The reference evaluator finds out what.
+`TlaExploration` compiles the model to a `Machine`, in which a state is a *row* of ids of values in
+a *heap*, and drives the general search (../searching/) through these stages:
+
+- The search begins in memory (search.py). It is a *sequential* one (sequential.py) if it goes depth
+  first, continues after violations, or must give the spec exact statistics.
+- Early on it may stop with the cause LAYOUT, to *split* a variable with very many values into parts
+  (partition.py). The model is then compiled again, and the search starts over. A search that is
+  saved makes this choice in a short *trial* first.
+- When memory is full, it moves to disk: to sorted rows while the heap is small, and otherwise to
+  serialised states (disk.py).
+
+The machine code says only where something is wrong, as an *event* with the path to its state. The
+caller has the reference evaluator in Python find out what.
 """
 
 from __future__ import annotations
@@ -69,7 +81,7 @@ class TlaOutcome:
     """The steps of each of the model's actions."""
     compile_seconds: float
     threads: int
-    """How many were allowed."""
+    """How many threads the search was allowed to use."""
     resumable: Path | None
     """The folder from which a search that was stopped can be resumed."""
     kind: str | None = None
@@ -93,7 +105,7 @@ class TlaExploration(SearchRunner):
     may_split = True
     """May the search start again with some variables in parts?"""
     may_archive = True
-    """May it start an archive? Then code can read its rows only through `Machine.restore_rows`."""
+    """May growing values be stored compactly (archive.py)? Rows then need `restore_rows`."""
 
     def __init__(
         self,
@@ -108,7 +120,7 @@ class TlaExploration(SearchRunner):
         self.deadlock = deadlock
         self.depth_first = self.continues = False  # as for `SequentialSearch`
         self.on_actions: Callable[[ActionCounts], None] | None = None
-        """If it is set before `run`, it is called with each progress, and at the end."""
+        """Gets each action's counts with each progress, and at the end. Set it before `run`."""
         self._tuning = tuning or Tuning()
         self._compile_seconds = 0.0
         self._is_compiled = False
@@ -182,7 +194,8 @@ class TlaExploration(SearchRunner):
         folder: SearchFolder | None,
         disk: Callable[[], SearchFolder] | None,
     ) -> SearchOutcome | None:
-        """Begins a search that may stop to split variables. None if it has to start again."""
+        """Begins a search that may stop to split variables. Returns None if it has to start
+        again."""
         if folder:
             searched = self._search_briefly(limits, threads)
         else:
@@ -200,7 +213,8 @@ class TlaExploration(SearchRunner):
         return None
 
     def _search_briefly(self, limits: Limits, threads: int) -> SearchOutcome:
-        """The trial for a search that is saved. Its folder must have only the final layout."""
+        """Runs the trial for a search that is saved, whose folder must have only the final
+        layout."""
         self._make_kernel()
         end, self.end = self.end, min(self.end or inf, perf_counter() + TRIAL_SECONDS)
         on_actions, self.on_actions = self.on_actions, None
@@ -276,7 +290,7 @@ class TlaExploration(SearchRunner):
 
     @property
     def disk_obstacle(self) -> str | None:
-        """What keeps all states in memory. The move to disk takes some steps twice."""
+        """The feature that forbids moving to disk, if any. That move takes some steps twice."""
         if self.machine.sets_registers:
             return "TLCSet or _POSSIBLE"
         if self.is_sequential:
@@ -334,7 +348,10 @@ class TlaExploration(SearchRunner):
         counters: SearchCounters,
         saved: tuple[int, dict[str, Any]] | None = None,
     ) -> SpilledSearch:
-        """Sorted levels are far smaller, but they lose the order, and keep the heap in memory."""
+        """Returns a search over sorted levels if that will do, and else one over serialised states.
+
+        Sorted levels are far smaller, but they lose the order, and keep the heap in memory.
+        """
         from spectrace.core.engines.native.searching.external import SearchClock
         from spectrace.core.engines.native.searching.levels import DiskLevels
         from spectrace.core.engines.native.tla.disk import SortedSearch, TlaDiskSearch
@@ -412,7 +429,10 @@ class TlaExploration(SearchRunner):
         return outcome
 
     def _rank(self, event: SearchEvent) -> tuple[int, int]:
-        """When TLC would find an event: a new state is checked while its parent is expanded."""
+        """Returns a key that sorts events in the order in which TLC would find them.
+
+        TLC checks a new state while it expands the parent.
+        """
         search = self.ordered_search
         is_predicate = event.kind == "predicate"
         if event.state_id < 0:
@@ -449,9 +469,9 @@ class TlaExploration(SearchRunner):
         return [(self.machine.decode_row(search.row(n)), search.depth_of(n) + 1) for n in last]
 
     def expand_row(self, row: Rows, context: Context) -> Rows | None:
-        """The successors within the constraints, but perhaps not the state itself.
+        """Returns a row's successors within the constraints, or None after an evaluation error.
 
-        None after an evaluation error.
+        A step to the same state may be left out.
         """
         words = self.machine.words
         if archive := self.machine.archive:

@@ -1,7 +1,16 @@
-"""Saves the heap beside the states of a search, whose rows mean nothing without it.
+"""Adds the values of a TLA+ search to its checkpoint, for `--save` and `--resume`.
 
-The file `values` has the objects of the heap and is append-only. Its valid length, its checksum and
-the atoms are a part of checkpoint.json. Serialised states (levels.py) need only the atoms.
+The general search saves its states, but here these are only *rows* of ids. The ids mean nothing
+without the *heap* that has the sets and functions, and the *atoms*: the strings, model values and
+big numbers, which get their ids in the order in which they are met.
+
+The file `values` has the bytes of the heap and is append-only. Its valid length, its checksum and
+the atoms are a part of checkpoint.json. To resume, the atoms are encoded again in their saved
+order, which must give them the same ids, and the heap is read back and indexed. Serialised states
+(levels.py) contain their sets and functions, so they need only the atoms.
+
+The checkpoint also has the registers of `TLCSet`, the *partitions* of the variables that are stored
+in parts (partition.py), and hashes of the data that the spec has read.
 """
 
 from __future__ import annotations
@@ -30,7 +39,7 @@ from spectrace.core.system.files import flush
 from spectrace.core.tla.semantics.values import Boolean, ModelValue, Value
 
 FILE = "values"
-WITHOUT_HEAP = (SERIALISED, SHARED)
+WITHOUT_HEAP = (SERIALISED, SHARED)  # the formats of checkpoints whose states are serialised
 
 Atoms = tuple[list[list[Any]], list[str]]  # [id, value] for each, and all texts in their order
 
@@ -102,7 +111,10 @@ def adopt_atoms(machine: Machine, listed: Atoms) -> bool:
 
 
 def read_released_texts(path: Path) -> list[str] | None:
-    """The ordered strings of a search that was saved without hashes of its data; else None."""
+    """Returns the strings, in their order, of a checkpoint in the older format; else None.
+
+    That format is recognised by having no hashes of the spec's data.
+    """
     with suppress(OSError, ValueError, LookupError, TypeError, AttributeError):
         values = json.loads((path / "checkpoint.json").read_bytes())["search"][FILE]
         if "data" not in values:

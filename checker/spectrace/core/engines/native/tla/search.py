@@ -1,4 +1,4 @@
-"""The search in memory over rows of ids, whose heap shares its memory.
+"""The breadth-first search of a compiled TLA+ model in memory.
 
 A state is a *row* of ids, and the values behind the ids are in the *heap* (__init__.py). The
 general search (../searching/) knows only rows. This subclass adds what depends on the heap or on
@@ -6,9 +6,10 @@ TLC:
 
 - It stops when rows and heap together fill the memory.
 - Early on, it may stop so that a variable with very many values is *split* into parts with few. The
-  search then starts again with these partitions.
-- If it is deep and its values keep growing, as with a trace spec, it starts an *archive*, so that
-  the heap can be emptied between slices of levels.
+  search then starts again with these `partitions`. (`self.partition` is something else: the general
+  search's table of rows.)
+- If it is deep and its values keep growing, as with a spec that follows a recorded trace, it starts
+  an *archive* that stores them compactly, so that the heap can be emptied between slices of levels.
 - It has busy code optimised, once it has run long enough to repay that.
 - It obeys `TLCSet("exit", TRUE)`, and ends its counts at the first error, as TLC does.
 """
@@ -57,10 +58,10 @@ SLICE_HEAP_BYTES = 1 << 21  # that a slice of many levels should add, since it c
 
 
 class TlaMemorySearch(MemorySearch):
-    """Also halts when the heap is full. The `settings` are those of `MemorySearch`."""
+    """A `MemorySearch` over the rows of a `Machine`. The `settings` are those of the base class."""
 
     may_archive = False
-    """May it start an archive (archive.py)? Set it before `run`."""
+    """May the search start an archive (archive.py)? Set it before `run`."""
 
     def __init__(self, machine: Machine, *settings: Any) -> None:
         super().__init__(*settings)
@@ -70,11 +71,11 @@ class TlaMemorySearch(MemorySearch):
         self._optimised_at = 0  # expanded states
         self._slice_levels = ARCHIVE_DEPTH
         self.split_after: int | None = None
-        """If it is set, the search stops after so many states to split variables, if any."""
+        """The number of states after which the search stops if it finds variables to split."""
         self.is_trial = False
-        """Does it stop there even if there are none?"""
+        """Does the search stop at `split_after` even if it finds none?"""
         self.partitions: list[Partition] = []
-        """Those with which it should start again, if it has stopped for "layout"."""
+        """The splits with which to start again, if the search has stopped for LAYOUT."""
 
     def run(self) -> SearchOutcome:
         fallback = self._machine.fallback
@@ -114,6 +115,7 @@ class TlaMemorySearch(MemorySearch):
         return super()._last_level
 
     def _advance(self) -> int:
+        """Explores a slice of levels, which is sized so that it adds about SLICE_HEAP_BYTES."""
         if not self.may_archive:
             return super()._advance()
         machine = self._machine
@@ -129,7 +131,7 @@ class TlaMemorySearch(MemorySearch):
         return status
 
     def _needs_archive(self) -> bool:
-        """Does it look like a trace spec whose collections grow?"""
+        """Is the search deep and its values large, as when collections grow in each step?"""
         heap, bank = self._machine.heap, self._machine.bank
         return (
             self._depth >= ARCHIVE_DEPTH
@@ -177,6 +179,7 @@ class TlaMemorySearch(MemorySearch):
         return super()._halt_reason()
 
     def _chooses_partitions(self) -> bool:
+        """Decides once, after `split_after` states, whether to stop and split variables."""
         if self.split_after is None or self._halt.cell[0] or self._distinct < self.split_after:
             return False
         is_early = self._distinct < LATE_FACTOR * max(self.split_after, FIRST_SLICE)
@@ -196,7 +199,10 @@ class TlaMemorySearch(MemorySearch):
 
     @property
     def may_optimise(self) -> bool:
-        """Has the search taken long enough to pay for more? Split variables need flat code."""
+        """Has the search taken long enough to pay for more optimisation?
+
+        With split variables it starts at once, since only optimised code works on their parts.
+        """
         optimised = self._machine.optimising_seconds
         searched = self._measure_spent() - optimised
         if self._machine.partitions.listed:
@@ -204,7 +210,11 @@ class TlaMemorySearch(MemorySearch):
         return max(searched, 0) >= max(UNOPTIMISED_SECONDS, SEARCH_PER_OPTIMISING * optimised)
 
     def _run_round(self) -> int | None:
-        """The counts end at the first error, so one thread repeats a round that has gone beyond."""
+        """Runs a parallel round, and takes it back if a thread has found an evaluation error.
+
+        The counts must end at the first error, but other threads have gone beyond it. So one thread
+        repeats the round.
+        """
         if self._list_failed():
             return None
         part = self.partition
@@ -226,11 +236,17 @@ class TlaMemorySearch(MemorySearch):
         return [int(n) - 1 for worker in self._workers if (n := worker.event_states[k.FAULTS])]
 
     def _choose_state(self, states: list[int]) -> int:
-        """The first, as for TLC. Each thread reports only its first event of a kind."""
+        """Returns the first of the states with an event, as TLC would.
+
+        Each thread reports only its first event of a kind.
+        """
         return min(states)
 
     def path(self, state_id: int) -> Rows:
-        """Follows the parents. The order of rows would not make the path unique, as ids vary."""
+        """Returns the rows up to a state, by following the parents.
+
+        Choosing predecessors by the order of rows would not make the path unique, as ids vary.
+        """
         return self.follow_parents(state_id)
 
     def count_steps(self) -> list[int]:

@@ -1,8 +1,15 @@
-"""The search that stores and checks each state as soon as it is generated, like one worker of TLC.
+"""The TLA+ search that stores and checks each state as soon as it is generated, like one TLC
+worker.
 
 The usual search inserts the successors of many states together. That is faster, but it cannot go
 depth first, nor tell a constraint the exact `TLCGet("distinct")`. Here such a statistic is a
-register that the kernel keeps up to date. For dumps, it can record the edges on the way.
+register, like those of `TLCSet`, that the search keeps up to date. For dumps of the graph, it can
+record the edges on the way.
+
+The loop is precompiled machine code (../kernels/heap/sequential.py), which Python calls for a
+*slice* of steps at a time. It has three arrays: `partition` has the stored states, `_thread` is the
+context in which the model's code runs, and `_own` has the statistics and settings of
+sequential_fields.py, with the *ending*, the reason why the search is over.
 """
 
 from __future__ import annotations
@@ -35,11 +42,15 @@ _NOTE = ctypes.CFUNCTYPE(None, *[ctypes.c_int64] * 3)
 
 
 class ExactRewriter(Rewriter):
+    """A rewriter that allows the statistics which only this search can give."""
+
     refused = Rewriter.refused - {*fields.STATISTICS, "stats"}
     is_stateful = True
 
 
 class SequentialMachine(Machine):
+    """A compiled model whose code stores each successor at once."""
+
     make_rewriter = ExactRewriter
     emit_kernel = "emit_and_store"
     may_flatten = False
@@ -59,15 +70,19 @@ class SequentialSearch(TlaMemorySearch):
     def __init__(self, machine: Machine, *settings: Any) -> None:
         super().__init__(machine, *settings)
         self.edges: list[Rows] = []
-        """Blocks of records. Those of each source begin with a stuttering step."""
+        """The recorded steps, in blocks. Those of each source begin with a stuttering step."""
         self.violations: dict[tuple[int, int, int], None] = {}
-        """If it `continues`: the source, the position of the step, and the formula's field."""
+        """The violations of a search that `continues`: source, step position, formula's field."""
         self._own = np.zeros(fields.SIZE, np.int64)
         self._thread = machine.context_of(self.partition)
         self._arguments = self._thread.address, address_of(self._own)
 
     def run_slices(self) -> Generator[str | None]:
-        """Yields None after the initial states and after each slice, but at last the ending."""
+        """Runs the search, and yields None after the initial states and after each slice.
+
+        The last value is the ending instead. Meanwhile, the steps that the reference evaluator
+        takes for the machine code are stored in the same way as the others.
+        """
         part, machine, own, bank = self.partition, self._machine, self._own, self._machine.bank
         assert bank is not None
         note = _NOTE(lambda *found: self.violations.setdefault(found))
@@ -101,11 +116,13 @@ class SequentialSearch(TlaMemorySearch):
                 bank.words[word] = 0
 
     def _emit_again(self, emit_steps: Callable[[Context], int], context: Context) -> int:
+        """Takes back the steps of a state whose code has given up, and has Python emit them all."""
         SEQUENTIAL.undo_expansion(*self._arguments)
         self._synchronise()
         return emit_steps(context)
 
     def _synchronise(self) -> None:
+        """Gives the reference evaluator the statistics, and tells the kernel whether to exit."""
         statistics = self._context.statistics
         for name, value in zip(fields.STATISTICS, self._own.tolist()):
             setattr(statistics, name, value)

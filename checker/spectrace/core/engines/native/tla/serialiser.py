@@ -1,6 +1,12 @@
-"""Converts between rows of ids and records, which stay valid when the heap is emptied.
+"""Serialises the states of a compiled TLA+ model, for the searches on disk and on several machines.
 
-kernels/heap/serial.py describes their bytes, and the dictionary that keeps them short.
+In memory, a state is a *row* of ids, which mean something only in the current heap of values. Its
+*record* spells the values out as bytes, so it stays valid when the heap is emptied. Equal values
+have equal bytes, so records can be compared without reading them back.
+
+To keep records short, a *dictionary* of limited size gives numbers to sets and functions, and only
+grows. Serialisers that must write the same bytes share a *frozen* one. The work is done in machine
+code; ../kernels/heap/serial.py describes the bytes.
 """
 
 from __future__ import annotations
@@ -28,7 +34,7 @@ MAX_ENTRIES = 1 << 22
 
 
 class Serialiser:
-    """Several threads may use it, each with its own context.
+    """Converts between rows and records. Several threads may use it, each with its own context.
 
     memory: the bytes that the whole search may use.
     saved, count: the `entries` of an earlier dictionary, and their number.
@@ -51,7 +57,7 @@ class Serialiser:
 
     @staticmethod
     def of_frozen(memory: int, dictionary: tuple[str, int]) -> Serialiser:
-        """One that writes the same bytes as the one whose `freeze` gave this dictionary."""
+        """Returns a serialiser that writes the same bytes as the one whose `freeze` gave this."""
         entries, count = dictionary
         serialiser = Serialiser(memory, np.frombuffer(b64decode(entries), np.uint8), count)
         serialiser.freeze()
@@ -72,11 +78,13 @@ class Serialiser:
         return int(self._fields.q[f.COUNT])
 
     def forget_ids(self) -> None:
+        """Drops the cached links between entries and ids, which emptying the heap makes invalid."""
         self._fields.buffers[f.IDS].fill(0)
         self._fields.buffers[f.TOKENS].fill(0)
 
     def write(self, columns: Rows, context: Context) -> Records:
-        """A record for some adjacent words of each row. Raises MemoryLimitExceeded."""
+        """Returns a record for each row of `columns`, a slice of rows. Raises
+        MemoryLimitExceeded."""
         count, words = columns.shape
         ids = address_of(columns), 2 * words, columns.strides[0]
         bounds = np.zeros(count + 1, np.int64)

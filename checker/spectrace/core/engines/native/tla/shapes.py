@@ -1,6 +1,17 @@
-"""Guesses the shapes of the values of terms from a sample of the states.
+r"""Guesses the shapes of the values of TLA+ terms from a sample of the states.
 
-A guess only chooses the code. That code tests it, so a wrong one costs time, and never a result.
+TLA+ has no types, but the specialised *flat* code for hot terms (flat.py) needs something like
+them: the *class* of a value (number, string, set, function, ...), the domain of a function, or the
+size of a set. So this module collects *examples* for a term, as ids of interned values, without
+evaluating it:
+
+    log                     the values of that variable in the sampled states
+    log[n]                  all entries of these; for a constant n, only those at that key
+    m, in \E m \in msgs     the elements of the examples for `msgs`
+    [log EXCEPT ![n] = e]   the examples for `log`
+
+If all examples agree, say in their domain, that is the guess. A guess only chooses the code. That
+code tests it, so a wrong one costs time, and never a result.
 """
 
 from __future__ import annotations
@@ -22,6 +33,7 @@ CONSTANT_SHARE = 8  # when the heap is emptied, one part in this many may stay f
 Examples = frozenset[int]
 """The ids of values that are like those of a term."""
 
+# The operators whose values look like their first operand, and those that look like an item of it.
 _LIKE_FIRST_OPERAND = frozenset(
     {Kind.EXCEPT, Kind.FILTER, Kind.DIFFERENCE, Kind.CAP, Kind.CUP, Kind.ACTION}
 )
@@ -50,6 +62,7 @@ class Shapes:
         """The offset up to which the code needs the objects of the heap."""
         self._units = units
         self._states: list[list[int]] = []
+        # For each bound name, the sets that it ranges over.
         self._ranges: defaultdict[Term, list[Term]] = defaultdict(list)
         self._examples: dict[Term, Examples] = {}
         self.guess_class = cache(self._guess_class)
@@ -71,7 +84,11 @@ class Shapes:
                 self._ranges[term.data].append(term.operands[0])
 
     def embed(self, value: int) -> bool:
-        """May code hold this id? A late one would keep too much of the heap from being emptied."""
+        """Returns whether code may hold an id as a constant, and if so pins its value in the heap.
+
+        The heap can be emptied only from an offset on, so a value that was added late would keep
+        too much of it.
+        """
         end = self.heap.end_of(value)
         if end >= self.heap.words[h.LIMIT] // CONSTANT_SHARE:
             return False
@@ -79,26 +96,26 @@ class Shapes:
         return True
 
     def _guess_class(self, term: Term) -> int | None:
-        """The class of its values, if they have only one."""
+        """Returns the class of a term's examples, or None unless they all have the same."""
         return _only(map(class_of, self._list_examples(term)))
 
     def _guess_domain(self, term: Term) -> int | None:
-        """The domain of those of its values that are functions, if they have only one."""
+        """Returns the id of the domain of the examples that are functions, if all have the same."""
         domain = _only(map(self.heap.domain_of, self._list_functions(term)))
         return domain if domain and self.heap.items(domain) and self.embed(domain) else None
 
     def _guess_sequence(self, term: Term) -> bool:
-        """Are those of its values that are functions sequences, and not all empty?"""
+        """Are the examples that are functions all sequences, and not all empty?"""
         functions = self._list_functions(term)
         return all(map(self.heap.is_sequence, functions)) and any(map(self.heap.items, functions))
 
     def _guess_size(self, term: Term) -> int | None:
-        """The greatest size of its sets and functions."""
+        """Returns the greatest size among the examples that are sets or functions."""
         sizes = [len(self.heap.items(value)) for value in self._list_objects(term)]
         return max(sizes, default=None)
 
     def _has_found(self, elements: Term, field: Term, wanted: Term) -> bool:
-        """Has a set had an element with this constant in a field?"""
+        """Has any example of a set an element with the constant `wanted` in this field?"""
         key, value = map(self._units.encode_constant, (field, wanted))
         records = {item for item in self._list_items(elements) if class_of(item) == h.FUNCTION}
         return value in self._find_entries(records, key)

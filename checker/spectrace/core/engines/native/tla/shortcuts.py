@@ -1,7 +1,25 @@
-"""What flat code has in place of kernels, for operands whose shapes are known or guessed.
+"""Inline LLVM IR that replaces calls of TLA+ operators where the operands' shapes are known or
+guessed.
+
+Ordinary code calls a *kernel*, a precompiled function that handles any operands, for each operator.
+The specialised *flat* code for hot terms (flat.py) first tries the *shortcut* with that kernel's
+name in TESTS or VALUES. For `pc[self]`, if `pc` has had the same domain in all sampled states
+(shapes.py), the shortcut of `apply` tests that domain, computes the position of `self`, and loads
+the item.
 
 A shortcut gives None where it does not apply. Otherwise it gives the result of its kernel, and
-requires whatever the kernel would doubt.
+*requires* each of its guesses, as well as all that the kernel would check. If a requirement fails
+at run time, the ordinary code takes over. So no shortcut hides an error, such as comparing a number
+with a string.
+
+An operand is a Python int if it is known at compile time, and else the name of a register. A value
+is a 32-bit *id* (../kernels/heap/heap_fields.py). A small number n has the id 2n + 1. The low bits
+of other ids give their *class*: string, model value, set, function and so on. Sets and functions
+are *objects*, which lie in the heap at twice their id; the rest are *scalars*. An untyped model
+value can be compared with anything.
+
+Kernels that are too complex to inline get an inline lookup in a direct-mapped cache instead
+(`look_up`), or are *folded*: run at compile time, if all operands are constants.
 """
 
 from __future__ import annotations
@@ -27,7 +45,8 @@ CACHED = (
     *("append", "pair", "singleton", "override", "concatenate", "subsequence", "interval", "image"),
     *("contains", "check_pair", "count_copies", "select", "find_part", "take_part"),
 )
-"""The kernels whose results flat code keeps."""
+"""The kernels whose results flat code caches."""
+# The position in this tuple tells the operators in the cache apart.
 _TAGS = (*CACHED, "select again", "make_set", "make_function", "join_pushed")
 _MULTIPLIERS = (0x9E3779B97F4A7C15, 0xD6E8FEB86659FD93, 0xA0761D6478BD642F, 0xE7037ED1A0B428DB)
 
@@ -145,7 +164,11 @@ class ShapeWriter(SpeculatingWriter):
         return value in self.terms and self.shapes.guess_sequence(self.terms[value])
 
     def fix_domain(self, function: Operand) -> int | None:
-        """The domain that a function has always had, which is required from here on."""
+        """Returns the domain that a function has always had, and requires it; None if there is
+        none.
+
+        For a variable, the test is made once, at the start of the function.
+        """
         if isinstance(function, int):
             is_function = class_of(function) == h.FUNCTION
             return self.shapes.heap.domain_of(function) if is_function else None
@@ -183,7 +206,11 @@ class ShapeWriter(SpeculatingWriter):
         return position, self.compare("ult", position, len(keys))
 
     def count_steps(self, value: Operand, first: int, step: int) -> Operand:
-        """(value - first) / step for a power of 2. A remainder makes it huge, as a sign does."""
+        """Emits (value - first) / step, where step is a power of 2, as a rotation to the right.
+
+        A remainder makes the result huge, as a negative distance does. So one unsigned comparison
+        tells whether the value is in the progression.
+        """
         distance = self.compute(f"sub i64 {value}, {first}")
         if isinstance(distance, int):
             return h.ID_MASK if distance % step else min(distance // step, h.ID_MASK)
@@ -220,10 +247,10 @@ class ShapeWriter(SpeculatingWriter):
         return bool(is_known) and decode_number(int(high)) - decode_number(int(low)) < MAX_FOLDED
 
     def look_up(self, tag: str, operands: Sequence[Operand], compute: Code) -> Operand:
-        """The result of an operator from the cache of flat code, which `compute` fills.
+        """Emits a lookup of an operator's result in the cache, and `compute` for a miss.
 
-        An entry has three or seven operands, and the result. The tag is added to its index, so two
-        operators never have the same entry for the same operands.
+        An entry has three or seven operands and the result, as 32-bit halves of its words. The tag
+        is added to its index, so two operators never have the same entry for the same operands.
         """
         write = partial(self._look_up_entry, _TAGS.index(tag), operands, compute)
         return self.reuse(f"{tag} {operands}", write)
@@ -269,7 +296,7 @@ def _is_object(value: int) -> bool:
 
 
 def _is_progression(keys: Sequence[int], step: int) -> bool:
-    """Do they ascend in equal steps that are a power of 2, as numbers and model values often do?"""
+    """Do ids ascend in equal steps that are a power of 2, as numbers and model values often do?"""
     if not keys or step <= 0 or step & step - 1:
         return False
     return list(keys) == list(range(keys[0], keys[0] + step * len(keys), step))
@@ -288,6 +315,7 @@ def _test_truth(code: ShapeWriter, value: Operand) -> Operand:
 
 
 def _test_equal(code: ShapeWriter, left: Operand, right: Operand) -> Operand | None:
+    """Compares two ids, after making sure that TLC could compare their values without an error."""
     if left == right:
         return 1
     sides = [(left, right), (right, left)]
@@ -346,6 +374,8 @@ def _test_natural(code: ShapeWriter, value: Operand) -> Operand | None:
 
 
 def _calculate(operation: int, code: ShapeWriter, left: Operand, right: Operand) -> Operand | None:
+    """Adds or subtracts two small numbers directly on their ids, and requires that the result
+    fits."""
     operation &= ~h.INTERMEDIATE
     if isinstance(left, int) and isinstance(right, int):
         return code.fold("calculate", [], [operation, left, right])
@@ -384,6 +414,7 @@ def _item(code: ShapeWriter, collection: Operand, position: Operand) -> Operand:
 
 
 def _test_contains(code: ShapeWriter, elements: Operand, value: Operand) -> Operand | None:
+    """Tests whether a small set has a scalar, by one vector comparison with its first items."""
     guessed = code.guess_class(value)
     if isinstance(elements, int):
         return _test_listed(code, elements, value)
@@ -407,6 +438,7 @@ def _test_contains(code: ShapeWriter, elements: Operand, value: Operand) -> Oper
     )
     matches = code.compute(f"icmp eq {vector} {items}, {copies}")
     mask = code.compute(f"bitcast <{SCANNED} x i1> {matches} to i{SCANNED}")
+    # The vector may reach beyond the set. A match there does not count.
     beyond = code.compute(f"shl i64 -1, {length}")
     wide = code.compute(f"zext i{SCANNED} {mask} to i64")
     return code.compare("ne", code.compute(f"or i64 {wide}, {beyond}"), beyond)
@@ -455,6 +487,8 @@ def _apply(code: ShapeWriter, function: Operand, key: Operand) -> Operand | None
 
 
 def _peek(code: ShapeWriter, function: Operand, key: Operand) -> Operand:
+    """Emits `function[key]` for the key of a cache, where a missing entry gives 0 and no
+    failure."""
     is_function = function not in code.partial and code.guess_class(function) == h.FUNCTION
     entry = _find_entry(code, function, key) if is_function else None
     if entry is None:

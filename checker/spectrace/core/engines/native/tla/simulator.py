@@ -1,8 +1,17 @@
-"""Random walks through a TLA+ model in several threads. Nothing here is confirmed.
+"""Takes the random walks of a TLA+ simulation with machine code, in several threads.
 
-With 3 threads, the first takes the walks 0, 3, 6 and so on, and has its own registers, like a
-worker of TLC. A walk depends only on the seed, its number and these registers. So no walk is
-stored, and the failure with the least number is the same whichever thread is faster.
+With 3 threads, the first takes the walks 0, 3, 6 and so on. Each thread has a *walker* (walker.py)
+with its own registers for `TLCSet`, like a worker of TLC. A walk depends only on the seed, its
+number and these registers. So no walk is stored, and the failure with the least number is the same
+whichever thread is faster.
+
+The threads run in *rounds*. At the start of each, a *checkpoint* saves their registers, and
+`repeat` starts from one to give the states of a walk. Nothing here is confirmed: the caller has the
+reference evaluator in Python follow that walk (core/checking/tla/native_walks.py).
+
+An *instance* is an action with values for its bound names, such as `Send(n1)`. A step tries
+instances in random order until one has a successor. The values of all walks fill a shared heap, so
+the walkers pause now and then for it to be emptied.
 """
 
 from __future__ import annotations
@@ -35,22 +44,29 @@ POLL_SECONDS = 0.05
 
 
 class TooWide(Exception):
-    """An instance has too many states to list."""
+    """An instance has too many successors to list, or the model too many initial states."""
 
 
 @dataclass(frozen=True)
 class Move:
-    """How a walk has come to a state; without one, to a failure."""
+    """One step of a walk: the instances that were tried, and the state that was reached.
+
+    Each instance comes with the state of the random generator before it. `state` is None if the
+    step has failed.
+    """
 
     attempts: list[tuple[Instance, int]]
     state: State | None
 
 
 class Simulator:
-    """Its methods raise TooWide, NotCompilable, and the exceptions of limits and interrupts.
+    """Runs the walkers of one simulation. An extra one repeats walks.
+
+    The methods raise TooWide, NotCompilable, and the exceptions of limits and interrupts.
 
     settings: values for some fields of each walker.
-    inherits: may a walk depend on earlier ones?
+    inherits: may a walk depend on earlier ones, through the registers?
+    end: the time limit, as a time of `perf_counter`.
     """
 
     def __init__(
@@ -65,17 +81,18 @@ class Simulator:
         *self.walkers, self._repeater = [machine.add_walker() for _ in range(threads + 1)]
         self._set_all({**settings, fields.STRIDE: threads})
         self.listing = Move([], None)
-        """That of the initial states."""
+        """The move that has listed the initial states."""
         self.initial_count = 0
         self.finished = 0
-        """The walks below this number are."""
+        """All walks with a number below this are finished."""
         self.failure: Walker | None = None
-        """The one whose walk has failed."""
+        """The walker whose walk has failed, if any."""
         self._evaluator = machine.fallback.evaluator
         self._inherits = inherits
         self._end = end
         self._round_walks = 1 if machine.model.periodic else threads
-        self._first: list[Checkpoint] = []  # of each thread
+        # Each thread's checkpoints: at the start, before the last round, and after a repeated walk.
+        self._first: list[Checkpoint] = []
         self._latest: list[Checkpoint] = []
         self._repeated: dict[int, Checkpoint] = {}
 
@@ -88,7 +105,8 @@ class Simulator:
         return list(map(int, np.sum([walker.buffers[field] for walker in self.walkers], axis=0)))
 
     def count_generated(self) -> int:
-        """Each thread has begun its count with the initial states."""
+        """Returns the generated states. Each thread has counted the initial ones; they count
+        once."""
         total = sum(int(walker.q[fields.GENERATED]) for walker in self.walkers)
         return total - sum(checkpoint.generated for checkpoint in self._first[1:])
 
@@ -143,7 +161,7 @@ class Simulator:
             self._round_walks *= 4
 
     def _advance(self, walkers: Sequence[Walker], end: int) -> Walker | None:
-        """Returns the walker with the first walk that ends the simulation."""
+        """Runs the walks below `end`. Returns the walker of the first that ends the simulation."""
         for walker in walkers:
             walker.q[fields.END] = end
         ended: list[Walker] = []
@@ -190,7 +208,10 @@ class Simulator:
         return outcome
 
     def _plan_collection(self) -> None:
-        """Each one also indexes the kept values again, so there must be more garbage than these."""
+        """Sets the size of the heap at which the walkers pause for the next garbage collection.
+
+        A collection also indexes the kept values again, so there must be more garbage than these.
+        """
         words = self.machine.heap.words
         used = words[heap_fields.TOP]
         garbage = max(GARBAGE_BYTES * len(self.walkers), 2 * used)
@@ -202,7 +223,10 @@ class Simulator:
         self._plan_collection()
 
     def repeat(self, number: int) -> tuple[dict[Value, Value], list[Move]]:
-        """The first registers of a walk, and its moves. Call it within `rehearse`."""
+        """Takes a walk again, and returns the registers at its start, and its moves.
+
+        Call it within `rehearse`, so that the walk's side effects are not seen twice.
+        """
         walker = self._repeater
         thread = number % len(self.walkers)
         known = self._first[thread], self._latest[thread], self._repeated.get(thread)
@@ -226,6 +250,8 @@ class Simulator:
         return registers, moves
 
     def _resume(self, end: int, max_heap: int) -> int:
+        """Runs the repeating walker up to the walk `end`. With `max_heap` 0 it pauses at each
+        step."""
         words = self.machine.heap.words
         if words[heap_fields.TOP] > self._max_heap or words[heap_fields.FULL]:
             self._collect_garbage()

@@ -1,4 +1,9 @@
-"""Tells the user which part of a spec has kept the machine code waiting for Python."""
+"""Tells the user which part of a TLA+ spec has kept the machine code waiting for Python.
+
+What the compiler cannot handle is left to the much slower reference evaluator. fallback.py charges
+that time to the *unit*, the compiled term, that caused it, and to the number 0 for printing. Units
+are rewritten terms without a location, so this module traces them back to the source.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +20,7 @@ MAX_NAMED = 3
 
 
 def describe_slowness(machine: Machine, cpu_seconds: float) -> str:
-    """A sentence about a run that took so long; "" if little of it was in Python."""
+    """Returns a sentence that names the slow expressions; "" if little time was spent in Python."""
     total = sum(machine.fallback.seconds.values())
     if total <= max(MIN_SECONDS, MIN_SHARE * cpu_seconds):
         return ""
@@ -38,6 +43,11 @@ def _find_busiest_output(machine: Machine) -> int:
 
 
 def _name_cause(term: Term, origins: dict[Term, Term], originals: dict[Term, Term]) -> str:
+    """Returns the text and place of the expression from which a compiled term was made.
+
+    origins: for a term that the code generator made up, the term that it serves.
+    originals: for a rewritten term, the term as it was written.
+    """
     seen = set()
     while term not in originals and term not in seen:
         seen.add(term)

@@ -1,6 +1,17 @@
-"""Writes code that assumes things, and leaves the function where an assumption turns out false.
+"""A writer of LLVM IR for speculative code, on which the specialised TLA+ code of flat.py is built.
 
-It computes and tests nothing twice on one path, folds constants, and can take code back.
+`require(condition)` emits the test of an assumption, such as that a value is a small number. If it
+fails, the function jumps to its block `miss`, which hands over to code without assumptions. The
+function is laid out as: a head, a prologue with the tests that are made only once, the body, and
+`miss`.
+
+LLVM's optimiser is too slow for most of this code, so the writer does the cheap optimisations as it
+goes. It folds constants (an operand that is a Python int), computes and tests nothing twice on one
+path, and unrolls short loops.
+
+Whether unrolling or inlining pays shows only once the code is written. So `attempt` writes it under
+a limit, and takes it back if that is exceeded. Limits are on lines of IR and on *work*, an estimate
+of the instructions that one run executes.
 """
 
 from __future__ import annotations
@@ -19,6 +30,7 @@ MAX_UNROLLED = 16  # times
 LOOP_WEIGHT = 8  # a guess of how often a loop runs, which BRANCH_SHARE then reduces
 BRANCH_SHARE = 0.4  # and of how often a branch is taken
 
+# The instructions that count as no work, and those whose results can be reused.
 _FREE = ("getelementptr", "zext", "trunc")
 _PURE = (*_FREE, "add", "sub", "mul", "and", "or", "xor", "shl", "lshr", "icmp", "select", "sext")
 _ON_CONSTANTS = re.compile(r"(add|sub|mul|and|or|shl|lshr) i64 (\d+), (\d+)")
@@ -44,11 +56,11 @@ class _Limit:
 
 
 class _TooLong(Exception):
-    """Its argument is the limit."""
+    """Aborts an attempt. Its argument is the limit that was exceeded."""
 
 
 class SpeculatingWriter(Writer):
-    """Its function has a block `miss`, which gets control when a test of `require` fails."""
+    """Writes a function with a block `miss`, which gets control when a test of `require` fails."""
 
     max_unrolled_lines = 0
     _revocable: tuple[str, ...] = (
@@ -77,7 +89,7 @@ class SpeculatingWriter(Writer):
         self._block = "body"
 
     def finish_with_miss(self, name: str, result: Operand, recover: Code) -> str:
-        """`recover` writes the block `miss`."""
+        """Returns the text of the whole function. `recover` writes the block `miss`."""
         self._lines.append(f"ret i64 {result}")
         self._available = {}
         self._start("miss")
@@ -95,7 +107,7 @@ class SpeculatingWriter(Writer):
         return self.reuse(instruction, lambda: self._append(instruction))
 
     def reuse(self, key: str, write: Code) -> Operand:
-        """The result of code that gives the same each time, and so is written once for a path."""
+        """Calls `write`, unless the result for this key is already available on this path."""
         if key not in self._available:
             result = write()
             self._available[key] = result
@@ -146,7 +158,8 @@ class SpeculatingWriter(Writer):
         self._start(following)
 
     def rarely(self, is_usual: Operand, usual: Operand, write_rare: Code) -> Operand:
-        """A value that is at hand, or else the result of code whose work does not count."""
+        """Emits `usual` if `is_usual`, and else the code of `write_rare`, whose work does not
+        count."""
         before, rare, after = self._block, self._new_label(), self._new_label()
         self._lines.append(f"br i1 {is_usual}, label %{after}, label %{rare}{_LIKELY}")
         self._start(rare)
@@ -160,7 +173,10 @@ class SpeculatingWriter(Writer):
 
     @contextmanager
     def at_start(self, has_tests: bool) -> Iterator[None]:
-        """A block for code that runs once, before all else. That with tests comes second."""
+        """Returns a block whose code runs once, at the start of the function.
+
+        Code with tests goes to the prologue, and other code to the head before it.
+        """
         if self._lines is self._prologue:
             yield
             return
@@ -203,6 +219,8 @@ class SpeculatingWriter(Writer):
         return result
 
     def loop(self, times: Operand, body: Callable[[Operand], Operand | None]) -> Operand:
+        # A count that is either a constant or 0 becomes a branch around a loop that can be
+        # unrolled.
         if times in self._optional:
             condition, most = self._optional[times]
             return self.choose(condition, lambda: self.loop(most, body), lambda: 0)
@@ -225,6 +243,8 @@ class SpeculatingWriter(Writer):
         return index
 
     def _unroll(self, times: int, body: Callable[[Operand], Operand | None]) -> Operand:
+        """Writes the body once for each index. Returns the index at which it is done, or
+        `times`."""
         after = self._new_label()
         exits: list[str] = []
         available: dict[str, Operand] = {}  # at the first exit

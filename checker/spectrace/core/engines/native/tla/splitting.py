@@ -1,9 +1,10 @@
-"""Chooses the variables to split, and where, from the first states of a search.
+"""Chooses which variables of a TLA+ model to store in parts, from the first states of a search.
 
-A variable with about as many values as there are states defeats every cache. It is better stored in
-*parts*, each for a range of its *keys*: the elements of a set, or the domain of a function
-(partition.py). If `log[n1]` and `log[n2]` have 100 values each, `log` may have 10,000, but a *cut*
-between n1 and n2 leaves two parts with 100.
+Values are interned in a heap, and results are cached by their ids. A variable with about as many
+values as there are states fills that heap and defeats every cache. It is better stored in *parts*,
+each for a range of its *keys*: the elements of a set, or the domain of a function (partition.py).
+If `log[n1]` and `log[n2]` have 100 values each, `log` may have 10,000, but a *cut* between n1 and
+n2 leaves two parts with 100.
 
 The cuts are chosen greedily on a sample: the part with the most values is cut where its halves
 together have the fewest. To count these quickly, each value gets a running sum of the hashes of its
@@ -54,6 +55,8 @@ def choose_partitions(machine: Machine, rows: Rows, remaining: float) -> list[Pa
     is_filling = machine.heap.words[h.TOP] >= MIN_HEAP_BYTES * len(rows)
     columns = [sorted(set(ids[:, place].tolist())) for place in machine.layout.places]
     most = max(columns, key=len)
+    # Splitting is urgent if the heap fills quickly, and one variable has a new value in many
+    # states. Otherwise only functions with a constant domain are considered.
     is_urgent = is_filling and len(most) * STATES_PER_COLLECTION >= len(rows)
     is_urgent &= is_long or not machine.model.action_properties  # these would take most of the time
     partitions = {}
@@ -74,6 +77,7 @@ def choose_partitions(machine: Machine, rows: Rows, remaining: float) -> list[Pa
 def _choose_partition(
     machine: Machine, context: Context, index: int, values: list[int]
 ) -> Partition | None:
+    """Returns the best split of variable `index`, given the ids of sampled values; or None."""
     heap = machine.heap
     domains = [_keys_of(heap, value) for value in values]
     is_growing_sequence = len(set(domains)) > 1 and all(map(heap.is_sequence, values))
@@ -126,7 +130,10 @@ def _hash_prefixes(heap: Heap, values: list[int], domains: list[int], keys: list
 
 
 def _choose_cuts(hashes: Hashes, cuts: list[int]) -> list[int]:
-    """Cuts the part with the most values in two, again and again. Without a gain there are none."""
+    """Returns the best of `cuts`, or none if they gain too little.
+
+    The part with the most values is cut in two, again and again.
+    """
 
     def count_values(start: int, end: int) -> int:
         return 1 + int(np.count_nonzero(np.diff(np.sort(hashes[:, end] - hashes[:, start]))))

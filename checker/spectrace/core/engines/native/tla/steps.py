@@ -1,8 +1,24 @@
-"""The code that finds the ways to satisfy an action or an initial predicate, in TLC's order.
+r"""Compiles a TLA+ action or initial predicate to code that generates its states, in TLC's order.
 
-Which variables have a value is known at each point of the code. A guard that TLC passes in several
-ways is passed once, and its ways multiply the weight of the step, unless registers or chance would
-show the difference.
+Like TLC, `solve` goes through the conjuncts from left to right. It knows at compile time which
+variables are still *missing*, that is, have no value (`Goal.missing`). `x' = e` assigns a missing
+x', `x' \in S` and `\E` loop, `\/` tries each disjunct, and a conjunct without missing variables is
+a *guard*. The code for the remaining conjuncts is nested inside:
+
+    x < 3 /\ \E d \in S : x' = x + d        if x < 3: for d in S: x' := x + d; emit
+
+While a variable is missing, TLC also branches within a guard. So `(a \/ b) /\ x' = 1` generates
+the same successor twice if a and b both hold: the guard is passed in two *ways*. To report TLC's
+number of generated states, the code counts the ways, passes the guard once, and multiplies the
+*weight* of the step. It really repeats the step only if `TLCSet` or random values would show the
+difference.
+
+Conjuncts that run rarely, or that follow several branches, become a *unit*: a function of their
+own. ENABLED uses the same code, but stops at the first step (`Goal.is_test`). For anything else
+the code raises a *doubt*, and the reference evaluator in Python takes all steps of the state.
+
+The functions write LLVM IR through `code` (emitter.py). Numbers of ways are held as ids of values,
+where n is 2n + 1.
 """
 
 from __future__ import annotations
@@ -54,6 +70,7 @@ def solve(code: Emitter, todo: Conjuncts, goal: Goal, guards: int = 0) -> None:
     rest = todo[1:]
     if term.kind is Kind.AND:
         solve(code, (*conjuncts(term), *rest), goal, guards)
+    # An ACTION without a number comes from `_share`. With one, it names the action of the step.
     elif term.kind is Kind.ACTION and term.data is None:
         _solve_elsewhere(code, term.operands, goal)
     elif term.kind is Kind.ACTION:
@@ -96,7 +113,8 @@ def _draw_disjunct(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guard
 
 
 def _solve_disjunct(code: Emitter, todo: Conjuncts, goal: Goal, guards: int) -> None:
-    """What its first guard reads, such as `pc[self]`, stays available to the next disjunct."""
+    """Solves one disjunct. What its first guard reads, such as `pc[self]`, is reused by the
+    next."""
     with code.scope():
         solve(code, todo, goal, guards)
         computed = code.known
@@ -130,13 +148,19 @@ def _is_cheap(code: Emitter, todo: Conjuncts) -> bool:
 
 
 def _is_cold(code: Emitter, todo: Conjuncts, goal: Goal, guards: int) -> bool:
-    """Is this the first assignment after a guard, or anything after several?"""
+    """Should the remaining conjuncts be a separate unit, because they run rarely?
+
+    That is assumed for the first assignment after a guard, and for anything after several guards.
+    """
     is_assignment = todo[0].kind is Kind.EQUAL and _assigns(todo[0], goal)
     return guards >= (1 if is_assignment else GUARDS_PER_UNIT) and not _is_cheap(code, todo)
 
 
 def _share(code: Emitter, rest: Conjuncts) -> Conjuncts:
-    """What follows several branches. An ACTION without a number stands for a unit."""
+    """Prepares the conjuncts that follow several branches, so that their code is not copied.
+
+    Unless they are cheap, they are wrapped in an ACTION without a number, which becomes one unit.
+    """
     if _is_cheap(code, rest) or (len(rest) == 1 and rest[0].kind is Kind.ACTION):
         return rest
     return (make(Kind.ACTION, make(Kind.AND, *rest)),)
@@ -147,6 +171,7 @@ def _solve_elsewhere(code: Emitter, todo: Conjuncts, goal: Goal) -> None:
 
 
 def _solve_guard(code: Emitter, guard: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
+    """Tests a guard, and solves the rest if it holds: once, but weighted by the guard's ways."""
     if goal.is_test or not goal.missing or not code.analysis.has_ways(guard):
         condition = code.test(guard)
         if condition == 1:
@@ -205,7 +230,7 @@ def _solve_in(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
 
 
 def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
-    # These two stop at the first way, so a filter might fail where they do not.
+    # ENABLED and random walks stop at the first way, so a filter might fail where they do not.
     if not (goal.is_test or goal.draws_values):
         term = code.analysis.filter_by_guards(term, goal.missing)
     name = term.data
@@ -232,13 +257,14 @@ def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards
 
 
 def _needs_few_subsets(collection: Term, goal: Goal) -> bool:
-    """An ENABLED ends at its first step, so it is a waste to list all subsets in each state."""
+    """Is this a `SUBSET S` in an ENABLED? That ends at its first step, so listing all is a
+    waste."""
     is_varying = bool(collection.free) and not collection.has_effects
     return goal.is_test and collection.kind is Kind.POWERSET and is_varying
 
 
 def _visit_subsets(code: Emitter, powerset: Term, visit: Callable[[Operand], Operand]) -> None:
-    """Lists them size by size, which is TLC's order."""
+    """Visits the subsets of a set size by size, which is TLC's order."""
     elements, count = list_set(code, powerset.operands[0])
 
     def visit_size(size: Operand) -> Operand:
@@ -280,6 +306,7 @@ def _solve_call(code: Emitter, call: Term, rest: Conjuncts, goal: Goal) -> None:
 
 
 def _solve_composition(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
+    r"""Solves `A \cdot B`, or one of the marks around A into which composition.py expands it."""
     if term.data == BEGIN:
         with code.preserve(term.operands):
             solve(code, rest, Goal(frozenset(term.operands), goal.is_test, goal))
@@ -299,7 +326,10 @@ def _solve_composition(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -
 
 
 def _count_intermediate_state(code: Emitter) -> None:
-    """TLC counts these as generated. Their counter comes before those of the actions."""
+    """Counts the state in the middle of a composition, which TLC counts as generated.
+
+    Its counter comes before those of the actions.
+    """
     counter = code.compute(f"load ptr, ptr {code.word(h.FIRED)}")
     total = code.compute(f"add i64 {code.load(counter)}, {code.load(code.word(h.WEIGHT))}")
     code.store(counter, total)
@@ -315,7 +345,10 @@ def _evaluate_enabled(code: Emitter, term: Term) -> Operand:
 
 
 def count_ways(code: Emitter, guard: Term) -> Operand:
-    """The id of the number of ways."""
+    r"""Emits the number of ways in which a guard is true, as an id.
+
+    The ways add up over `\/` and `\E`, and multiply over `/\` and `\A`.
+    """
     if not code.analysis.has_ways(guard):
         return code.select(code.test(guard), ONE_WAY, NO_WAY)
     if is_constant(guard) or code.deserves_unit(guard):

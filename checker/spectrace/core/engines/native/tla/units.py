@@ -1,12 +1,16 @@
-"""The units of a model: the terms and the lists of conjuncts that have code of their own.
+"""The table of the functions into which a TLA+ model is compiled, and of its bound names.
 
-A *unit* is compiled to one function. It is also what can be handed to the reference evaluator when
-its code meets something unusual, and what can have a *memo*: a table of its values, keyed by the
-parts of the state that it reads. A costly `Agree(log[i], log[j])` is thus computed once for each
-pair of logs, in whichever states they occur.
+A *unit* is a term or a list of conjuncts that is compiled to one function. It is also what can be
+handed to the reference evaluator in Python when its code meets something unusual, and what can have
+a *memo*: a table of its values, keyed by the *paths* that it reads, such as `log[i]`. A costly
+`Agree(log[i], log[j])` is thus computed once for each pair of logs, in whichever states they occur.
 
 A unit for an action has a `Goal` as well, since `x' = e` assigns x if it has no value yet, and is a
 test otherwise.
+
+The code generator asks for units as it meets them, and linker.py compiles those that are `pending`.
+Units take no arguments: each bound name has a fixed word in the *context*, the memory of the
+running thread.
 """
 
 from __future__ import annotations
@@ -51,11 +55,11 @@ class Goal:
     outer: Goal | None = None
     """Within the first action of a composition, the goal of the whole."""
     kernel: str = "emit"
-    """The one that gets each step."""
+    """The precompiled function that is called with each finished step."""
     draws_values: bool = False
     """Are the ways tried in random order?"""
     is_initial: bool = False
-    """Is it that of the initial predicate?"""
+    """Is this the goal of the initial predicate?"""
 
 
 @dataclass(eq=False)
@@ -64,7 +68,7 @@ class Unit:
     mode: Mode
     term: Term
     goal: Goal | None
-    """Only for STEPS."""
+    """What the code has to assign; None unless the mode is STEPS."""
     keys: tuple[Term, ...] | None
     """The paths that its memo is keyed by; None if it has no memo."""
     loop_depth: int = 0
@@ -109,7 +113,7 @@ class Units:
         self.is_stateful = False
         """Does the code use registers or chance? Then it matters how often a term is evaluated."""
         self.has_effects = False
-        """Does any term of the model have them?"""
+        """Does any term of the model have side effects, such as output?"""
         self.uses: Counter[Term] = Counter()
         """How often each term is an operand."""
         self.homes: dict[Term, Unit] = {}
@@ -142,7 +146,10 @@ class Units:
         return unit
 
     def list_keys(self, term: Term) -> tuple[Term, ...] | None:
-        """The keys for a memo of a term. The columns of a split variable stand for it."""
+        """Returns the keys for a term's memo, or None if it can have none.
+
+        A variable that is stored in parts (partition.py) gives one key for each part.
+        """
         keys = self.analysis.keys(term)
         if keys is None or not self.partitions.listed:
             return keys

@@ -1,8 +1,16 @@
 """A TLA+ model compiled for simulation, and the state of each thread that walks through it.
 
-A walk needs only one successor. So code runs for one instance at a time, which is an action with
-values for its bound names, such as `Send(n1)`. Walks store no states, but their values fill the
-heap until `collect_garbage` empties it.
+A random walk needs only one successor. So there is no code for all of `Next`, but for each
+*instance*, which is an action with values for its bound names, such as `Send(n1)`. The loop of the
+walks is precompiled (../kernels/walks/tla_walks.py). It tries instances in random order, and their
+code *offers* it each successor. simulator.py runs the threads.
+
+Specs may read statistics of the walk in every step, such as `TLCGet("diameter")`, and a call into
+Python for these would be slow. So they are rewritten to hidden registers, like those of `TLCSet`,
+which the loop keeps up to date. Each `Walker` has its own `Bank` of registers.
+
+Walks store no states, but their values fill the heap of interned values until `collect_garbage`
+empties it.
 """
 
 from __future__ import annotations
@@ -48,14 +56,15 @@ _ACTIONS = make(Kind.APPLY, make(Kind.APPLY, _STATS, string("behavior")), string
 
 
 class WalkRewriter(Rewriter):
-    """Keeps the statistics that specs read in each step away from the reference evaluator."""
+    """Rewrites reads of a walk's statistics to reads of registers, which need no Python."""
 
     def __init__(self, actions: tuple[str, ...], analysis: Analysis, level: Term) -> None:
         super().__init__(analysis, level)
         self._actions = actions
 
     def _simplify(self, term: Term) -> Term:
-        if term is _ACTIONS:  # it has only those that were taken
+        # `TLCGet("stats").behavior.actions` maps only the actions that were taken to their counts.
+        if term is _ACTIONS:
             counts = [self._read_statistic(f"steps of {name}") for name in self._actions]
             name = new_bound("action")
             count = make(Kind.APPLY, make(Kind.RECORD, *counts, data=self._actions), name)
@@ -84,7 +93,11 @@ class WalkRewriter(Rewriter):
 
 
 class WalkMachine(Machine):
-    """Has code for each instance, in place of that for all steps. Creating it compiles it."""
+    """A model with code for each instance, in place of that for all steps. Creating it compiles it.
+
+    start: the instance for the initial predicate.
+    groups: the instances of the actions, in the groups among which a step chooses by weight.
+    """
 
     may_flatten = False
 
@@ -116,6 +129,11 @@ class WalkMachine(Machine):
         self.heap.words[heap_fields.STEPS] = records[-1][fields.UNIT]  # to blame for slowness
 
     def _make_record(self, instance: Instance, context: Context) -> list[int]:
+        """Returns the words that describe an instance to the kernel.
+
+        They are the number of its compiled function, the number and the name of its action, the
+        number of its bindings, and for each of these its place in the context and its value.
+        """
         evaluator = self.fallback.evaluator
         if instance is self.instances[0]:
             term, targets, action = self._roots.pop(heap_fields.INIT), evaluator.unprimed, 0
@@ -153,7 +171,8 @@ class Checkpoint:
 
 
 class Walker(KernelArguments):
-    """The fields of kernels/walks/tla_fields.py for one thread."""
+    """One thread of a simulation. `q` has its fields, which ../kernels/walks/tla_fields.py
+    lists."""
 
     def __init__(self, machine: WalkMachine, context: Context) -> None:
         super().__init__(0)
@@ -190,7 +209,7 @@ class Walker(KernelArguments):
         self.allocate({fields.ATTEMPTS: 2 * len(machine.instances)})
 
     def _add_statistic(self, name: str) -> int:
-        """Returns the address of its register."""
+        """Creates the register for a statistic, and returns its address."""
         self.bank[STATISTIC + name] = 0
         return self.bank.address + 8 * self.bank.locate(STATISTIC + name)
 
@@ -200,7 +219,7 @@ class Walker(KernelArguments):
 
     @property
     def state(self) -> State:
-        """The last one; empty between two walks."""
+        """The last state of the current walk; empty between two walks."""
         count = self.machine.layout.size if self.q[fields.LEVEL] else 0
         ids = (ctypes.c_uint32 * count).from_address(int(self.q[fields.STATE]))
         return tuple(map(self.machine.heap.decode, ids))
@@ -229,6 +248,8 @@ class Walker(KernelArguments):
 
     @contextmanager
     def lend_registers(self) -> Iterator[None]:
+        """Returns a block in which the reference evaluator sees this walker's registers and
+        counts."""
         context = self._evaluator.context
         own = context.statistics
         context.statistics = copy.copy(own)

@@ -1,4 +1,8 @@
-"""Looks for stored states that satisfy some predicates, with machine code.
+"""Looks for a *witness* of each of some TLA+ predicates: a stored state in which it is true.
+
+After a search, this tells which branches and premises were never used, and decides `_POSSIBLE`
+(vacuity.py and possibilities.py in core/checking/tla/). The predicates are compiled, and run over
+the stored states, which are *rows* of ids, in several threads.
 
 Each predicate is dropped at its first witness. Many are true only deep in a search, so it pays to
 try a sample of all levels first. Then only rare or false predicates are evaluated in every state.
@@ -33,7 +37,9 @@ def find_witnesses(
     predicates: Collection[Term],
     is_sample: bool = False,
 ) -> dict[Term, Rows]:
-    """For each predicate, a stored or sampled state in which it is true or has an error, if any.
+    """Returns for each predicate a state in which it is true or has an error, if one is found.
+
+    With `is_sample`, only a sample of the stored states is tried.
 
     Raises NotCompilable, TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt.
     """
@@ -76,7 +82,10 @@ def find_witnesses(
 
 
 def _sample(search: StateStore) -> Iterator[Rows]:
-    """The first and the last levels are so small that an even sample would miss them."""
+    """Yields a sparse sample, then the first and the last states, then a denser sample.
+
+    The first and the last levels are so small that an even sample would miss them.
+    """
     yield from search.thin_out(STRIDES[0])
     if isinstance(search, MemorySearch):
         states = range(search.partition.count)

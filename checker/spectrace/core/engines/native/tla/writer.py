@@ -1,8 +1,18 @@
-"""Writes the LLVM IR of one function, which takes the address of a context and returns an id.
+"""Builds the text of one LLVM IR function: the lowest layer of the compiler from TLA+ to machine
+code.
 
-Nearly every operator is one call of a kernel. Unoptimised, that compiles quickly; the optimiser
-inlines the short kernels. An operand is the text of a register or a constant: i64 for ids and
-numbers, i1 for conditions.
+The function takes the address of a *context*, the memory of the running thread (`%c`, or `%p` as a
+pointer), and returns the *id* of an interned value. Nearly every operator is one call of a
+*kernel*, a precompiled function. Unoptimised, that compiles quickly; the optimiser inlines the
+short kernels.
+
+An operand is the text of a register, or a constant as a Python int: i64 for ids and numbers, i1 for
+conditions. Control flow takes functions that write the branches, and adds the labels and phi nodes:
+
+    code.choose(code.check("less", a, b), lambda: b, lambda: a)
+
+`known` remembers which terms already have a register. It is restored after each branch, so that a
+register is reused only where its definition is sure to have run.
 """
 
 from __future__ import annotations
@@ -28,6 +38,7 @@ class Writer:
         self._open_loops = 0
         self.known: dict[Term, Operand] = {}
         """The values that are available at this point of the code."""
+        # The instructions at the start of the function, which all blocks may use.
         self._head = ["%p = inttoptr i64 %c to ptr"]
         self._in_head: dict[str, str] = {}
         self._lines: list[str] = []
@@ -169,7 +180,10 @@ class Writer:
         return self.compute(f"phi i1 {', '.join(results)}")
 
     def loop(self, times: Operand, body: Callable[[Operand], Operand | None]) -> Operand:
-        """Runs `body` with 0, 1, ... until its result is true. Returns that index, or `times`."""
+        """Emits a loop that runs `body` for 0, 1, ... until the body's result is true.
+
+        Returns the operand with that index, or with `times` if it never is.
+        """
         head, inside, step, after = (self._new_label() for _ in range(4))
         following = f"%r{next(self._numbers)}"
         before = self._block
