@@ -1,4 +1,14 @@
-"""Helpers for all rules: identifiers, and the spans of a rule's children."""
+"""The base class and helpers of the parser's callbacks, which build the syntax tree of a spec.
+
+When the parser has matched a grammar rule, it calls the method of that name with the list `c` of
+the rule's children: the tokens, keywords and punctuation included, and the values that the
+callbacks of inner rules have returned. For `param n: int = 3`, these are `param`, `n`, `:`, a type
+node, `=`, a number node and the line end. The helpers pick children out of such a list, and compute
+spans: the lines and columns of the text that a node covers.
+
+An argument list is the one child that is a tuple: (the arguments, the generators or None, the
+closing bracket).
+"""
 
 from __future__ import annotations
 
@@ -44,6 +54,7 @@ def head_span(c: list[Any]) -> Span:
 
 
 def nodes(c: list[Any]) -> list[Any]:
+    """Returns the children that are not tokens."""
     return [x for x in c if not isinstance(x, Token)]
 
 
@@ -61,23 +72,26 @@ def all_after(c: list[Any], word: str) -> list[Any]:
 
 
 def start_of(x: Any) -> tuple[int, int]:
+    """Returns the line and column at which a token or node begins."""
     p: Any = x if isinstance(x, Token) else x.span
     return p.line, p.column
 
 
 def end_of(x: Any) -> tuple[int, int]:
+    """Returns the line and column at which a token, node or argument list ends."""
     p = span_of(x[2] if isinstance(x, tuple) else x)
     return p.end_line, p.end_column
 
 
 class Children:
-    """Base of the callbacks."""
+    """The base of the callbacks. It collects errors (`problems`) and warnings (`notes`)."""
 
     def __init__(self) -> None:
         self.problems: list[Problem] = []
         self.notes: list[Note] = []
 
     def ident(self, t: Token) -> s.Ident:
+        """Returns the identifier of a token, and records an error if it is a reserved word."""
         if t in s.RESERVED:
             hint = f"write `{t}_`, for example"
             self.problems.append(

@@ -1,4 +1,16 @@
-"""The rules of grammar/declarations.lark."""
+"""Builds the syntax nodes of declarations and statements while a spec is parsed.
+
+Each method is the parser's callback for the rule or `->` alias of that name in
+parsing/grammar/declarations.lark. Its argument `c` lists all that the rule matched, in order: the
+tokens, keywords and punctuation included, and the results of inner rules. So the indices below are
+positions in the rule. For example:
+
+    "param" NAME ":" type ("=" expr)? _NL -> param
+     c[0]   c[1] c[2] c[3]  after(c, "=")
+
+The first argument of every node is its span, the part of the text that error messages underline.
+For most declarations it covers only the head, not the block.
+"""
 
 from __future__ import annotations
 
@@ -203,6 +215,7 @@ class Declarations(Children):
         )
 
     def reset(self, c: list[Any]) -> s.Item:
+        """`volatile x`, `durable x` or `hide x` in an instance, where x may be `Process.x`."""
         names = self.idents(c)
         return s.ResetItem(span_over(c), str(c[0]), names[0] if len(names) > 1 else None, names[-1])
 
@@ -213,6 +226,7 @@ class Declarations(Children):
         return s.ViewItem(span_over(c), nodes(c))
 
     def count(self, c: list[Any]) -> s.Item:
+        """An expected count, such as `states 288`, perhaps followed by `by "…"`."""
         return s.CountItem(
             span_over(c), self.ident(c[0]), int(c[1]), c[3][1:-1] if len(c) > 2 else None
         )
@@ -293,6 +307,7 @@ class Declarations(Children):
         )
 
     def who(self, c: list[Any]) -> s.Who:
+        """A process in a scenario: `RM2`, or `Node 3`."""
         number = "".join(c[1:])  # with its sign
         return s.Who(span_over(c), self.ident(c[0]), int(number) if number else None)
 

@@ -1,6 +1,13 @@
-"""The rules of grammar/expressions.lark.
+"""Builds the syntax nodes of types and expressions while a spec is parsed.
 
-Operators arrive as a flat list and are put in order by PRECEDENCE here.
+Each method of `ExpressionRules` is the parser's callback for the rule or `->` alias of that name in
+parsing/grammar/expressions.lark. Its argument `c` lists all that the rule matched: the tokens,
+punctuation included, and the results of inner rules. For `q[i]`, the method `index` gets the node
+of q, `[`, the node of i and `]`. The first argument of every node is its span in the text.
+
+The grammar knows no precedence: `a + b * c` arrives as one flat list, which is turned into a tree
+here, by the table PRECEDENCE of syntax/expressions.py. Parentheses make no node either. They widen
+the `span` of the expression in them, and its `inside` keeps the span without them.
 """
 
 from __future__ import annotations
@@ -72,6 +79,7 @@ class ExpressionRules(Children):
         return s.Ternary(span_over(c), c[0], c[2], c[4])
 
     def flat(self, c: list[Any]) -> s.Expr:
+        """Builds the tree of a list of operands and operator tokens."""
         if len(c) == 1 and isinstance(c[0], s.Expr):
             return c[0]
         self.notes += precedence_warnings(c)
@@ -141,6 +149,8 @@ class ExpressionRules(Children):
         )
 
     def invoked(self, c: list[Any]) -> s.Expr:
+        """A call of a dotted name, such as `queue.put(x)` for a definition of an imported
+        module."""
         member, (args, generators, end) = c
         name = ".".join(s.chain(member))
         if not name:
@@ -151,6 +161,7 @@ class ExpressionRules(Children):
         )
 
     def arguments(self, c: list[Any]) -> tuple[list[s.Expr], s.Listed[s.Generator] | None, Token]:
+        """Returns the arguments, the generators or None, and the closing bracket."""
         if isinstance(c[-2], s.Generator):
             return [c[1]], s.Listed(span_over(c[2:-1]), c[2:-1]), c[-1]
         return s.Listed(span_over(c), nodes(c)), None, c[-1]
@@ -204,7 +215,10 @@ class ExpressionRules(Children):
 
 
 def _has_bracketed_index(e: s.Expr) -> bool:
-    """Do brackets enclose an index of a chain such as `x[i].f[j]`?"""
+    """Do brackets enclose an index of a chain such as `x[i].f[j]`?
+
+    It matters for a prime: `(x[i])'` primes i as well, and `x[i]'` does not.
+    """
     in_brackets = False
     while isinstance(e, s.Index | s.Member):
         in_brackets |= e.inside is not None
@@ -272,6 +286,7 @@ class _PrecedenceClimber:
     def expression(self, min_precedence: int) -> s.Expr:
         """Parses the longest expression whose operators have at least `min_precedence`."""
         left = self.operand(min_precedence)
+        # The right operand of the preceding operator, if that was a comparison.
         compared = None
         while (op := self.operator())[0] and (level := s.PRECEDENCE[op[0]]) >= min_precedence:
             at = span_over(self.items[self.at : self.at + op[1]])

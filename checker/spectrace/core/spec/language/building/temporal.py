@@ -1,4 +1,13 @@
-"""Temporal formulas: the scope of `leads_to`, and the five forms that have a kind of their own."""
+"""Builds the syntax nodes of the temporal formulas in `liveness` declarations.
+
+The parser's callbacks call these functions. Where a formula without brackets could be read in two
+ways, as `always P or eventually Q` can, they add a warning to `notes`. A node's `inside` is set if
+it was written in brackets.
+
+`classify` recognises the five simple forms, in which P and Q are conditions on one state:
+`eventually P`, `eventually always P`, `always eventually P`, `P leads_to Q` and
+`P leads_to always Q`. Any other formula is "nested".
+"""
 
 from __future__ import annotations
 
@@ -30,7 +39,11 @@ def build_modal(op: str, span: Span, body: s.Expr, notes: list[Note]) -> s.Modal
 
 
 def classify(formula: s.Expr) -> tuple[list[s.Binder], str, s.Expr, s.Expr | None]:
-    """The binders, kind, `first` and `then` of a `LivenessDecl`."""
+    """Splits a formula into the binders, kind, `first` and `then` of a `LivenessDecl`.
+
+    `forall n: Node. P leads_to always Q` gives the binder of n, "leads_to always", P and Q. A
+    nested formula is returned as `first`, without its leading `forall`.
+    """
     binders = []
     while isinstance(formula, s.Quantified) and formula.kind == "forall":
         binders += formula.binders

@@ -1,7 +1,15 @@
-"""The ghosts with which a lemma file speaks of the order of messages.
+"""Adds ghost variables that record the order of messages, so that lemmas can refer to it.
 
-`channel_log[p][q]` has all messages that p has sent to q, as records, and `channel_head[p][q]`
-counts those that q has received. They exist if the lemma file names one of them.
+A lemma file (lemma_file.py) holds the auxiliary invariants of a spec's proof. A proof for any size
+treats a fifo network as a set of messages, unless that file names one of these ghosts:
+
+    channel_log[p][q]    all messages that p has sent to q, as a sequence of records
+    channel_head[p][q]   how many of them q has received
+
+Then the syntax tree is rewritten to declare and update both:
+
+    send M(a) to q       is followed by   channel_log[self][q] += [M(a)]
+    on M(a) from p       begins with      channel_head[p][self] += 1
 
 Invariant: without losses, duplicates and forgeries, the fifo channel from p to q is the log from
 its head onwards. A proof for any size relies on this (proofs/smt/unbounded/channels.py).
@@ -24,7 +32,7 @@ RECEIVER = "_the receiver"
 
 
 def find_obstacle(spec: s.File) -> str | None:
-    """What keeps the ghosts from mirroring the channels of this spec, if anything."""
+    """Returns what the spec would need for the ghosts to mirror its channels, or None."""
     if not any(isinstance(d, s.NetworkDecl) and d.kind.name == "fifo" for d in spec.decls):
         return "`network fifo`"
     processes = [d for d in spec.decls if isinstance(d, s.ProcessDecl)]
@@ -38,7 +46,10 @@ def find_obstacle(spec: s.File) -> str | None:
 
 
 def add_channel_ghosts(decls: list[s.Decl], at: Span) -> list[s.Decl]:
-    """The declarations with the ghosts and their updates. `at`: where the file names them."""
+    """Returns the declarations, with the ghosts and their updates added.
+
+    The new declarations get the span `at`, where the lemma file names a ghost.
+    """
     (process,) = [d.name.name for d in decls if isinstance(d, s.ProcessDecl)]
     messages = [d for d in decls if isinstance(d, s.MessageDecl)]
     records = [s.RecordDecl(d.span, d.name, d.fields or []) for d in messages]
@@ -54,7 +65,7 @@ def add_channel_ghosts(decls: list[s.Decl], at: Span) -> list[s.Decl]:
 
 
 def _declare_ghost(name: str, process: str, cell: s.TypeExpr, initial: s.Expr) -> s.VarDecl:
-    """A ghost with a cell for each channel."""
+    """Declares a ghost as a map from sender to receiver to a value of the type `cell`."""
     at = cell.span
     for key in (RECEIVER, SENDER):
         cell = s.MapType(at, s.Named(at, process), cell)

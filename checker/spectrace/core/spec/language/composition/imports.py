@@ -1,10 +1,18 @@
-"""`import`: finds and reads modules, and adds their declarations (modules.py) to the tree.
+"""Expands `import`: finds and parses each module, and adds its declarations to the syntax tree.
 
-The module's line numbers are shifted beyond the importer's (Source.place), so spans stay unique.
+A module is a spec whose types, definitions and variables another spec, the importer, uses:
 
-Imports are expanded before names are resolved, so later passes see one flat file. After
-`import queue`, the module's variable `items` is declared under the one name `queue.items`, and each
-member access of that spelling is rewritten to it.
+    import queue
+        Item = Job      # these lines give values to the module's sorts and parameters
+        room = 3
+
+Imports are expanded before names are resolved, so later passes see one flat file. The module's
+variable `items` is declared under the one name `queue.items` (modules.py does the renaming), and
+each member access of that spelling is rewritten to it. If a process contains the import, the
+module's variables and definitions become members of that process.
+
+A span has no file name. To keep spans unique, the lines of the n-th module are numbered from n *
+LINES_PER_MODULE, and `Source.place` maps them back.
 """
 
 from __future__ import annotations
@@ -30,7 +38,7 @@ from spectrace.core.spec.language.syntax.trees import (
 from spectrace.core.spec.language.uses import ExternalDecl, Uses
 from spectrace.core.spec.typed.model import Dependency
 
-# stay global even if a process imports the module
+# The declarations that stay global even if a process imports the module.
 GLOBAL = (s.TypeDecl, s.EnumDecl, s.RecordDecl, s.QuorumDecl, s.AssumeDecl, s.ArgumentDecl)
 Node = TypeVar("Node", bound=s.Node)
 Read = Callable[[Path], Source]
@@ -66,7 +74,8 @@ class Imports:
         self.dependencies: list[Dependency] = []
         # the process that imports a declaration, by the declaration's span
         self.owners: dict[Span, str] = {}
-        # the imports of the outermost file, with the names that they map without a line
+        # The imports of the outermost file, each with the sorts and parameters of the module that
+        # have no `name = value` line and take the importer's of the same name.
         self.shared: list[tuple[s.ImportDecl, list[str]]] = []
         # rewrites `queue.items` for the imports of the outermost file
         self._own: _Qualified | None = None
@@ -94,11 +103,17 @@ class Imports:
         return tree and self.qualify(tree)
 
     def qualify(self, e: Node) -> Node:
-        """A phrase from outside the text, as in a binding, with `queue.items` as one name."""
+        """Rewrites `queue.items` to one name in a tree that was parsed apart from the spec.
+
+        The lemma file is such a tree, and so are the expressions of a binding.
+        """
         return self._own.copy(e) if self._own else e
 
     def mark_external(self, uses: Uses) -> None:
-        """Drops the uses inside modules, and marks references to their names as external."""
+        """Drops the uses inside modules, and marks references to their names as external.
+
+        `uses` is the index in which editors look up the declaration that a name refers to.
+        """
         for at, to in list(uses.references.items()):
             if at.line > LINES_PER_MODULE:
                 del uses.references[at]
@@ -219,7 +234,10 @@ class _Qualified(Copy):
         self.processes = processes
 
     def node(self, x: s.Node) -> Any:
-        """Takes the longest declared name: `jobs.items.length` may be a field of `jobs.items`."""
+        """Rewrites a chain of members to the longest name that is declared.
+
+        For example, `jobs.items.length` may be a field of `jobs.items`.
+        """
         if isinstance(x, s.ResetItem) and x.process and x.process.name in self.aliases:
             return replace(
                 x, process=None, name=s.Ident(x.name.span, f"{x.process.name}.{x.name.name}")

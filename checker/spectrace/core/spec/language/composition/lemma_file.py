@@ -1,8 +1,19 @@
 """Merges a lemma file into the syntax tree of its spec.
 
-Invariant: the merged spec has the behaviours of the spec, with more ghosts and more lemmas. So the
-file may not guard or choose, assign anything but its own ghosts, or change what a name of the spec
-means. Its `assume` excludes instances, and a proof for any size reports that.
+`NAME.lemmas` holds what only the proof of `NAME.spec` needs: auxiliary invariants (lemmas), and
+ghosts, which are variables that record history. It has the syntax of a spec. The block of an action
+or handler in it is appended to the spec's step of that name:
+
+    ghost owner: map Number -> Node? = {n: none for n in Number}
+    process Node
+        action Draw
+            owner[n] := self
+    lemma Owned: forall n: Number. sent Ticket(n) implies owner[n] != none
+
+Invariant: the merged spec has the behaviours of the spec, with more ghosts and more lemmas.
+Otherwise its proof would say nothing about the spec. So the file may not guard or choose, assign
+anything but its own ghosts, or change what a name of the spec means. Its `assume` excludes
+instances, and a proof for any size reports that. See docs/how-to/lemma-files.md.
 """
 
 from __future__ import annotations
@@ -32,9 +43,9 @@ Step = s.ActionDecl | s.Handler | s.Restart
 
 
 def add_lemmas(spec: s.File, imports: Imports, report: Report) -> tuple[s.File, bool]:
-    """The spec, whose imports are expanded, with the declarations of its lemma file.
+    """Returns the spec with the declarations of its lemma file. Its imports must be expanded.
 
-    Also returns whether it has the channel ghosts.
+    Also returns whether it has the ghosts that record the order of messages (channel_ghosts.py).
     """
     lemmas = imports.read_lemmas()
     if lemmas is None:
@@ -114,7 +125,7 @@ class _Restrictions:
                 self._refuse("change what a step does", statement.span, expected)
 
     def _check_names(self) -> None:
-        """A new declaration must not capture a name in the spec."""
+        """Refuses a new declaration that would capture a name in the spec."""
         for decl in self.decls:
             for name in self.spec_names.intersection(declared_names([decl])):
                 self._refuse(f"declare `{name}`, which the spec uses", decl.span, "another name")
@@ -133,7 +144,10 @@ class _Restrictions:
                 self._refuse(what, use.span, f"another name for the other `{name}`")
 
     def _check_sizes(self) -> None:
-        """A declared range is never empty, so a new one would exclude values of parameters."""
+        """Refuses a range or capacity that depends on a parameter, unless the spec has it too.
+
+        A declared range is never empty, so a new one would exclude values of parameters.
+        """
         known = list(_sized_types(with_members(self.spec.decls)))
         for written in _sized_types(self.decls):
             if written not in known:
@@ -141,7 +155,11 @@ class _Restrictions:
                 self._refuse("declare a size that depends on a parameter", written.span, expected)
 
     def _check_senders(self) -> None:
-        """A message stores its sender once something asks for it, and `in_flight` counts more."""
+        """Refuses a `from` that would change the value of `in_flight`, the number of messages.
+
+        A message stores its sender once something asks for it. Equal messages from two senders then
+        count as two.
+        """
         if "in_flight" not in self.report.source.whole:
             return
         stored = {x.message.name for x in _asking_for_senders(self.spec)}
@@ -205,6 +223,7 @@ def _processes(decls: list[s.Decl]) -> list[s.ProcessDecl]:
 
 
 def _head(step: Step) -> str:
+    """Returns the text by which a step of the lemma file is matched with one of the spec."""
     if isinstance(step, s.ActionDecl):
         return f"action {step.name.name}"
     return f"on {step.message.name}" if isinstance(step, s.Handler) else "on restart"

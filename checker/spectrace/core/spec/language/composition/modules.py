@@ -1,4 +1,10 @@
-"""Resolves the names of a module in its own scope, and instantiates it for one importer.
+"""Copies the declarations of an imported module for one importer, with their names resolved.
+
+A module is a spec that another spec imports (imports.py). Its declarations are pasted into the
+importer's syntax tree, so its names must keep their meaning there. The indented lines below
+`import` give the arguments for its sorts and parameters. With `Item = Job` and `room = 3`:
+
+    var items: seq[Item, room] = []     becomes     var queue.items: seq[Job, 3] = []
 
 Each name in the module becomes one of three things: a built-in operator, marked as such; the
 argument for a sort or parameter; or the name with a prefix, like `queue.items`. That includes
@@ -27,13 +33,19 @@ KEYWORDS = ("_", "bool", "int")  # parsed as names, but no declaration can take 
 def instantiate_module(
     d: s.ImportDecl, module: s.File, shared: list[str], report: Report
 ) -> list[s.Decl]:
-    """The declarations that `d` adds to the importer. The module's own imports are expanded."""
+    """Returns the declarations that the import `d` adds to the importer.
+
+    The module's own imports must be expanded. `shared` is the result of `find_shared_names`.
+    """
     resolver = _ModuleResolver(d, module, report)
     return [*resolver.bind(shared), *resolver.copy(_imported_declarations(module, report))]
 
 
 def find_shared_names(d: s.ImportDecl, module: s.File, importer: s.File) -> list[str]:
-    """The sorts and parameters that have no line, and take the importer's of the same name."""
+    """Returns the module's sorts and parameters that take the importer's of the same name.
+
+    They are those that the importer declares too, and that no line below the `import` sets.
+    """
     available = set(declared_names(importer.decls))
     for process in each(importer, s.ProcessDecl):
         if any(member is d for member in process.members):
@@ -97,6 +109,7 @@ class _ModuleResolver(Copy):
         return decls + self._declare_params([name for name in self.params if name not in missing])
 
     def _read_lines(self) -> dict[str, s.Expr]:
+        """Returns the values that the `name = value` lines below the `import` give."""
         known = [*self.sorts, *self.params]
         values: dict[str, s.Expr] = {}
         for line in self.d.items:
@@ -123,6 +136,10 @@ class _ModuleResolver(Copy):
         return [s.ArgumentDecl(at, s.Named(at, self.types[name]), None)]
 
     def _declare_params(self, names: list[str]) -> list[s.Decl]:
+        """Returns a declaration for each parameter, by which its value is checked later.
+
+        Parameters of one sort must be distinct identities, so each lists the earlier ones.
+        """
         decls: list[s.Decl] = []
         identities: dict[str, list[s.Argument]] = {sort: [] for sort in self.sorts}
         for name in names:
@@ -134,6 +151,7 @@ class _ModuleResolver(Copy):
         return decls
 
     def _argument(self, name: str, at: Span) -> s.Argument:
+        """Returns the node that replaces a use of a parameter: its given value, or its default."""
         param = self.params[name]
         if name in self.busy:
             text = f"the default of `{name}` depends on itself"
@@ -146,7 +164,7 @@ class _ModuleResolver(Copy):
         return s.Argument(at, name, t, self.values.get(name) or self._missing(at))
 
     def _missing(self, at: Span) -> s.Expr:
-        """Stands for a value that was reported as missing, and causes no further error."""
+        """Returns a stand-in for a value that was reported as missing. It causes no more errors."""
         self.report.unparsed_names |= {""}
         return s.Name(at, "")
 
@@ -181,7 +199,8 @@ class _ModuleResolver(Copy):
         return self.copy_fields(x)
 
     def _declared_name(self, x: s.Ident) -> s.Ident:
-        # The type checker finds all other shadowing; it sees only the values of these.
+        # The type checker finds all other shadowing. It cannot find this, because sorts and
+        # parameters are replaced by their values before it runs.
         if x.name in self.params or x.name in self.sorts:
             kind = "sort" if x.name in self.sorts else "parameter"
             text = f"`{x.name}` hides the {kind} `{x.name}`"

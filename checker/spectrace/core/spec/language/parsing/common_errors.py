@@ -1,4 +1,9 @@
-"""Tables of common syntax errors, mostly habits from other languages, with their hints."""
+"""Tables of common syntax errors, mostly habits from other languages, with their hints.
+
+When a spec does not parse, explain.py looks here before it falls back to a list of the expected
+tokens. So `a && b` gets the message that `&&` is not an operator, and the hint to write `and`. The
+tables are consulted only at the place of an error, so their patterns can be loose.
+"""
 
 from __future__ import annotations
 
@@ -83,8 +88,8 @@ IN_STEPS = {  # hints for a wrong first word directly inside `steps`
 
 DELETE_COLON = with_fix("end the line here; the block is indented", "")
 
-# Regex for the text before the error (its group is underlined too), regex for the text at the
-# error, message, hint.
+# Each entry has a regex for the text of the line before the error (its group is underlined too), a
+# regex for the text at the error, the message and the hint. The first entry that matches is used.
 COMMON_ERRORS: list[tuple[str, str, str, str]] = [
     (
         r"\b([WS]F_)[^#]*$",

@@ -1,7 +1,22 @@
-"""Turns a parser error into a Diagnostic in the user's terms.
+"""Turns an error of the Lark parser into a Diagnostic in the user's terms.
 
-An error that is not in the table COMMON_ERRORS is explained by listing the tokens that were
-expected.
+Lark reports only the token at which it stopped, and the terminals that it would have accepted there
+(`accepts`). The real mistake is often earlier: a missing block, an unfinished line, a misspelt
+keyword. This module guesses it from the text, and from `accepts`, which tells where in the grammar
+the parser is:
+
+    SORT           a top-level declaration may begin here
+    ON             a member of a process, or a step
+    WHILE, EITHER  a line directly inside a `steps` block
+    REQUIRE        a statement
+    FORALL         an expression
+    PLUS, FIELD    an operand has just ended (FIELD is the dot of `r.f`)
+
+A keyword's terminal is its name in capitals. _NL, _INDENT and _DEDENT come from layout.py, and
+terminals that begin with `__` are signs that Lark has named itself, such as `==`.
+
+Habits from other languages are looked up in COMMON_ERRORS. Any other error is explained by listing
+the expected tokens, in groups such as "an expression".
 """
 
 from __future__ import annotations
@@ -207,6 +222,7 @@ def _keyword_hint(token: str, keywords: Sequence[str]) -> str | None:
 
 
 def _explain_early_end(source: Source, line: int, accepts: frozenset[str]) -> Problem:
+    """Returns the error for a line that ends where more is needed."""
     hint = None
     if accepts == {"ELSE"}:
         hint = "`a if c else b` needs its `else`"
@@ -221,6 +237,7 @@ def _explain_early_end(source: Source, line: int, accepts: frozenset[str]) -> Pr
 
 
 def _explain_other(source: Source, token: Token, at: Span, accepts: frozenset[str]) -> Problem:
+    """Returns the error for an unexpected token that no more specific explanation fits."""
     first = re.match(r"\s*(\w+)\s+$", source.line(at.line)[: at.column - 1])
     if first and first[1].upper() not in accepts and "FIELD" in accepts and token.type in OPERANDS:
         # A misspelt keyword, as in `requre x > 3`, is parsed as a variable.

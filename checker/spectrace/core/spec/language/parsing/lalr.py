@@ -1,6 +1,7 @@
-"""Lark's LALR parser, with the methods of Builder as callbacks.
+"""Lark's LALR parser for specs, with the methods of Builder, which make the tree, as callbacks.
 
-It reads the texts that tables.py has rejected, since its errors say what was expected.
+Valid texts are read by tables.py, which starts faster. This parser reads the texts that tables.py
+has rejected, since its errors say what was expected.
 """
 
 from __future__ import annotations
@@ -27,6 +28,8 @@ START = ("start", "expr")
 
 
 class IndentationLayout(PostLex):
+    """Runs layout.py between Lark's lexer and its parser, to turn indentation into tokens."""
+
     always_accept = ("_NL",)
 
     def process(self, stream: Iterator[Any]) -> Iterator[Any]:

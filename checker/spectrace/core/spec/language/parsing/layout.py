@@ -1,8 +1,16 @@
-"""Layout: which line breaks are tokens, and where blocks begin and end.
+"""Turns the indentation of a spec into tokens, between the lexer and the parser.
 
-An indented line opens a block if the previous line starts with one of BLOCK_HEADS, or is a `def`
-without `=`; otherwise it is a continuation line. Line breaks inside brackets are ignored. Tokens
-are passed on without lookahead, because the lexer depends on the parser's state.
+Blocks are indented as in Python, but no colon announces them. So an indented line opens a block if
+the previous line starts with one of BLOCK_HEADS, or is a `def` without `=`; otherwise it is a
+continuation line. Line breaks inside brackets are ignored.
+
+    action Send             _NL _INDENT follow, as `action` is a block head
+        require a           nothing follows: the next line continues this one
+            and b           _NL follows
+        x := 1              _NL _DEDENT follow, if the next line is not indented
+
+This pass also decides whether some words are keywords or names, by the line and block that they are
+in. Tokens are passed on without lookahead, because the lexer depends on the parser's state.
 """
 
 from __future__ import annotations
@@ -13,6 +21,8 @@ from spectrace.core.base.source import Span
 from spectrace.core.spec.language.syntax import DECLARATIONS, MEMBERS, MODALS
 from spectrace.core.spec.language.syntax.tokens import Token, make_token_at
 
+# The sets hold names of terminals; that of a keyword is the keyword in capitals. A head is the
+# first token of a line that opens a block.
 STATEMENT_HEADS = frozenset(
     ["DEF", "ACTION", "ON", "IF", "ELIF", "ELSE", "FOR", "JOINTLY", "STRONGLY", "FAIR"]
 )
@@ -23,6 +33,7 @@ OTHER_HEADS = frozenset(["PROTOCOL", "IMPORT", "STEPS", "PROCESS", "SINGLE", "RE
 BLOCK_HEADS = CONTROL_HEADS | (STATEMENT_HEADS - {"DEF"}) | SCENARIO_HEADS | OTHER_HEADS
 # in their blocks, a keyword of DECLARATION_WORDS starts a line as a plain name
 NAMING_HEADS = STATEMENT_HEADS | SCENARIO_HEADS
+# after these tokens, `always` and `eventually` are names even in a `liveness` declaration
 BEFORE_NAME = frozenset(["LIVENESS", "FIELD", "FORALL", "EXISTS", "FOR", "ENABLED", "SENT"])
 BRACKETS = {"(": 1, "[": 1, "{": 1, ")": -1, "]": -1, "}": -1}
 DECLARATION_WORDS = frozenset(
@@ -41,12 +52,12 @@ class BadIndent(Exception):
 
 def apply_layout(stream: Iterator[Token]) -> Iterator[Token]:
     """Turns the line breaks of one text into _NL, _INDENT and _DEDENT. Raises BadIndent."""
-    levels = [0]
-    heads = [""]
-    depth = 0
-    first = ""
-    valued = False
-    previous = ""
+    levels = [0]  # the indentation of each open block
+    heads = [""]  # the token that opened each; STEPS also for `if` and `while` inside `steps`
+    depth = 0  # the number of open brackets
+    first = ""  # the type of the first token of this logical line
+    valued = False  # whether this line has had a `=`
+    previous = ""  # the type of the preceding token
     for token in stream:
         if token.type != "_NL":
             if not first and token.type in DECLARATION_WORDS and heads[-1] in NAMING_HEADS:
@@ -55,11 +66,13 @@ def apply_layout(stream: Iterator[Token]) -> Iterator[Token]:
                 token.type = token.upper()  # elsewhere these words are names
             previous = token.type
             first = first or token.type
+            # `steps` may come after `fair` or `durable`, and still is the head.
             first = "STEPS" if token.type == "STEPS" else first
             valued = valued or token == "="
             depth += BRACKETS.get(token, 0)
             yield token
         elif depth <= 0:
+            # The token of a line break includes the spaces that begin the next line.
             indent = len(token) - token.rindex("\n") - 1
             opens = first in BLOCK_HEADS or (first == "DEF" and not valued)
             if indent <= levels[-1] or opens or not first:

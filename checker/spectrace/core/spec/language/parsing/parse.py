@@ -1,6 +1,7 @@
-"""Text to syntax tree.
+"""The entry points of the parser, which turns the text of a spec into a syntax tree.
 
-A valid text is parsed in one go; any other goes to recover.py, which finds all errors.
+The text is first cleaned of tabs and of look-alike characters (pasted.py). A valid text is then
+parsed in one go (tables.py); any other goes to recover.py, which finds all errors.
 """
 
 from __future__ import annotations

@@ -1,4 +1,10 @@
-"""Incremental parsing for editors: only the declarations that changed are parsed again."""
+"""Incremental parsing for editors: only the declarations that changed are parsed again.
+
+The language server parses a spec after every edit. So the text is split into chunks, one for each
+top-level declaration, and their trees are cached by their text. If an edit only moves a
+declaration, its tree is copied with shifted line numbers. A chunk with a syntax error goes through
+the error recovery of recover.py.
+"""
 
 from __future__ import annotations
 

@@ -19,7 +19,8 @@ DASHES = "\u2010-\u2015\u2212\ufe58\ufe63\uff0d"
 # the look-alikes are intentional
 DOUBLE_QUOTES = "“”„‟«»″＂"
 SINGLE_QUOTES = "‘’‚‛′´＇"
-# These take long to compile, and few texts need them.
+# These two patterns are not compiled here: that takes long, and few texts need them. In PASTED, the
+# group `kept` matches the strings and comments, which stay as they are.
 LINE_ENDS = "\r\n?|[\x0b\x0c\x85\u2028\u2029]"
 PASTED = (
     f'(?P<kept>"[^"\n]*"|#[^\n]*)'
@@ -27,6 +28,7 @@ PASTED = (
     f"|(?P<blank>[{BLANKS}])|(?P<unseen>[{INVISIBLE}])"
     f"|(?P<dash>[{DASHES}])|(?P<prime>[{SINGLE_QUOTES}])"
 )
+# Mathematical signs are not replaced. They are errors, whose hints suggest these spellings.
 SIGNS = {
     "≤": "<=",
     "≥": ">=",

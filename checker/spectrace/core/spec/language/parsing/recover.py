@@ -1,9 +1,18 @@
-"""Error recovery: parses as much of a broken text as possible, and reports all syntax errors.
+"""Error recovery: parses as much of a broken spec as possible, and reports all syntax errors.
 
-The text is split into top-level declarations, and the failing ones are found by bisection. In
-each, the offending line is reported and replaced by a harmless line of the same kind, and the
-declaration is parsed again. Line numbers are preserved, so spans stay valid. Names in discarded
-lines are returned as `unparsed_names`: later checks report no errors about them.
+The parser stops at its first error. To go on, the text is split into chunks, one for each top-level
+declaration, and the failing ones are found by bisection. In each, the offending line is reported
+and replaced by a harmless line of the same kind, and the chunk is parsed again:
+
+    a statement                  pass
+    the header of `if` or `for`  if true                       its block is still checked
+    the header of an action      action broken_12              likewise; 12 is the line number
+    a member of a process        ghost broken_12: bool = true  a block must not be empty
+    a line of a scenario         ...
+    a line of an instance        slow
+
+Line numbers are preserved, so spans stay valid. Names in discarded lines are returned as
+`unparsed_names`: later checks report no errors about them.
 """
 
 from __future__ import annotations
@@ -109,7 +118,7 @@ def chunks(text: str) -> list[tuple[int, list[str]]]:
 
 @dataclass
 class LogicalLine:
-    """A logical line: indices of its first and one past its last line in the chunk."""
+    """A line with its continuation lines: `lines[start:end]` of its chunk."""
 
     start: int
     end: int
@@ -132,6 +141,7 @@ class Chunk:
             try:
                 tree, builder = run(self._text())
             except (UnexpectedInput, BadIndent) as e:
+                # Brackets come first: an unclosed one makes the parser fail in a later line.
                 if attempt or not self._repair_brackets():
                     self._report_and_repair(
                         self._next_builder_problem()
@@ -236,9 +246,9 @@ class Chunk:
         line = next((x for x in reversed(self.logical()) if x.start <= at), None)
         if line is None:
             self.lines = []
-        elif d.code == "E105":
+        elif d.code == "E105":  # a missing block
             self._replace_blockless_head(line)
-        elif d.code == "E104":
+        elif d.code == "E104":  # wrong indentation
             self._drop_misindented(line, at)
         else:
             self._repair(line)

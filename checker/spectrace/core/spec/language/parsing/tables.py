@@ -3,6 +3,12 @@
 Importing Lark and loading its parser takes several times as long as parsing a spec, and what it
 saves fits only one of its versions. So tests/generate_parser.py writes the tables as plain JSON.
 Texts with errors go to Lark itself (lalr.py).
+
+This is a plain shift-reduce parser. Each reduction calls the method of the Builder (building/) that
+is named after the rule, which makes the syntax node. It follows Lark's conventions, so that both
+parsers give the same tree: a `_rule` is spliced into its parent, and the lexer tries only the
+terminals that the parser's state accepts. So a keyword is a plain name wherever the grammar does
+not expect it.
 """
 
 from __future__ import annotations
@@ -29,6 +35,8 @@ Pattern = tuple[str, re.Pattern[str]]  # of the terminal with this name
 
 
 class Rule(NamedTuple):
+    """A grammar rule, which reduces the top `length` values of the stack to `symbol`."""
+
     symbol: str
     length: int
     spliced: list[int]  # the children that are `_rules`, last first; their children replace them
@@ -42,7 +50,7 @@ class State(NamedTuple):
 
 
 class Tables(dict[int, State]):
-    """The states by number. Each is unpacked when it is first used."""
+    """The parser's states by number. Each is unpacked from the JSON when it is first used."""
 
     def __init__(self) -> None:
         self._data = data = json.loads(TABLES.read_bytes())

@@ -1,4 +1,12 @@
-"""Documents for declarations, statements and block headers. format.py writes the blocks."""
+"""How `spectrace fmt` prints declarations, statements and the headers of blocks.
+
+Each function turns a syntax node into a document (pretty.py): a list of `Text`, of `Break` where a
+line may end, of `Nest` for what is indented after a break, and of `Group`, whose breaks are taken
+together. `word(text, node)` is a Text that remembers the node's source line, so that comments can
+be put back. A group is forced to break if the author had broken it.
+
+A document here is one logical line. format.py walks the blocks and writes their lines.
+"""
 
 from __future__ import annotations
 

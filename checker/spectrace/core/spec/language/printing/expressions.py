@@ -1,9 +1,16 @@
-"""Documents for expressions and types, with as few brackets as precedence allows.
+"""How `spectrace fmt` prints expressions and types, with as few brackets as precedence allows.
 
-The author's brackets between Boolean operators, as in `(a and b) or c`, are kept for readability.
+Each function turns a syntax node into a document (pretty.py): a list of `Text`, of `Break` where a
+line may end, of `Nest` for what is indented after a break, and of `Group`, whose breaks are taken
+together. The tree has no nodes for brackets, so two arguments decide where they are needed:
 
-Quantifiers, `always`, `eventually`, `with` and `… if … else …` extend as far to the right as they
-can. The argument `open_ended` says which of them need no brackets at a given position.
+- `level` is the lowest precedence that may stand at this position without brackets.
+- `open_ended` says which open-ended forms need no brackets here. Quantifiers, `always`,
+  `eventually`, `with` and `… if … else …` extend as far to the right as they can. So
+  `(forall x in S. p) and q` needs its brackets, and `q and forall x in S. p` needs none.
+
+The author's brackets between Boolean operators, as in `(a and b) or c`, are kept for readability. A
+node's `inside` is set if the source had brackets around it.
 """
 
 from __future__ import annotations
@@ -19,7 +26,7 @@ from spectrace.core.spec.language.printing.pretty import Break, Doc, Group, Nest
 # Values of `open_ended`:
 NOTHING = 0  # an operator follows
 NO_WITH = 1  # a comma follows, which would continue a `with`
-ANYTHING = 2
+ANYTHING = 2  # nothing follows that could continue the expression
 
 # Precedence levels below and above those of `s.PRECEDENCE`:
 TERNARY = 0

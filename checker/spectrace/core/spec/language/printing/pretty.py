@@ -2,6 +2,10 @@
 
 A group stays on one line if it fits and was on one line in the source; otherwise all its own breaks
 are taken. Each Text records its source line, so that comments can be put back where they were.
+
+`spectrace fmt` builds such a document for each logical line of a spec. For example,
+`Group([Text("a"), Break(), Text("and b")])`, with the source lines left out, is laid out as
+`a and b`, or as `a` and `and b` on two lines.
 """
 
 from __future__ import annotations

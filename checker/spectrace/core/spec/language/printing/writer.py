@@ -1,4 +1,7 @@
-"""Writes formatted lines, and restores the comments and blank lines of the source.
+"""Writes the output of `spectrace fmt`, and restores the comments and blank lines of the source.
+
+The syntax tree has no comments. So they are read from the source text, and merged into the output
+by line number: every word of a document (pretty.py) records the source line that it came from.
 
 Output is written in units: a declaration, a member, a statement, a line of an instance. A comment
 on its own line stays before its unit. A trailing comment stays after the same words.
@@ -95,6 +98,7 @@ class LineWriter:
             last = max(line.sources, default=0)
             following = min((n for x in lines[i + 1 :] for n in x.sources), default=END_OF_FILE)
             text = " " * line.indent + line.text
+            # If a source line was split, its comment goes after the last of the pieces.
             while self._has_trailing_comment(min(last, following - 1)):
                 text = _append_comment(text, self._comments.pop(0))
             self._output.append(text)

@@ -1,7 +1,15 @@
-"""Which state an expression may read in its scope.
+"""Checks, while a spec is type-checked, which state an expression may read in its place.
 
-A process sees only its own variables, the protocol must not depend on ghosts, and a constant reads
-no state at all.
+- A process sees only its own variables. It learns of others by messages, not by `sent`.
+- The protocol must not depend on ghosts, the auxiliary variables that exist for properties.
+- A constant expression reads no state at all.
+
+`checker.scope.where` names the place: "constant", "action" (a global one), "process", "property",
+"step" (a property with primes) or "def". What the body of a definition reads is recorded as its
+footprint, and checked at each call, so that a call cannot get around these rules.
+
+A variable of a process with identities is `keyed`: the model stores it as a map from identities to
+values, and a process may read only its own entry.
 """
 
 from __future__ import annotations
@@ -12,7 +20,10 @@ from spectrace.core.spec.language.rules.checker import TypeChecker
 
 
 def may_read(checker: TypeChecker, v: Variable, at: Span, via: str = "") -> bool:
-    """Is reading this variable allowed here? `via`: the definition that reads it."""
+    """Returns whether the variable may be read here, and reports an error if not.
+
+    `via` names the definition that reads it, if it is read through a call.
+    """
     where = checker.scope.where
     own = checker.scope.process
     subject = f"`{via}` reads `{v.name}`, which" if via else f"`{v.name}`"
@@ -57,6 +68,7 @@ def may_read(checker: TypeChecker, v: Variable, at: Span, via: str = "") -> bool
 
 
 def report_not_local(checker: TypeChecker, at: Span, what: str) -> None:
+    """Reports that `what`, a fact about the whole system, is read in a process or a constant."""
     if checker.scope.where == "constant":
         checker.report.error(
             "E311",

@@ -1,4 +1,9 @@
-"""Typing rule for the parameters of imported modules."""
+"""The typing rule for the parameters of imported modules.
+
+If `import queue` has the line `room = n + 1`, composition/modules.py replaces each use of `room` in
+the module by an `Argument` node, which holds that expression and the declared type. This rule
+checks that the expression is constant and fits the type, and returns its typed form (IR).
+"""
 
 from __future__ import annotations
 
@@ -13,7 +18,8 @@ from spectrace.core.spec.typed import ir
 def check_argument(checker: TypeChecker, e: s.Argument) -> ir.Expr:
     """The value of a parameter: a constant, in the scope of the `import` that gives it."""
     t = checker.types.read(e.type, stored=False)
-    # An identity parameter is constant, but stored as a variable.
+    # A parameter whose type is a sort, as in `param root: Node`, is constant too. But it is stored
+    # as a variable, which a constant scope would refuse to read.
     value = checker.expr(e.value) if _is_identity_parameter(checker, e) else _constant(checker, e)
     if fits(value.type, t):
         return replace(value, span=e.quoted)
@@ -23,6 +29,7 @@ def check_argument(checker: TypeChecker, e: s.Argument) -> ir.Expr:
 
 
 def _constant(checker: TypeChecker, e: s.Argument) -> ir.Expr:
+    """Types the value in a scope that may read no state, except for the identity `self`."""
     outer = checker.scope
     what = f"the module's parameter `{e.name}`"
     scope = Scope("constant", outer.process, self_type=outer.self_type, what=what)

@@ -1,4 +1,13 @@
-"""Typing rules for calls of definitions, record constructors and built-in operators."""
+"""Typing rules for calls of definitions, record constructors and built-in operators.
+
+Each rule takes the syntax of `f(…)` and returns a typed expression (IR). After an error it returns
+a placeholder, whose unknown type causes no further errors.
+
+`check_call` looks the name up in this order: bound names, the definitions of the current process,
+global definitions, built-in operators (CALLS), records, and last the definitions of a process as
+seen from outside it, as in a property. Most of the rest words the error for a name that is none of
+these.
+"""
 
 from __future__ import annotations
 
@@ -75,6 +84,7 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
 
 
 def _call_out_of_scope(checker: TypeChecker, e: s.Call) -> ir.Expr:
+    """Types a call of a process's definition from outside all processes, or reports an error."""
     name = e.name.name
     in_processes = [p.defs[name] for p in checker.names.processes.values() if name in p.defs]
     if in_processes and checker.scope.process is None:
@@ -180,7 +190,7 @@ def _recover_from_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
 
 
 def check_record(checker: TypeChecker, e: s.Call, t: types.Type | None = None) -> ir.Expr:
-    """`R(a, b)` or `R(f = a, g = b)`"""
+    """Types a record constructor: `R(a, b)` or `R(f = a, g = b)`."""
     checker.names.use(e.name.name, e.name.span)
     t = t or checker.names.types.get(e.name.name)
     if not isinstance(t, types.Record):
@@ -269,6 +279,7 @@ def _is_sort(checker: TypeChecker, name: str) -> bool:
 
 
 def _check_fold(checker: TypeChecker, e: s.Call) -> ir.Expr:
+    """Types a built-in with a generator, such as `sum(e for x in S)`."""
     kind = e.name.name
     assert e.generators is not None
     body = e.args[0]
@@ -279,6 +290,7 @@ def _check_fold(checker: TypeChecker, e: s.Call) -> ir.Expr:
 
 
 def check_keyword(checker: TypeChecker, e: s.Keyword) -> ir.Expr:
+    """Rejects a `name = value` that is not an argument of a record constructor."""
     return checker.reject(
         "E209",
         "a named argument",

@@ -1,4 +1,15 @@
-"""What all typing rules share: declared types, bound names, operators and error recovery."""
+"""The state and the helpers that all typing rules share.
+
+A typing rule is a function in this package that takes a `TypeChecker` and a syntax node (`s.Expr`),
+checks it, and returns the typed expression (`ir.Expr`, the IR). Rules do not raise. They report an
+error and return a placeholder, a constant of the type Unknown. That type is compatible with all
+others, so checking goes on, and one mistake gives one message.
+
+Ranges and capacities are not checked here. Where a value meets a declared type, as in an assignment
+to a variable of the type `0..3`, `fit` wraps it in `ir.Fit`, which checks it when it is evaluated.
+
+Arguments named `what` are phrases for error messages, such as "the condition".
+"""
 
 from __future__ import annotations
 
@@ -36,9 +47,11 @@ BAG_OPERATORS = ("count", "bag_add", "bag_remove")  # their second argument is a
 
 
 class TypeChecker(ABC):
-    """The state and the helpers that every typing rule receives.
+    """Checks the expressions of one scope.
 
-    Rules check their subexpressions through `expr`, which `Infer` implements.
+    `names` has the spec's declarations, `types` reads type expressions, and `scope` has the bound
+    names and says what state may be read. Rules check their subexpressions through `expr`, which
+    `Infer` implements.
     """
 
     def __init__(self, names: Names, types: TypeReader, scope: Scope) -> None:
@@ -53,7 +66,7 @@ class TypeChecker(ABC):
         """Type-checks an expression and returns its IR."""
 
     def boolean(self, e: s.Expr, what: str) -> ir.Expr:
-        """An expression that must be a bool."""
+        """Types an expression that must be a bool."""
         return self.truth(self.expr(e), e, what)
 
     def truth(self, value: ir.Expr, e: s.Expr, what: str) -> ir.Expr:
@@ -174,7 +187,7 @@ class TypeChecker(ABC):
     # ── sets to range over ──
 
     def domain(self, e: s.Expr) -> ir.Expr:
-        """An expression that must be a set."""
+        """Types an expression that must be a set."""
         return self.set_domain(self.expr(e), e)
 
     def set_domain(self, value: ir.Expr, e: s.Expr) -> ir.Expr:
@@ -206,9 +219,10 @@ class TypeChecker(ABC):
         attr: Any = None,
         label: str = "",
     ) -> ir.Expr:
-        """Applies an operator of the table, or reports a type error.
+        """Applies a built-in operator of TABLE (typed/operators/), or reports a type error.
 
         parts: the syntax of `args`, to locate the error.
+        attr: the operator's static argument, such as the name of a field.
         label: the operator as the message names it.
         """
         if len(args) == 2:

@@ -1,7 +1,16 @@
 """Typing rules for comprehensions, and for `sum`, `min` and `max` over a generator.
 
-A `for` ranges over a set or a sequence. Over a sequence it ranges over the indices, so duplicates
-count.
+Each rule checks the syntax and returns a typed expression (IR). The IR's loops bind one name and
+range over a set, so everything else is translated:
+
+    {e for x in S if c}             SetOf
+    {e for x in S for y in T}       Fold "union" over S of the SetOf over T
+    [e for x in q]                  Fold "concat" of the sequences [e]
+    sum(e for x in S)               Fold "sum"
+    {k: e for k in K}               Mapping; K must be a whole type, as maps are total
+
+A `for` over a sequence q ranges over its indices, and x stands for `q[i]`. So duplicates count.
+Names that unpack a tuple likewise stand for its components.
 """
 
 from __future__ import annotations
@@ -44,6 +53,7 @@ class ComprehensionLoop:
         return e
 
     def fold(self, t: types.Type, kind: str, where: ir.Expr, body: ir.Expr, at: Span) -> ir.Expr:
+        """Returns the fold of `body` over the elements of this loop that satisfy `where`."""
         return self.wrap(ir.Fold(t, kind, self.name, self.domain, where, body, span=at))
 
 
@@ -157,12 +167,13 @@ def _generator_scope(checker: TypeChecker, g: s.Generator) -> Iterator[Comprehen
 def _make_loop(
     checker: TypeChecker, items: s.Expr, first: s.Ident
 ) -> tuple[ComprehensionLoop, ir.Expr]:
-    """A loop over a set or sequence, and its element."""
+    """Returns a loop over a set or sequence, and the expression for its current element."""
     collection = checker.expr(items)
     if isinstance(collection.type, types.Seq):
         sequence = collection
         name = ""
-        # A prime in the body must not reach the sequence through the name of its element.
+        # The sequence gets a `let` if it is too costly to repeat in each `q[i]`. In a step property
+        # it always does: otherwise a prime around x in the body would prime q too.
         if not is_simple(collection) or checker.scope.where == "step":
             name = checker.names.fresh("s")
             sequence = ir.Local(collection.type, name, span=collection.span)
@@ -245,7 +256,7 @@ def check_map_comprehension(checker: TypeChecker, e: s.Mapping) -> ir.Expr:
 
 
 def _check_keys(checker: TypeChecker, e: s.Expr) -> ir.Expr:
-    """The keys of a map. A range between constants stands for the type of these numbers."""
+    """Types the keys of a map. A range between constants stands for the type of these numbers."""
     domain = checker.domain(e)
     if not (
         isinstance(domain, ir.Apply)

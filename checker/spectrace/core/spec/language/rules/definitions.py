@@ -1,7 +1,16 @@
-"""Typing rules for definitions and their calls.
+"""Typing rules for definitions, `def f(a: T) = …`, and their calls.
 
-A definition is checked at its first call, or by load.py if it is never called. Its reads are
-checked at each call, in the scope of the caller.
+Definitions may come in any order and need not declare their result type. So the body is typed at
+the first call, or by load.py if there is none. Meanwhile the definition is "busy", and a call of a
+busy definition is a recursion.
+
+Whether a body may read a variable depends on the caller: a property may read a ghost, and an action
+may not. So the reads of the body are recorded as its footprint, and checked at each call
+(access.py).
+
+A definition inside a process may depend on `self`, the identity of that process. If it does, its
+typed form takes `self` as an extra first parameter. Inside the process one writes `f(a)`, and
+outside, as in a property, `f(p, a)`.
 """
 
 from __future__ import annotations
@@ -19,6 +28,7 @@ from spectrace.core.spec.typed.types import Type
 
 
 def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: s.Expr) -> ir.Expr:
+    """Types the call `e` of the definition `d`."""
     d.used = True
     at = e.name.span if isinstance(e, s.Call | s.Member) else e.place
     checker.names.uses.refer(at, d.decl.name.span)
@@ -35,6 +45,8 @@ def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: 
         checker.expr_as(a, t, f"the argument `{n.written}` of `{d.name}`")
         for a, (n, t) in zip(args, params, strict=True)
     ]
+    # `self` is passed only if the body uses it. An identity that is left out is still checked for
+    # evaluation errors.
     omitted = []
     if d.process and d.process.ident is not None:
         if inside and d.footprint.uses_self:
@@ -131,6 +143,8 @@ def _record_recursion(checker: TypeChecker, d: Definition) -> None:
         params = ", ".join(describe_params(d.params))
         expected = f"the type of its result: `def {d.name}({params}): T = …`"
         checker.report.error("E212", what, d.decl.name.span, expected)
+    # The bodies are not finished, so it is not known yet whether they use `self`. Assume it, so
+    # that all calls agree on the parameters.
     for member in cycle:
         if member.process is not None and member.process.ident is not None:
             member.footprint.uses_self = True

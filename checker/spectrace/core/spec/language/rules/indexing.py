@@ -1,4 +1,9 @@
-"""Typing rules for indices, slices and updates with `with`."""
+"""Typing rules for indices, slices and updates with `with`.
+
+These are `m[k]`, `q[a:b]`, and `r with f = v` or `m with [k] = v`, which give a copy with one part
+replaced. Each rule checks the syntax node and returns a typed expression (IR), whose operator
+depends on the type of the base. After an error it returns a placeholder of unknown type.
+"""
 
 from __future__ import annotations
 
@@ -80,7 +85,7 @@ def check_slice(checker: TypeChecker, e: s.Slice) -> ir.Expr:
 
 
 def _warn_of_negative(checker: TypeChecker, base: s.Expr, *positions: s.Expr | None) -> None:
-    """Warns of `q[-1]`."""
+    """Warns of a negative literal as an index, as in `q[-1]`."""
     for at in positions:
         if isinstance(at, s.Unary) and isinstance(at.operand, s.Number) and at.operand.value:
             hint = (

@@ -1,4 +1,8 @@
-"""Typing rules for literals."""
+"""Typing rules for literals: each takes a syntax node and returns a typed expression (IR).
+
+`none`, `{}` and `[]` do not show their element type. It is Unknown here, and coercion.py fills it
+in once the context is known.
+"""
 
 from __future__ import annotations
 
@@ -73,6 +77,7 @@ def _check_collection(checker: TypeChecker, op: str, e: s.Expr, items: list[s.Ex
 
 
 def check_listing(checker: TypeChecker, e: s.Listing) -> ir.Expr:
+    """Rejects a map that is written out as `{k: v, …}`. Only scenarios may have one."""
     return checker.reject(
         "E306", "a map has a value for every key of a type", e.span, "`{k: … for k in T}`"
     )

@@ -1,4 +1,16 @@
-"""Typing rules for names and fields."""
+"""Typing rules for names and fields: finds what `x` or `a.b` means, and returns it as typed IR.
+
+A name is looked up in this order: bound names, the variables and definitions of the current
+process, global declarations, and last the variables of any process, which properties may read. The
+name of a type stands for the set of its values.
+
+A variable x of a process with identities is `keyed`: the model stores it as one map from identities
+to the declared type, its `cell`. Inside the process, `x` means `x[self]`. Elsewhere, `x` and `P.x`
+mean the whole map.
+
+Each lookup also records the use: in `names.uses` for editors, in `read` and `used` for the warnings
+about unused names, and in the scope's footprint for the access rules (access.py).
+"""
 
 from __future__ import annotations
 
@@ -52,7 +64,11 @@ def check_name(checker: TypeChecker, e: s.Name) -> ir.Expr:
 
 
 def as_member(checker: TypeChecker, e: s.Expr) -> s.Member | None:
-    """`q.f` as a field, if `q` is not only a module but also a local or a variable with it."""
+    """Turns the name `q.f` back into a member access, if q has a member f. Otherwise None.
+
+    If a module is imported as q, every `q.f` was rewritten to one name. But q may also be a bound
+    name, a variable or a process.
+    """
     if not isinstance(e, s.Name) or "." not in e.name:
         return None
     head, _, field = e.name.rpartition(".")
@@ -201,6 +217,7 @@ def _read_variable(checker: TypeChecker, v: Variable, e: s.Expr) -> ir.Expr:
 
 
 def check_member(checker: TypeChecker, e: s.Member) -> ir.Expr:
+    """Types `base.name`: a member of a process, or a field of a record or of a union of records."""
     if isinstance(e.base, s.Name) and is_process_member(checker, e):
         return _check_process_member(checker, checker.names.processes[e.base.name], e)
     base = checker.expr(e.base)

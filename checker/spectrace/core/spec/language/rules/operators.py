@@ -1,4 +1,14 @@
-"""Typing rules for unary, binary and conditional operators."""
+"""Typing rules for unary, binary and conditional operators.
+
+Each rule checks a syntax node and returns a typed expression (IR). After an error it returns a
+placeholder of unknown type. Three things change on the way:
+
+- `and`, `or` and `implies` become conditionals, so they short-circuit: `a and b` is
+  `b if a else false`.
+- An overloaded sign becomes one operator by the types of its operands: `+` is "add", "union" or
+  "concat".
+- A literal such as `{}` is adapted to the type of the other operand (`retype_empty`).
+"""
 
 from __future__ import annotations
 
@@ -58,7 +68,10 @@ def check_binary(checker: TypeChecker, e: s.Binary) -> ir.Expr:
 def _build_balanced(
     checker: TypeChecker, chain: list[s.Binary], values: list[ir.Expr], start: int, end: int
 ) -> ir.Expr:
-    """A balanced tree of one associative operator over values[start:end]."""
+    """Builds a balanced tree of one associative operator over values[start:end].
+
+    `chain[i]` is the syntax node of the operator between `values[i]` and `values[i + 1]`.
+    """
     if end - start == 1:
         return values[start]
     middle = (start + end) // 2
@@ -134,6 +147,7 @@ def _find_common_type(
 def _kinds_hint(
     checker: TypeChecker, a: types.Type, b: types.Type, e: s.Binary | None
 ) -> str | None:
+    """Returns a hint for the comparison of a map or a set with what could be one of its values."""
     if e is None:
         return None
     for own, other, x, y in ((a, b, e.left, e.right), (b, a, e.right, e.left)):

@@ -1,7 +1,11 @@
-"""The typing rule for primes.
+"""The typing rule for primes. In a `step` property, `x'` is the value of x after the step.
 
-`e'` is the typed term of `e` in which everything that reads the state is primed. Bound names are
-values, so they are not affected. The only shorthand is `x[i].f'` for `x'[i].f`.
+The typed tree (IR) has no node for a prime. Instead, each node that reads the state has a flag
+`primed`, and `e'` is the typed term of `e` with all these flags set. Bound names are values, so
+they are not affected.
+
+The only shorthand is `x[i].f'` for `x'[i].f`: the variable is primed, and its indices are not. With
+brackets, `(x[i])'` primes the variables in i as well.
 """
 
 from __future__ import annotations

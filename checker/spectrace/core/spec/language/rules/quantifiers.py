@@ -1,4 +1,8 @@
-"""Typing rules for `forall` and `exists`."""
+"""Typing rules for `forall` and `exists`.
+
+A quantifier of the typed tree (IR) binds one name and ranges over a set. So `forall a, b: T. e`
+becomes two nested quantifiers, each over the set of all values of T.
+"""
 
 from __future__ import annotations
 
@@ -32,6 +36,7 @@ def check_elements(checker: TypeChecker, e: s.Expr) -> ir.Expr:
 
 
 def check_binder_domain(checker: TypeChecker, b: s.Binder) -> ir.Expr:
+    """Types the set that `x: T` or `x in S` ranges over. T may also be a family of quorums."""
     if b.domain is not None:
         return check_elements(checker, b.domain)
     assert b.type is not None

@@ -1,4 +1,14 @@
-"""Typing rules for `sent`, `enabled` and `byzantine`, which query the whole system."""
+"""Typing rules for `sent`, `enabled` and `byzantine`, which query the whole system.
+
+    sent M(a, _) to p from q    was such a message sent? `_` matches anything
+    enabled A(x, _)             can this action be taken, or such a message be received?
+    byzantine(P)                the processes of kind P that do not follow the protocol
+
+Each rule checks the syntax node and returns a typed expression (IR), or a placeholder after an
+error. A real process cannot know these things, so access.py restricts where they may be used. Each
+use is also noted in the scope's footprint, so that calls of a definition are restricted like its
+body.
+"""
 
 from __future__ import annotations
 
@@ -32,6 +42,7 @@ def check_sent(checker: TypeChecker, e: s.Sent) -> ir.Expr:
     checker.names.uses.refer(e.message.span, m.decl.name.span)
     to = checker.expr(e.to) if e.to else None
     sender = checker.expr(e.sender) if e.sender else None
+    # The addresses are checked later, when it is known who sends and who handles the message.
     ends = [(end.type, end.span or e.span) if end else None for end in (to, sender)]
     m.sent_sites.append(SentSite(e.span, *ends))
     args = e.args or []

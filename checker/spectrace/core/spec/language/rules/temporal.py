@@ -1,4 +1,11 @@
-"""Typing rules for nested temporal formulas."""
+"""Typing rules for the nested temporal formulas of `liveness` properties.
+
+A formula such as `always (P implies eventually Q)` has no value in one state, so it is not an
+ordinary typed expression (`ir.Expr`). Its temporal operators, and the connectives and quantifiers
+around them, become `TemporalOp` and `TemporalQuant`. The largest parts without a temporal operator,
+here P and Q, are typed as ordinary conditions. A quantifier around a temporal operator must range
+over a constant set.
+"""
 
 from __future__ import annotations
 

@@ -10,7 +10,7 @@ from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
 
 T = TypeVar("T")
-NOWHERE = Span(1, 1, 1, 1)
+NOWHERE = Span(1, 1, 1, 1)  # the span of a node that has no place in the text
 
 
 def words(text: str) -> tuple[str, ...]:
@@ -19,7 +19,7 @@ def words(text: str) -> tuple[str, ...]:
 
 @dataclass(slots=True)
 class Node:
-    """Base of all nodes: each has a span."""
+    """The base of all nodes. `span` is its place in the text, which equality ignores."""
 
     span: Span = field(compare=False, repr=False)
 

@@ -1,4 +1,9 @@
-"""Declarations and the members of processes."""
+"""The syntax nodes of a spec's declarations and of the members of its processes.
+
+They hold what was written, before names and types are resolved. Most are named after their keyword;
+docs/reference/language.md says what each means. A list of parameters or fields is None if the text
+has no brackets, so that the formatter can print it as it was.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +25,7 @@ DECLARATIONS = words(
     "terminal instance scenario impossible jointly strongly fair"
 )
 MEMBERS = words("import var durable ghost def action steps on jointly strongly fair")
+# The kinds of a `LivenessDecl` other than "nested".
 SIMPLE_FORMS = (
     *("eventually", "eventually always", "always eventually"),
     *("leads_to", "leads_to always"),
@@ -46,6 +52,8 @@ class Protocol(Decl):
 
 @dataclass(slots=True)
 class SortDecl(Decl):
+    """`sort Node, Value`: types of interchangeable identities, whose sizes an instance sets."""
+
     names: list[Ident]
 
 
@@ -126,7 +134,7 @@ class VarDecl(Decl):
 
 @dataclass(slots=True)
 class DefDecl(Decl):
-    """`params` is None if the name has no brackets after it."""
+    """`def f(a: T): R = body`. `params` is None if the name has no brackets after it."""
 
     name: Ident
     params: list[Field] | None
@@ -161,6 +169,8 @@ class ActionDecl(Decl):
 
 @dataclass(slots=True)
 class Handler(Decl):
+    """`on M(a, b) from q`: the step in which a process receives a message."""
+
     message: Ident
     fields: list[Ident] | None
     sender: Ident | None
@@ -170,6 +180,8 @@ class Handler(Decl):
 
 @dataclass(slots=True)
 class Restart(Decl):
+    """`on restart`: the statements that a process runs after a crash."""
+
     body: list[Stmt]
     fair: Fairness | None = None
 
@@ -187,7 +199,7 @@ class StepsDecl(Decl):
 
 @dataclass(slots=True)
 class StepIf(Node):
-    """`arms`: condition and steps of `if` and each `elif`."""
+    """`if` between steps. `arms` has the condition and the steps of `if` and of each `elif`."""
 
     arms: list[tuple[Expr, list[Stage]]]
     orelse: list[Stage] | None
@@ -202,7 +214,7 @@ class StepWhile(Node):
 
 @dataclass(slots=True)
 class StepEither(Node):
-    """`either` and each `or`"""
+    """`either` with its `or` branches. `ors` has the spans of these keywords."""
 
     choices: list[list[Stage]]
     ors: list[Span] = field(compare=False, repr=False, default_factory=list)
@@ -220,6 +232,7 @@ class StepJump(Node):
     word: str
 
 
+# What a `steps` block consists of.
 Stage: TypeAlias = (
     "ActionDecl | Handler | Pass | StepIf | StepWhile | StepEither | StepAwait | StepJump"
 )
@@ -227,6 +240,8 @@ Stage: TypeAlias = (
 
 @dataclass(slots=True)
 class ProcessDecl(Decl):
+    """`process P`: one process for each value of the type P, or just one if `single`."""
+
     name: Ident
     single: bool
     members: list[Decl]

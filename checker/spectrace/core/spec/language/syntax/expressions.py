@@ -1,4 +1,7 @@
-"""Expressions and types as written, and the precedence of operators."""
+"""The syntax nodes of a spec's expressions and types as written, and the precedence of operators.
+
+Names are not resolved yet: the type checker (rules/) turns these nodes into typed expressions.
+"""
 
 from __future__ import annotations
 
@@ -149,6 +152,8 @@ class Update(Node):
 
 @dataclass(slots=True)
 class With(Expr):
+    """`base with f = v, [i] = w`: a copy of `base` with some parts replaced."""
+
     base: Expr
     updates: list[Update]
 
@@ -185,6 +190,8 @@ class Slice(Expr):
 
 @dataclass(slots=True)
 class Prime(Expr):
+    """`base'`: the value after a step."""
+
     base: Expr
     bracketed: bool = False  # brackets enclose an index of `base`, as in `(x[i])'`
 
@@ -226,7 +233,10 @@ class Argument(Expr):
 
     @property
     def quoted(self) -> Span:
-        """The text that reports quote for it. A name that both specs share has no line."""
+        """The span that reports quote for this use: that of the value below the `import`.
+
+        A name that both specs share has no such line, so the use itself is quoted.
+        """
         is_shared = isinstance(self.value, Name) and self.value.name == self.name
         return self.span if is_shared else self.value.span
 

@@ -1,4 +1,12 @@
-"""Instance declarations and their items."""
+"""The syntax nodes of `instance` declarations.
+
+An instance makes a spec finite and says what checking it should give. It is a list of items:
+
+    instance small: Node = 3, fault crash(Node) <= 1, bound len(log) <= 3
+        expect holds
+
+These four are a Setting, a FaultItem, a BoundItem and an ExpectItem.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +36,7 @@ class FaultItem(Item):
 
 @dataclass(slots=True)
 class ResetItem(Item):
-    """Overrides how a variable is treated."""
+    """Overrides whether a crash resets a variable, or (`hide`) leaves a ghost out of the state."""
 
     kind: str  # "volatile", "durable" or "hide"
     process: Ident | None
@@ -58,7 +66,7 @@ class CountItem(Item):
 
 @dataclass(slots=True)
 class SlowItem(Item):
-    pass
+    pass  # `slow`: the instance is only tested on request
 
 
 @dataclass(slots=True)

@@ -1,4 +1,7 @@
-"""Scenarios: steps as they are printed."""
+"""The syntax nodes of scenarios, which assert that a sequence of steps is possible or impossible.
+
+Each line is a step as counterexamples print it, such as `TM receives Prepared(RM1)`.
+"""
 
 from __future__ import annotations
 

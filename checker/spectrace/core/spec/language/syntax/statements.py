@@ -1,4 +1,4 @@
-"""Statements."""
+"""The syntax nodes of statements, which make up the blocks of a spec's actions and handlers."""
 
 from __future__ import annotations
 
@@ -25,6 +25,8 @@ class Require(Stmt):
 
 @dataclass(slots=True)
 class Discard(Stmt):
+    """`discard cond` in a handler: if cond is true, the message is of no use to it, for good."""
+
     cond: Expr
 
 
@@ -49,13 +51,15 @@ class Choice(Node):
 
 @dataclass(slots=True)
 class Choose(Stmt):
+    """`choose a in S, b in T where cond`: a nondeterministic choice."""
+
     choices: list[Choice]
     where: Expr | None
 
 
 @dataclass(slots=True)
 class If(Stmt):
-    """`arms`: condition and block of `if` and each `elif`."""
+    """`if` with blocks. `arms` has the condition and the block of `if` and of each `elif`."""
 
     arms: list[tuple[Expr, list[Stmt]]]
     orelse: list[Stmt] | None

@@ -1,4 +1,8 @@
-"""Tokens. They have the attributes of Lark's, whose import takes longer than parsing a spec."""
+"""The tokens of the spec parser.
+
+They have the same attributes as Lark's tokens, so both parsers in parsing/ can use them. Lark's
+class is not used, because importing Lark takes longer than parsing a spec.
+"""
 
 from __future__ import annotations
 
