@@ -1,9 +1,19 @@
-"""The one rule that says with which effects temporal properties are checked exactly.
+"""Decides which temporal properties can be checked exactly in a model that has side effects.
 
-A temporal check evaluates steps and formulas again, in another order than the search. So it gets a
-*plain* model: each effect whose value is known beforehand is replaced by that value, and a
-condition that then decides nothing is dropped. A property is exact if no effect remains in it, in
-the fairness, or in what makes the graph. An operator that is not listed here always remains.
+An *effect* is a call of an operator whose value or output is not a function of the state, such as
+`PrintT`, `RandomElement`, or `TLCGet` and `TLCSet`, which read and write TLC's global *registers*.
+It is a term of the kind EFFECT, whose `data` is the name, as in "TLC!PrintT".
+
+A temporal check evaluates steps and formulas again, in another order than the search, so an effect
+might give another value then. The check therefore gets a *plain* model: each effect whose value is
+known beforehand is replaced by that value, and a condition that then decides nothing is dropped.
+For example, `PrintT` and `TLCSet` are always true, so this whole conjunct becomes TRUE:
+
+    IF TLCGet("duration") > 60 THEN TLCSet("exit", TRUE) ELSE TRUE
+
+A property is *exact* if no effect remains in it, in the fairness, or in the terms that make the
+state graph. Any other property may still be found violated, but is never said to hold: it is
+reported as not checked. An operator that is not listed here always remains.
 """
 
 from __future__ import annotations
@@ -35,7 +45,7 @@ _JSON_READERS = ("Json!JsonDeserialize", "Json!ndJsonDeserialize")  # these coun
 
 
 def name_effect(effect: Term) -> str:
-    """Such as `RandomElement` or `TLCGet("level")`."""
+    """Returns the name of an effect for messages, such as `RandomElement` or `TLCGet("level")`."""
     name: str = effect.data.partition("!")[2]
     if effect.data == GET and effect.operands[0].kind is Kind.STRING:
         return f'{name}("{effect.operands[0].data}")'
@@ -43,7 +53,7 @@ def name_effect(effect: Term) -> str:
 
 
 def uses_register(effect: Term) -> bool:
-    """May it read or write a register, and not only a fact such as `TLCGet("duration")`?"""
+    """May an effect read or write a register, and not only a fact like `TLCGet("duration")`?"""
     if effect.data in ("TLC!TLCGet", "TLC!TLCSet"):
         key = effect.operands[0]
         return key.kind is not Kind.STRING or key.data.startswith(("s:", "-D", "all"))
@@ -64,7 +74,10 @@ def list_terms(*formulas: Formula | None) -> list[Term]:
 
 
 class EffectRule:
-    """Its methods take the formulas of `plain`."""
+    """Makes the plain model of a model, and tells what the remaining effects rule out.
+
+    The formulas that its methods take and return are those of `plain`.
+    """
 
     def __init__(self, model: Model) -> None:
         self._model = model
@@ -78,7 +91,10 @@ class EffectRule:
 
     @cached_property
     def plain(self) -> Model:
-        """The model with the same graph and temporal properties, and without other properties."""
+        """The model with every effect erased whose value is known.
+
+        It has the same graph and temporal properties, and no other properties.
+        """
         model = self._model
         return replace(
             model,
@@ -97,6 +113,7 @@ class EffectRule:
         )
 
     def _list_remaining(self, *roots: Term | None) -> list[Term]:
+        """Lists the effects in these terms, and their reads of JSON if the model writes files."""
         terms = walk(filter(None, roots)) if self._writes_files else ()
         return list_effects(roots) + [term for term in terms if term.data in _JSON_READERS]
 
@@ -125,9 +142,12 @@ class EffectRule:
         }
 
     def list_refutable(self, has_queue: bool) -> tuple[Formula, ...]:
-        """The temporal properties for which a lasso can be confirmed, exact or not.
+        """Returns the temporal properties, exact or not, whose violation a replay can confirm.
 
-        A replay knows its level, and can draw again. has_queue: is the order that of TLC?
+        The replay of a lasso knows the depth of each state, which is `TLCGet("level")`, and can
+        draw random values again.
+
+        has_queue: were the states found in TLC's order, so that `TLCGet("queue")` is known too?
         """
         plain = self.plain
         if not self.name_remaining(plain.init, plain.next) <= {LEVEL, *DRAWS}:
@@ -150,6 +170,7 @@ class EffectRule:
         return self._list_remaining(*map(self._erase, terms))
 
     def list_not_checked(self) -> list[NotChecked]:
+        """Returns an entry of the report for each temporal property that is not exact."""
         entries: dict[str, NotChecked] = {}
         for formula, effect in self.obstacles.items():
             name = name_effect(effect)
@@ -168,6 +189,7 @@ class EffectRule:
         return tuple(replace(formula, term=self._erase(formula.term)) for formula in formulas)
 
     def _erase(self, term: Term) -> Term:
+        """Returns the term with each effect whose value is known replaced by that value."""
         if not term.has_effects:
             return term
         if term not in self._erased:
@@ -197,7 +219,7 @@ class EffectRule:
         return effect
 
     def _is_constant(self, effect: Term) -> bool:
-        """Does it read a file, a setting or a register that the search leaves alone?"""
+        """Does the effect read a file, a setting or a register that the search leaves alone?"""
         if effect.data in _FILE_READERS:
             return not self._writes_files
         if effect.data not in _GETTERS:
@@ -210,12 +232,16 @@ class EffectRule:
 
 
 def _as_value(term: Term) -> Term:
-    """An action only tests the argument of an operator: that neither branches nor assigns."""
+    """Wraps a former argument of an effect in an identity operator, so that it is only tested.
+
+    In an action, a bare `x' = 1` would assign and a disjunction would branch. As the argument of an
+    operator they do neither, and erasing the operator must not change that.
+    """
     return term if term is TRUE else make(Kind.BUILTIN, term, data="TLCExt!TLCNoOp")
 
 
 def _fold(term: Term) -> Term:
-    """TRUE, if the term is true whatever its other operands are."""
+    """Returns TRUE if the term is true whatever its other operands are, and else the term."""
     are_true = [operand is TRUE for operand in term.operands]
     if term.kind in (Kind.IF, Kind.IMPLIES, Kind.FORALL):
         return TRUE if all(are_true[1:]) else term

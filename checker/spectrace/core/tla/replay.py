@@ -1,6 +1,15 @@
 """Checks single states and steps of a TLA+ model with the reference evaluator.
 
-The rules are TLC's. A `level` is what `TLCGet("level")` gives: 1 for an initial state.
+The reference evaluator (semantics/evaluator.py) is the Python interpreter that defines what a model
+means here. When a search reports a trace, `Inspector.find_failure` takes its states, confirms that
+they are a behaviour of the model, names the action of each step, and finds what is wrong at the
+end. If the evaluator does not agree with the search, that is a `ReplayError`, not a violation.
+
+The rules are TLC's. A state or step that violates a CONSTRAINT or an ACTION_CONSTRAINT is *cut*:
+the search does not go on from it, but the invariants and action properties are still checked on it.
+A `level` is what `TLCGet("level")` gives: the position in the behaviour, 1 for an initial state. An
+*effect* is an operator such as `Print`, `TLCSet` or `RandomElement`, which does more than compute a
+value from the state (effects.py).
 """
 
 from __future__ import annotations
@@ -76,19 +85,22 @@ class ReplayError(Exception):
 
 
 def is_level(term: Term) -> bool:
-    """Is it `TLCGet("level")`?"""
+    """Is the term `TLCGet("level")`?"""
     return term.kind is Kind.EFFECT and name_effect(term) == LEVEL
 
 
 def reads_history(effect: Term) -> bool:
-    """May its value depend on more than the state and its level?"""
+    """May the value of an effect depend on more than the state and its level?"""
     name = effect.data.partition("!")[2]
     return not (is_level(effect) or name in OUTPUT_OPERATORS or writes_file(effect))
 
 
 @contextmanager
 def rehearse(evaluator: Evaluator) -> Iterator[None]:
-    """Evaluates in a block without output, and then restores the registers of `TLCSet`."""
+    """Makes the evaluations in a `with` block leave no trace.
+
+    They print nothing, and the registers of `TLCSet` are restored afterwards.
+    """
     context = evaluator.context
     options = context.options
     registers = dict(context.registers)
@@ -123,7 +135,10 @@ class Inspector:
         return not any(map(reads_history, list_effects(self.model.list_searched_terms())))
 
     def name_effect(self, endings: str | tuple[str, ...] = "") -> str | None:
-        """The name and the place of an operator with an effect whose key has such an ending."""
+        """Returns the name and the place of the first effect that a search evaluates, if any.
+
+        endings: consider only operators whose full names, such as "TLC!Print", end like this.
+        """
         for term in self.walk_terms():
             if term.kind is Kind.EFFECT and term.data.endswith(endings):
                 place = f" at {term.location.place}" if term.location else ""
@@ -134,11 +149,11 @@ class Inspector:
         return any(map(writes_file, list_effects(self.model.list_searched_terms())))
 
     def list_initial(self) -> list[State]:
-        """All initial states, also those outside the constraints. Raises EvaluationError."""
+        """Returns all initial states, also outside the constraints. Raises EvaluationError."""
         return list(dict.fromkeys(self.evaluator.initial_states()))
 
     def list_steps(self, state: State, level: int) -> list[Step]:
-        """All steps, also those that a constraint cuts. Raises EvaluationError."""
+        """Returns all steps from a state, also those that are cut. Raises EvaluationError."""
         self.evaluator.level = level
         return self.evaluator.successors(state)
 
@@ -160,7 +175,7 @@ class Inspector:
         return self._check_state(behaviour) or self._check_steps(behaviour)
 
     def _check_state(self, behaviour: Behaviour) -> Failure | None:
-        """Checks the last state."""
+        """Checks the invariants in the last state, and the initial properties if it is initial."""
         self.evaluator.level = level = behaviour.level
         failure = self.check("invariant", self.model.invariants, behaviour.last)
         if failure is None and level == 1:
@@ -187,7 +202,10 @@ class Inspector:
         return self._check_views(map(behaviour.then, allowed))
 
     def iterate_steps(self, state: State, level: int) -> Iterator[Step]:
-        """The steps before an error come first, since a search checks them before it gets there."""
+        """Yields the steps from a state, and only then raises any EvaluationError.
+
+        The steps before an error come first, since a search checks them before it gets there.
+        """
         steps: list[Step] = []
         self.evaluator.level = level
         try:
@@ -239,9 +257,10 @@ class Inspector:
         return Behaviour(states[0], tuple(steps))
 
     def find_failure(self, states: Sequence[State]) -> Failure:
-        """What is wrong at the end of these states; without any, in the initial predicate.
+        """Replays a trace and returns what is wrong at its end.
 
-        Raises ReplayError if nothing is.
+        An empty trace stands for a failure among the initial states or in the initial predicate.
+        Raises ReplayError if the states are no behaviour, or if nothing is wrong.
         """
         try:
             failure = self._check_end(states) if states else self._check_start()
@@ -265,7 +284,10 @@ class Inspector:
         return self._check_steps(behaviour)
 
     def _check_views(self, behaviours: Iterable[Behaviour]) -> Failure | None:
-        """The first error in the VIEW of a last state. Only a search evaluates the VIEW."""
+        """Returns the first error in evaluating the VIEW in the last state of a behaviour.
+
+        Only a search evaluates the VIEW, so no other check here would find such an error.
+        """
         if self.model.view is None:
             return None
         from spectrace.core.tla.semantics.symmetry import Canonicalizer

@@ -1,7 +1,12 @@
-"""Tells whether the definitions of a module are the translation of its algorithm.
+"""Tells whether the definitions of a module are the translation of its PlusCal algorithm.
+
+A user who edits the algorithm and forgets to translate it would otherwise get a verdict about the
+old one. So the algorithm is translated again, and each definition of the result is compared with
+the module's definition of that name. If one differs, the translation in the file is *stale*.
 
 Syntax trees are compared, without what differs between translators and their versions: layout,
-grouping, the order of variables, and the positions in the messages of assertions.
+grouping, the order of variables, and the positions in the messages of assertions. For example,
+`x' = x` counts as `UNCHANGED x`, and `UNCHANGED <<x, y>>` as `UNCHANGED <<y, x>>`.
 """
 
 from __future__ import annotations
@@ -31,7 +36,10 @@ _ACTION_HEAD = re.compile(r"(\w+)(\(self\))? == /\\ pc\b")
 
 
 def compare_translation(source: Source, location: Location, module: Module) -> Algorithm:
-    """The algorithm in `source`, beside the unresolved module that has some translation."""
+    """Returns the algorithm in `source`, marked as matching its translation or as stale.
+
+    module: the parsed module, which has some translation. Its names are not yet resolved.
+    """
     written = _Forms(module)
     try:
         flags, translation = translate_with_labels(source)
@@ -58,7 +66,10 @@ def compare_translation(source: Source, location: Location, module: Module) -> A
 
 
 def translate_with_labels(source: Source) -> tuple[tuple[str, ...], Translation]:
-    """The flags that the algorithm needs, and its translation. Raises SpecErrors."""
+    """Translates an algorithm, with the flag `-label` if it fails without that.
+
+    Returns the flags that were used, and the translation. Raises SpecErrors.
+    """
     flags: tuple[str, ...] = ()
     try:
         translation = translate(source)
@@ -108,7 +119,10 @@ class _Forms:
         ]
 
     def _has_verbatim(self, paragraph: str) -> bool:
-        """Is it the whole text of a label's action? That is usual, and saves parsing it again."""
+        """Is a paragraph of the translation the action of a label, with the module's very text?
+
+        That is usual, and saves parsing it again.
+        """
         head = _ACTION_HEAD.match(paragraph)
         symbol = self.symbols.get(head[1]) if head and "Terminating" not in paragraph else None
         if not (isinstance(symbol, Definition) and symbol.location):
@@ -117,9 +131,11 @@ class _Forms:
         return "\n".join(symbol.location.source.lines[rows]).rstrip() == paragraph.rstrip()
 
     def describe(self, node: object) -> Hashable:
+        """Returns a normal form of a syntax tree, as nested tuples without locations."""
         match node:
             case Definition(name="vars", body=Construct(kind=Kind.TUPLE)):
                 return self._describe_variables(node.body)
+            # Older translators write the body of `Terminating` directly into `Next`.
             case Reference(name="Terminating") if isinstance(
                 definition := self.symbols.get(node.name), Definition
             ):
@@ -151,7 +167,10 @@ class _Forms:
         return frozenset(map(self.describe, syntax.parts_of(node) if is_tuple else [node]))
 
     def _describe_parts(self, junction: syntax.Expression, kind: Kind) -> Iterator[Hashable]:
-        """The order stays, since it decides whether an `assert` or an error is reached."""
+        """Yields the normal forms of the parts of a conjunction or disjunction, flattened.
+
+        The order stays, since it decides whether an `assert` or an error is reached.
+        """
         for part in map(self.describe, syntax.parts_of(junction)):
             if isinstance(part, tuple) and part[0] is kind:
                 yield from part[1]

@@ -1,4 +1,12 @@
-"""Loads modules that may have PlusCal algorithms. Only those that do import the translator."""
+"""Loads modules that may have PlusCal algorithms, and reports an algorithm that is not checked.
+
+The translation to TLA+ that a file contains "matches" its algorithm, is "stale", or is "missing".
+The option `--pluscal` chooses whether that text is checked or a new translation, which is made in
+memory. If the verdict is not about the algorithm as it is written, the model gets a warning and an
+*omission*: a `NotChecked` entry, which the report lists.
+
+The translator is imported only for a module that has an algorithm.
+"""
 
 from __future__ import annotations
 
@@ -17,11 +25,13 @@ CHOICES = "choose with `--pluscal algorithm` or `--pluscal translation`"
 
 
 def load_with_algorithms(load: Callable[..., LoadedSpec], choice: str | None) -> LoadedSpec:
-    """Calls `load` with a reader of modules. Raises what `load` does.
+    """Loads a spec by calling `load(read=...)` with a parser that knows about algorithms.
 
-    choice: "algorithm" translates every algorithm in memory, and "translation" none. By default,
-    missing translations are made if the files do not load without them, or have no behaviour. So
-    an algorithm may also be a mere comment on a handwritten spec.
+    choice: the value of `--pluscal`. "algorithm" translates every algorithm in memory, and
+    "translation" none. By default, missing translations are made if the files do not load without
+    them, or have no behaviour. So an algorithm may also be a mere comment on a handwritten spec.
+
+    Raises what `load` does.
     """
     reader = AlgorithmReader(
         translates=("matches", "stale", "missing") if choice == "algorithm" else ()
@@ -39,7 +49,11 @@ def load_with_algorithms(load: Callable[..., LoadedSpec], choice: str | None) ->
 
 
 class AlgorithmReader:
-    """translates: the states of a file's translation in which it is replaced."""
+    """Parses the modules of one spec, and collects their algorithms.
+
+    translates: in which of the cases "matches", "stale" and "missing" the file's translation is
+    replaced by a new one.
+    """
 
     def __init__(self, translates: tuple[str, ...]) -> None:
         self.translates = translates
@@ -49,6 +63,10 @@ class AlgorithmReader:
         return [each.location.source for each in self.algorithms if each.translation == "missing"]
 
     def load(self, load: Callable[..., LoadedSpec], is_chosen: bool) -> LoadedSpec:
+        """Calls `load`, and adds what is known of the algorithms to its model or to its error.
+
+        is_chosen: has the user said with `--pluscal` what to check?
+        """
         try:
             loaded = load(read=self.read)
         except SpecErrors as error:
@@ -76,6 +94,7 @@ class AlgorithmReader:
     def _list_omissions(self, model: Model, is_chosen: bool) -> Iterator[NotChecked]:
         for each in self.algorithms:
             for text in each.warnings:
+                # A warning of the translator reads "file:line:column: reason; remedy".
                 place, _, problem = text.partition(": ")
                 reason, _, remedy = problem.rpartition("; ")
                 line = place.rpartition(":")[0]

@@ -1,4 +1,8 @@
-"""Finds the algorithm of a module, and the lines that its translation takes."""
+r"""Finds the lines of a module where the translation of its PlusCal algorithm belongs.
+
+They lie between two comments, the *markers* `\* BEGIN TRANSLATION` and `\* END TRANSLATION`. In a
+file without markers, the translation goes below the comment that contains the algorithm.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +22,7 @@ _COMMENT_OR_STRING = re.compile(rf"{STRING}|\\\*.*|\(\*")
 
 
 class Gap(NamedTuple):
-    """The translation is `lines[start:end]`."""
+    """The place of a translation in a file: it is, or will replace, `lines[start:end]`."""
 
     start: int
     end: int

@@ -74,7 +74,10 @@ def read_with_algorithm(
 
 
 def _find_end(source: Source, code: str) -> int:
-    """The end of the last line of a module. Its code has the lines of the source, but shorter."""
+    """Returns the offset in the source at which the last line of a module ends.
+
+    code: the module's text without comments. It has the same lines as the source, but shorter.
+    """
     return len("\n".join(source.lines[: code.count("\n") + 1]))
 
 
@@ -125,6 +128,7 @@ class _Splice:
         return module
 
     def _relocate(self, location: Location) -> None:
+        """Changes a location in the spliced text, in place, into one in the user's file."""
         span = location.span
         index = span.line - 1 - self.gap.start
         if index >= len(self.origins):
@@ -138,7 +142,11 @@ class _Splice:
         location.source = self.source
 
     def _find_in_line(self, number: int, generated: str) -> Span:
-        """Where a line of the algorithm has the text, as it was before translation; else all."""
+        """Returns the span in a line of the algorithm from which some generated text comes.
+
+        The text is looked for without the primes and `[self]` that translation adds. If it is not
+        found, the span is the whole line.
+        """
         line = self.source.line(number)
         written = generated.replace("'", "")
         if written not in line:  # the translator adds `[self]` only to local variables

@@ -1,4 +1,13 @@
-"""A module whose names are resolved, without a configuration: for editors, outlines and drafts."""
+"""Parses a TLA+ module and resolves its names, without a configuration.
+
+The language server, the outline of a module and the drafting of a first configuration need to know
+what a module declares and defines, but have no values for its constants. So this stops before a
+model is built. It collects errors instead of raising them, since an editor must also work on a
+module that has some.
+
+A PlusCal algorithm without a translation is translated in memory, so that its variables and actions
+are known too (loading.py).
+"""
 
 from __future__ import annotations
 
@@ -104,6 +113,7 @@ def resolve_module(
     except SpecErrors as error:
         resolved.errors += error.diagnostics
     if resolved.root:
+        # The unknown names come first, with one error for each place.
         resolved.errors[:0] = {x.span: x for x in list_unknown_names(resolved.root)}.values()
     if resolved.errors and translates is None and "--" in source.text:
         plain = resolve_module(source, folders, (), texts)  # its algorithm may be a mere comment
@@ -113,13 +123,14 @@ def resolve_module(
 
 
 def list_unknown_names(module: syntax.Module) -> Iterator[Diagnostic]:
+    """Yields an error for each undefined name, unless an imported TLAPS library may define it."""
     for symbol in module.unknown or ():
         if not (module.uses_proof_library and PROOF_OPERATORS.fullmatch(symbol.name)):
             yield from symbol.error.diagnostics
 
 
 def walk_syntax(*nodes: object) -> Iterator[object]:
-    """All that is written in these expressions or units, without following any name."""
+    """Yields every node that is written in these expressions or units, without following names."""
     pending = list(nodes)
     while pending:
         node = pending.pop()

@@ -1,6 +1,8 @@
-"""The front end for TLA+: from modules and a configuration to a `Model`.
+"""The front end for TLA+: from modules and a configuration to a `Model`. It starts in load.py.
 
-The grammar of tree-sitter accepts more than SANY does. The passes are:
+A model consists of *terms* (semantics/terms.py): expressions in which modules, instances and
+definitions have been expanded away. The parser is tree-sitter, whose grammar accepts more than
+SANY, the parser of TLC, does. The passes, with their files, are:
 
     prepare   text                                  removes comments, expands tabs as SANY does
     parse     grammar, parse, precedence            regroups operators by their precedence

@@ -1,4 +1,12 @@
-"""Reads TLC's configuration files."""
+"""Parses TLC's configuration files (.cfg), and writes a configuration back as text.
+
+    CONSTANTS N = 3  Procs = {a, b}  Seq <- BoundedSeq
+    SPECIFICATION Spec
+    INVARIANTS TypeOK Safe
+
+A keyword is followed by names, or after CONSTANT by assignments. A bare word in a value, like `a`,
+is a model value. Names stay text here: overrides.py and load.py look them up in the modules.
+"""
 
 from __future__ import annotations
 
@@ -16,6 +24,7 @@ from spectrace.core.tla.language import errors
 from spectrace.core.tla.language.text import STRING, locate_offset, parse_number, skip_comment
 from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, Location, Term, make, string
 
+# The keywords that take exactly one word, and may be given only once.
 _SINGLE = (
     "SPECIFICATION",
     "INIT",
@@ -69,9 +78,9 @@ class Config:
     """The names after each keyword, by the keyword's singular."""
     assignments: list[Assignment] = field(default_factory=list)
     atoms: list[Term] = field(default_factory=list)
-    """Its strings and model values, in the written order."""
+    """Its strings and model values in the written order, which is how TLC sorts them."""
     intended: list[str] = field(default_factory=list)
-    """The patterns in its comments `\\* not_checked: A, B`."""
+    """What the user means to leave unchecked: the patterns in comments `\\* not_checked: A, B`."""
 
     def names(self, keyword: str) -> list[Word]:
         return self.sections.get(keyword, [])
@@ -130,6 +139,8 @@ def format_config(config: Config) -> str:
 
 
 class _Parser:
+    """Adds what it parses to a `Config`. `words` has the remaining tokens, the next one last."""
+
     def __init__(self, config: Config, source: Source, part: tuple[int, int] | None = None) -> None:
         self.config = config
         position, end = part or (0, len(source.text))

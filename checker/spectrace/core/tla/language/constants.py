@@ -1,4 +1,14 @@
-"""Definitions that TLC evaluates once, before the search: constants without parameters."""
+r"""Imitates the way in which TLC evaluates constant definitions: once, before the search.
+
+Here a definition is inlined wherever it is used (expand.py). For one without parameters, that
+would differ from TLC in two cases, which `ConstantFolder` repairs:
+
+- `Leader == RandomElement(Nodes)` would draw a new value at each use. So one value is drawn while
+  the model is loaded, and a term for that value replaces the body.
+- `Ok == \E n \in Nodes : n > 0` would, as a conjunct of an action, give the same step once for
+  each witness, because an action branches at `\E` and `\/`. So the body is wrapped in `TLCEval`,
+  whose argument is only tested.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +22,7 @@ from spectrace.core.tla.semantics.operands import expand
 from spectrace.core.tla.semantics.terms import Kind, Level, Location, Term, make
 
 _BRANCHING = (Kind.OR, Kind.EXISTS)
+# The kinds of formula that may give a variable its value in an initial predicate or an action.
 _ASSIGNING = (Kind.AND, Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.EQUAL, Kind.IN)
 _RANDOM = frozenset(
     {
@@ -28,14 +39,21 @@ def is_draw(term: Term) -> bool:
 
 
 def is_random(term: Term) -> bool:
-    """Is drawing values the term's only effect? A formula that may assign does not count."""
+    """Does the term draw random values, and have no other side effect?
+
+    A formula that may assign a variable, such as `x = RandomElement(S)`, does not count.
+    """
     if not term.has_effects or term.level > Level.STATE or term.kind in _ASSIGNING:
         return False
     return all(is_draw(part) for part in terms.walk([term]) if part.kind is Kind.EFFECT)
 
 
 class ConstantFolder:
-    """Keeps such a definition from having several values, or several ways of being true."""
+    """Keeps a constant definition from having several values, or several ways of being true.
+
+    declarations: a model with only the variables and strings, which is enough to evaluate
+    constants. finish: the last passes of loading, after which a term can be evaluated.
+    """
 
     def __init__(self, declarations: Model, finish: Callable[[Term], Term]) -> None:
         self._declarations = declarations
@@ -43,7 +61,7 @@ class ConstantFolder:
         self._evaluator: Evaluator | None = None
 
     def fold(self, body: Term) -> Term:
-        """Hides a disjunction from actions, and replaces a random value by one that is drawn."""
+        """Returns the term to use for the body of a definition without parameters."""
         if body.level is Level.CONSTANT and body.kind in _BRANCHING:
             return make(Kind.BUILTIN, body, data="TLC!TLCEval", location=body.location)
         if body.free or not is_random(body) or self._finish(body).free:
@@ -58,7 +76,7 @@ class ConstantFolder:
 
 
 def quote_value(value: values.Value, evaluator: Evaluator, location: Location | None) -> Term:
-    """A term that has this value."""
+    """Returns a constant term that evaluates to this value."""
 
     def write(part: values.Value) -> Term:
         part = expand(part)
@@ -81,6 +99,7 @@ def quote_value(value: values.Value, evaluator: Evaluator, location: Location | 
         return make(Kind.BUILTIN, *operands, data=name, location=location)
 
     def merge(functions: list[Term]) -> Term:
+        """Joins functions with `@@` in a balanced tree, so that the term stays shallow."""
         if len(functions) == 1:
             return functions[0]
         middle = len(functions) // 2

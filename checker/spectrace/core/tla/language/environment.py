@@ -1,7 +1,9 @@
-"""Lets a spec that asks for one environment variable read only that one.
+r"""Lets a spec that asks for one environment variable read only that one.
 
-`IOEnv` is the record of all of them, so a saved search would depend on every variable of the shell.
-In `IOEnv[name]` and `name \\in DOMAIN IOEnv`, it is replaced by its restriction to that name.
+`IOEnv`, of the module IOUtils, is the record of all environment variables. A saved search records
+the data that it has read, so through `IOEnv` it would depend on every variable of the shell. In
+`IOEnv[name]` and `name \in DOMAIN IOEnv`, the record is therefore replaced by its restriction to
+that name. primes.py applies this rewriting to every term while a model is loaded.
 """
 
 from __future__ import annotations
@@ -11,7 +13,7 @@ from spectrace.core.tla.semantics.terms import Kind, Term, make, with_operands
 
 
 def restrict_environment(term: Term) -> Term:
-    """Rewrites the outermost operator of a term."""
+    """Rewrites a term if it is itself one of the two forms, and else returns it unchanged."""
     if term.kind is Kind.IN and term.operands[1].kind is Kind.DOMAIN:
         key, domain = term.operands
         record = _restrict(domain.operands[0], key)

@@ -1,4 +1,4 @@
-"""Errors in modules and configurations."""
+"""The codes of errors in TLA+ modules and configurations, and helpers that build such errors."""
 
 from __future__ import annotations
 

@@ -1,8 +1,22 @@
-"""Expands expressions to terms: definitions are replaced by their bodies.
+"""Turns resolved syntax trees (syntax.py) into terms, by inlining every definition.
 
-The terms still have the kinds that exist only during loading, and their recursive functions are
-not closed. Each definition that is an action leaves an ACTION term, whose data
-is its name, the names of its parameters and its `Context`.
+A term (semantics/terms.py) is a shared expression without modules, instances, LET or operator
+parameters, so no evaluator has to know those. With `Inc(v) == v' = v + N` and `N = 1` in the
+configuration, `Inc(x)` becomes the term for `x' = x + 1`. A `Frame` says what the parameters and
+bound names stand for, and its `Context` which INSTANCE is being expanded (frames.py). The *home* of
+a definition is the frame in which it was made. Each definition is expanded once for each home and
+list of arguments.
+
+A recursive definition cannot be inlined. It becomes a `Function` with CALL terms, which pass
+arguments by value. But TLA+ passes them by name, and that matters if the body primes a parameter:
+the value of `x` does not give `x'`. So such an argument is substituted into a copy of the body
+instead. That a parameter is primed shows only halfway through the body. It is then noted in
+`_by_name`, and `_ExpandAgainError` starts the expansion anew.
+
+The terms are not finished: primes.py removes their primes, and functions.py turns the outer names
+that a recursive function uses into parameters. Each definition that is an action leaves an ACTION
+term, from which formulas.py names the steps of traces. Its data is the definition's name, the names
+of its parameters and its `Context`.
 """
 
 from __future__ import annotations
@@ -35,7 +49,9 @@ _JUNCTIONS = {"/\\": Kind.AND, "\\/": Kind.OR}
 _UNBOUNDED = {Kind.FORALL: "\\A", Kind.EXISTS: "\\E", Kind.CHOOSE: "CHOOSE"}
 
 Table = dict[tuple[Term, ...], Term]
-"""An operator that the configuration gives by its values."""
+"""An operator that the configuration gives by its values: `F(1) = 2` is `{(1,): 2}`, in terms.
+
+The key `()` has the value for all arguments, as for `N = 3`."""
 
 
 @dataclass
@@ -43,8 +59,11 @@ class Overrides:
     """What the configuration puts in place of symbols."""
 
     by_name: dict[Symbol, Symbol | Table] = field(default_factory=dict)
-    """These reach neither `I!Op` nor what a LOCAL INSTANCE brings into another module."""
+    """From entries such as `N = 3` and `Op <- Other`.
+
+    These reach neither `I!Op` nor what a LOCAL INSTANCE brings into another module."""
     by_module: dict[Symbol, Symbol | Table] = field(default_factory=dict)
+    """From entries such as `Op <- [M] Other`, which replace a definition however it is reached."""
     entries: list[tuple[Assignment, Symbol, bool]] = field(default_factory=list)
     """Each entry in the order of application, its symbol, and whether it is in `by_module`."""
     find_definition: Callable[[syntax.Native, Location], Symbol | None] = lambda *_: None
@@ -69,7 +88,8 @@ class Expander:
         self.used: set[Symbol] = set()
         """The symbols whose own meaning, or whose entry in `by_module`, a term has needed."""
         self.replaced: set[Symbol] = set()
-        """Those whose entry in `by_name` it has needed."""
+        """The symbols whose entry in `by_name` a term has needed. Both sets are for omissions.py,
+        which reports the entries and assumptions that nothing has used."""
         self.root = Context()
         self.root.values.update(variables)
         self._by_name: dict[Symbol, Level] = {}
@@ -77,10 +97,16 @@ class Expander:
         self._reset()
 
     def _reset(self) -> None:
+        """Forgets all that was expanded, which may be incomplete or out of date after an
+        exception."""
+        # Three caches, by a definition or an instance, its home and its arguments.
         self._calls: dict[tuple[Symbol, Frame, tuple[Value, ...]], Term] = {}
         self._contexts: dict[tuple[Symbol, Frame, tuple[Value, ...]], Context] = {}
         self._functions: dict[tuple[Symbol, Frame, tuple[Value | None, ...]], Function] = {}
+        # The by-value parameters of the recursive operators that are being expanded, by their
+        # terms.
         self._open_parameters: dict[Term, Symbol] = {}
+        # How many expansions of each definition are in progress.
         self._entries: Counter[Symbol] = Counter()
 
     def expand_root(self, expression: Expression, names: dict[Symbol, Value] | None = None) -> Term:
@@ -164,7 +190,11 @@ class Expander:
         return make(kind, *operands, data=construct.data, location=construct.location)
 
     def expand_let(self, let: syntax.Let, outer: Frame) -> Term:
-        """A random definition is drawn once, however often the body mentions it."""
+        """Expands a LET. A random definition is drawn once, however often the body mentions it.
+
+        Inlining `r == RandomElement(S)` would make `r = r` draw twice. So if the body has such
+        definitions, it is expanded a second time with a bound name for each.
+        """
         frame = outer.define(let.units)
         body = self.expand(let.body, frame)
         if not body.has_effects or not any(map(is_draw, terms.walk([body]))):
@@ -194,6 +224,10 @@ class Expander:
         return result
 
     def expand_update(self, old: Term, update: syntax.Update, depth: int, frame: Frame) -> Term:
+        """Expands one update of an EXCEPT, from the key at `depth` of its path on.
+
+        `[f EXCEPT ![a][b] = e]` becomes `[f EXCEPT ![a] = [f[a] EXCEPT ![b] = e]]`.
+        """
         if depth == len(update.path):
             return self.expand(update.value, frame.bind({update.old: old}))
         location = update.old.location
@@ -203,6 +237,7 @@ class Expander:
         return make(Kind.EXCEPT, old, key, new, location=location)
 
     def expand_binding(self, binding: syntax.Binding, frame: Frame) -> Term:
+        """Expands a quantifier, CHOOSE, set or function into terms that each bind one name."""
         kind = binding.kind
         location = binding.location
         if binding.is_temporal:
@@ -247,6 +282,7 @@ class Expander:
     def apply(
         self, symbol: Symbol, arguments: tuple[Value, ...], frame: Frame, location: Location
     ) -> Term:
+        """Returns the term for a symbol with arguments, or for its replacement if it has one."""
         replacement = self.overrides.by_name.get(symbol)
         # A constant of the root module may be one of an instantiated module, too.
         if replacement is None or frame.context.substitutes(symbol):
@@ -276,6 +312,7 @@ class Expander:
     def apply_original(
         self, symbol: Symbol, arguments: tuple[Value, ...], frame: Frame, location: Location
     ) -> Term:
+        """Like `apply`, but ignores the replacements in `by_name`."""
         self.used.add(symbol)
         if symbol in self.overrides.by_module:
             replacement = self.overrides.by_module[symbol]
@@ -325,7 +362,7 @@ class Expander:
         return self.expand(operator.body, frame.bind(_pair(operator.parameters, arguments)))
 
     def as_terms(self, arguments: tuple[Value, ...], location: Location) -> list[Term]:
-        """The operands for a built-in operator."""
+        """Returns the operands for a built-in operator. An operator argument becomes a LAMBDA."""
         operands = []
         for argument in arguments:
             if isinstance(argument, Term):
@@ -341,6 +378,7 @@ class Expander:
     def enter(
         self, instance: syntax.Instance, arguments: tuple[Value, ...], home: Frame
     ) -> Context:
+        """Returns the one context of an instance with these arguments."""
         key = (instance, home, arguments)
         if key not in self._contexts:
             outer = home.bind(_pair(instance.parameters, arguments))
@@ -393,7 +431,10 @@ class Expander:
     def expand_body(
         self, definition: Definition, arguments: tuple[Value, ...], home: Frame
     ) -> Term:
-        """A random argument is drawn once, however often the body mentions it."""
+        """Expands the body of a definition that is not recursive.
+
+        A random argument is drawn once, however often the body mentions it.
+        """
         values = _pair(definition.parameters, arguments)
         draws = {}
         for parameter, argument in values.items():
@@ -407,6 +448,8 @@ class Expander:
         return bind_values(draws, term, definition.body.location)
 
     def define_recursive_function(self, definition: Definition, home: Frame) -> Term:
+        r"""Turns `f[x \in S] == e` into `[x \in S |-> F(x)]`, where F is a `Function` with body
+        e."""
         binding = definition.body
         assert isinstance(binding, syntax.Binding)
         location = binding.location
@@ -423,6 +466,7 @@ class Expander:
             self._calls[definition, home, ()] = whole
             return whole
 
+        # The body must find f in the cache. The term is made again once the body's level is known.
         publish()
         frame = home.bind(_bind_point(factors, parameter, location))
         function.body = self.expand(binding.body, frame)
@@ -433,7 +477,11 @@ class Expander:
     def call_recursive(
         self, definition: Definition, arguments: tuple[Value, ...], home: Frame, location: Location
     ) -> Term:
-        """Operators, and arguments that the body primes, are expanded in a copy of the body."""
+        """Returns a CALL term for a recursive operator.
+
+        Arguments that are operators, or that the body primes, cannot be passed as values. They are
+        `fixed`: each combination of them has its own `Function`, with them substituted in the body.
+        """
         fixed: list[Value | None] = []
         passed = []
         for parameter, argument in zip(definition.parameters, arguments, strict=True):
@@ -466,7 +514,11 @@ class Expander:
         return _label(definition, arguments, call, home)
 
     def require_names(self, term: Term, level: Level) -> None:
-        """Notes that the parameters in a term cannot stand for values of this level or more."""
+        """Notes that a term is primed, or under ENABLED, so that its parameters need names.
+
+        From now on, the parameters of recursive operators that occur in it take arguments of this
+        level or more by name. If that is new, the expansion starts again.
+        """
         if not self._open_parameters:
             return
         known = dict(self._by_name)
@@ -524,7 +576,10 @@ def _product(factors: list[_Factor], location: Location) -> Term:
 
 
 def _require_tuples(domain: Term, names: list[syntax.Parameter], location: Location) -> Term:
-    """Wraps a set so that it fails for an element that does not match a tuple of names."""
+    r"""Wraps a set so that it fails for an element that does not match a tuple of names.
+
+    This is for `<<a, b>> \in S`. A product of the right length needs no test.
+    """
     whole = domain
     while whole.kind in (Kind.FILTER, Kind.DIFFERENCE):
         whole = whole.operands[0]

@@ -1,10 +1,20 @@
-"""Takes specifications and properties apart as TLC does. All terms still have their primes.
+r"""Splits a specification and its properties into the parts that a search checks, as TLC does.
 
-A conjunct is classified by its form. In a property, `P` is about initial states, `[]P` is an
-invariant, and `[][A]_v` is checked on each step. Only the rest needs a search for cycles.
+A conjunct is classified by its form. A specification `Init /\ [][Next]_v /\ F` gives the initial
+predicate, the next-state relation and the fairness. In a property, `P` is about initial states,
+`[]P` is an invariant, and `[][A]_v` is checked on each step. Only the rest needs a search for
+cycles.
 
 The next-state relation is split along disjunctions and existential quantifiers into actions, which
-name the steps of a trace.
+name the steps of a trace. Definitions are already inlined, but each one that is an action has left
+a *label*: an ACTION term around its body, with its name and arguments (expand.py). So
+
+    Next == Tick \/ \E n \in Node : Send(n) \/ Drop(n)
+
+has the actions Tick, Send and Drop, and the last two have the *binder* `n \in Node`.
+
+All terms that come in still have their primes. The parameter `finish` is the last pass of loading,
+which removes primes and labels and so makes a term ready for evaluation.
 """
 
 from __future__ import annotations
@@ -106,6 +116,8 @@ def split_specification(specification: Formula) -> Specification:
 def split_property(formula: Formula, properties: Properties) -> None:
     """Adds the conjuncts of a property, also those below a constant `\\A`. Raises SpecErrors."""
 
+    # `outer` has the quantifiers around a conjunct. They are put back around each part, so
+    # `\A n \in Node : []P(n)` gives the invariant `\A n \in Node : P(n)`.
     def add(parts: list[Formula], term: Term, location: Location, outer: list[Term]) -> None:
         for quantifier in reversed(outer):
             term = with_operands(quantifier, [quantifier.operands[0], term])
@@ -132,7 +144,11 @@ def split_property(formula: Formula, properties: Properties) -> None:
 
 
 def track_possibility(predicate: Formula) -> tuple[Formula, Formula]:
-    """For `_POSSIBLE`: a true constraint that counts the predicate, and the postcondition."""
+    """Returns a constraint and a postcondition that check a predicate of `_POSSIBLE`.
+
+    That keyword of a configuration demands that the predicate is true at least once. The constraint
+    is always true, and only counts how often the predicate is. The postcondition tests the count.
+    """
     name = string(predicate.name)
     location = predicate.location
     note = make(Kind.EFFECT, TRUE, name, data="_Possible!_Track", location=location)
@@ -183,7 +199,14 @@ def mark_definitions(
     finish: Callable[[Term], Term],
     replaced: Mapping[str, str],
 ) -> Term:
-    """See `Model.mark_definitions`. `replaced`: for `A <- B` in the configuration, A by B."""
+    """Returns the next-state relation with an ACTION term around every use of a definition.
+
+    `split_actions` keeps only one name for each action. This keeps the definitions inside an action
+    too, so that a caller can tell which of them a step goes through. Each of the `actions` is
+    wrapped in an ACTION term whose data is that action's term.
+
+    replaced: for `A <- B` in the configuration, maps B to A, so that B has both names.
+    """
     leaves = iter(actions)
 
     def mark_leaves(term: Term) -> Term:
@@ -219,7 +242,10 @@ def mark_definitions(
 
 
 def _qualify(label: Term) -> tuple[list[str], dict[str, Term]]:
-    """For `Link(n)!Send(m)`: the names `Send` and `Link!Send`, and both arguments."""
+    """Returns all names of a label, and its arguments together with those of its instances.
+
+    For `Link(n)!Send(m)`, these are the names `Send` and `Link!Send`, and the arguments n and m.
+    """
     name, parameters, context = label.data
     names = [name]
     arguments = dict(zip(parameters, label.operands[1:], strict=True))
@@ -269,7 +295,10 @@ def split_as_tlc(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Ter
 
 
 def _has_constant_sets(quantifier: Term) -> bool:
-    """One `\\E` with several names has become nested terms with one location."""
+    r"""Are the sets of all names of one written `\E` constant?
+
+    One `\E` with several names has become nested terms with one location.
+    """
     domain, body = quantifier.operands
     is_nested = body.kind is Kind.EXISTS and body.location is quantifier.location
     return domain.level is Level.CONSTANT and (not is_nested or _has_constant_sets(body))

@@ -1,4 +1,15 @@
-"""The environments in which expressions are expanded."""
+"""The environments in which expand.py inlines definitions: what each name stands for.
+
+Names stand for terms, not for values, since nothing is evaluated yet. There are two layers. With
+
+    I == INSTANCE M WITH v <- x + 1
+
+the body of `I!Op(2)` is expanded in the `Context` of I, which maps M's variable v to the term
+`x + 1`, and in a `Frame` of that context, which maps the parameter of Op to the term `2`.
+
+Scope is lexical: the body of a definition is expanded in its *home*, the frame in which the
+definition was made, and not in the frame of the call.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +20,7 @@ from spectrace.core.tla.semantics.terms import Term, Variable
 
 
 class Closure(NamedTuple):
-    """An operator as an argument."""
+    """An operator that is passed as an argument, with the frame in which to expand its body."""
 
     operator: syntax.Symbol | syntax.Lambda
     frame: Frame
@@ -27,6 +38,8 @@ class Context:
         self.outer = outer
         """Where the substitutions are expanded."""
         self.values: dict[syntax.Declaration, Value] = {}
+        """What the module's constants and variables stand for, as far as they were looked up."""
+        # The instantiated module's own variables are in no state, hence the index -1.
         self.variables = {
             declaration: Variable(declaration.name, -1, declaration.location)
             for declaration in self.substitutions

@@ -1,15 +1,17 @@
 r"""The last pass over terms: closes recursive functions, and applies written functions at a point.
 
-A recursive definition cannot be inlined, so it stays a `Function` with CALL terms. The body of f in
+Loading inlines the definitions of a TLA+ spec into terms (expand.py). A recursive definition
+cannot be inlined, so it stays a `Function` with CALL terms. The body of f in
 
     \A n \in Node : LET f[i \in Nat] == IF i = 0 THEN x[n] ELSE f[i - 1] IN f[2] > 0
 
 uses n, which is bound outside it. To *close* f is to make n a further parameter, which each call
-passes (lambda lifting). After this pass, a call also has the level and the variables of the body.
-The body contains calls itself, so these are computed as a fixed point.
+passes (lambda lifting). After this pass, a call also has the level (constant, state or action) and
+the variables of the body. The body contains calls itself, so these are computed as a fixed point.
 
 A *written* function is one of the form `[x \in S |-> e]`. TLC applies it without building it, so S
-may be infinite. Its application to a therefore becomes "if a is in S, then e for a, else an error".
+may be infinite. Its application to a therefore becomes "if a is in S, then e for a, else an
+error".
 """
 
 from __future__ import annotations
@@ -40,6 +42,7 @@ class FunctionCloser:
     def close(self, root: Term) -> Term:
         functions = self._find_new_functions(root)
         summaries = dict.fromkeys(functions, _Summary())
+        # Assume the summaries, rebuild the bodies with them, and repeat until they stay the same.
         while functions:
             self._declare(summaries)
             trial: dict[Term, Term] = {}
@@ -69,6 +72,7 @@ class FunctionCloser:
         return list(functions)
 
     def _declare(self, summaries: dict[Function, _Summary]) -> None:
+        """Makes a closed function for each summary, as yet without a body."""
         for old, (free, level, has_effects) in summaries.items():
             captured = terms.sort_terms(name for name in free if name.kind is Kind.BOUND)
             parameters = old.parameters + captured
@@ -76,6 +80,10 @@ class FunctionCloser:
             self._closed[old] = Function(old.name, parameters, reads, level, has_effects)
 
     def _rebuild(self, term: Term, done: dict[Term, Term], is_final: bool) -> Term:
+        """Returns the term with calls of the closed functions.
+
+        is_final: is the fixed point reached? Only then are written functions applied.
+        """
         if not term.operands and term.kind is not Kind.CALL:
             return term
         if term in done:
@@ -99,7 +107,10 @@ class FunctionCloser:
 
 
 def _apply(application: Term, function: Term, argument: Term) -> Term:
-    """TLC evaluates a written function only at the point where it is applied."""
+    """Returns the term for `function[argument]`.
+
+    As in TLC, a written function is evaluated only at the point where it is applied.
+    """
     location = application.location
     if function.kind is not Kind.FUNCTION:
         return terms.with_operands(application, [function, argument])
@@ -124,7 +135,7 @@ def _put_argument(term: Term, name: Term, argument: Term, done: dict[Term, Term]
 
 
 def _component(term: Term, operands: list[Term]) -> Term | None:
-    """The part of the argument that an application selects; None if it is another term."""
+    """Simplifies `<<a, b>>[1]` to `a` where substitution has made it, and else returns None."""
     if term.kind is not Kind.APPLY or term.operands[0].kind is Kind.TUPLE:
         return None
     sequence, index = operands

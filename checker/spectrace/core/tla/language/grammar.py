@@ -1,8 +1,8 @@
-"""Runs tree-sitter, and explains its syntax errors.
+"""Parses a TLA+ module with tree-sitter, and explains its syntax errors.
 
 The grammar rejects a few things that TLA+ allows, such as a field named `Int`. Such tokens are
 *disguised*: the parser sees a name of the same length, like `xxx`. So all positions stay right, and
-the reader of the tree takes the real text from the source.
+the reader of the tree (parse.py) takes the real text from the source.
 
 tree-sitter gives no messages. It only marks nodes as erroneous or missing, often far from the
 cause. So after a failure, the text is first searched for an invalid character, and then for an
@@ -68,6 +68,8 @@ def _load_language() -> tree_sitter.Language:
 
 def parse_tree(code: Code) -> Node:
     """The node of the one module in `code`. Raises SpecErrors."""
+    # Too many open bulleted lists overrun a buffer of the parser. If a syntax error could open that
+    # many, such errors are first looked for in a text without lists (nesting.py).
     if without_lists := check_nesting(code):
         _parse_module(code, without_lists)
     return _parse_module(code, code.data)
@@ -172,7 +174,10 @@ def _explain(code: Code, root: Node) -> SpecErrors:
 
 
 def _first_unfinished(error: Node) -> Node:
-    """In an error of many lines: what follows the last complete declaration or definition."""
+    """Returns the node to blame in an error that spans many lines.
+
+    It is the one that follows the last complete declaration or definition.
+    """
     complete = ("_definition", "_declaration", "_line", "extends", "theorem", "assumption")
     children = error.children
     ends = [index for index, child in enumerate(children) if child.type.endswith(complete)]

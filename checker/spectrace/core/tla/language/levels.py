@@ -1,4 +1,4 @@
-"""Checks the levels of all definitions as SANY does, whether or not a model uses them.
+"""Checks the levels of all definitions as SANY, TLC's parser, does, used or not.
 
 The level of an expression says whether it is a constant, a state function, an action or a temporal
 formula. That of a definition depends on its arguments, so an `Estimate` is a least level together
@@ -40,7 +40,10 @@ class Estimate(NamedTuple):
 
     @property
     def level(self) -> Level:
-        """Variables count only here, since an INSTANCE may replace them by constants."""
+        """The level if no name is replaced: `base`, but at least STATE if a name is a variable.
+
+        Variables are not counted in `base`, since an INSTANCE may replace them by constants.
+        """
         if self.base is Level.CONSTANT:
             for name in self.names:
                 if isinstance(name, syntax.Declaration) and name.is_variable:
@@ -97,10 +100,11 @@ class LevelChecker:
 
     def __init__(self) -> None:
         self.estimates: dict[Symbol, Estimate] = {}
-        """Of the body of each definition."""
+        """The estimate for the body of each definition."""
         self.limits: dict[Symbol, Level] = {}
         """The highest level that may be substituted for a parameter or a constant."""
         self.substitutions: dict[syntax.Instance, dict[Symbol, Estimate]] = {}
+        """For each INSTANCE, the estimates of what replaces its constants and variables."""
 
     def check_module(self, module: syntax.Module) -> None:
         for unit in module.units:
@@ -134,6 +138,10 @@ class LevelChecker:
             self.limit(replacement, estimate, highest, f"the substitute for `{declaration.name}`")
 
     def limit(self, expression: Expression, estimate: Estimate, highest: Level, role: str) -> None:
+        """Demands that an expression has at most a level, and passes that limit on to its names.
+
+        role: what the expression is, for the message.
+        """
         if estimate.level > highest:
             message = f"{role} cannot be {DESCRIPTIONS[estimate.level]}"
             raise errors.error(errors.LEVEL, message, expression.location, _HINTS[highest])
@@ -234,7 +242,10 @@ def _parameters_of(symbol: Symbol) -> list[Symbol]:
 
 
 def _check_temporal_operand(operator: str, operand: Expression, estimate: Estimate) -> None:
-    """An action may stand only in `[][A]_v` and `<><<A>>_v`, so that stuttering is invisible."""
+    """Refuses an action as the operand of a temporal operator, with two exceptions.
+
+    These are `[][A]_v` and `<><<A>>_v`, in which stuttering is invisible.
+    """
     if estimate.level is not Level.ACTION:
         return
     if isinstance(operand, syntax.Construct) and operand.kind is _STEP_FORMS[operator]:

@@ -1,11 +1,16 @@
-"""Loads a TLA+ module with its configuration.
+"""Loads a TLA+ module with its TLC configuration, and builds the `Model` that is checked.
 
-The modules are parsed and resolved first. Each name in the configuration, such as the `Safe` of
-`INVARIANT Safe`, is then expanded to a term under the configured constants, and its level is
-checked. Together these terms make a `Model`.
+The modules are parsed and resolved first (modules.py). Each name in the configuration, such as the
+`Safe` of `INVARIANT Safe`, is then *expanded* to a term: an expression with all definitions and
+configured constants inlined (expand.py). Its level is checked, so that an invariant is no action,
+for example. Last, the term is *finished*: its primes are pushed down to the variables (primes.py),
+and its recursive functions are closed (functions.py). Together these terms make a `Model`.
 
-`LoadedSpec` keeps the scope as well, because bindings and lemmas bring further expressions later.
-Entries that nothing has read are listed as omissions.
+`LoadedSpec` keeps the scope of the root module as well, because further expressions are made later,
+such as the lemmas of a proof and those that bind the spec to code or logs.
+
+What the files supply and nothing has read, such as a constant that no checked formula uses, is
+listed among the model's *omissions*, which the report shows as not checked.
 """
 
 from __future__ import annotations
@@ -69,6 +74,7 @@ from spectrace.core.tla.semantics.terms import (
 )
 
 PathName = str | os.PathLike[str]
+# Matches before each definition of Library.tla.
 _LIBRARY_PART = re.compile(r"^(?=(?:RECURSIVE )?\w+(?:\(| ==))", re.MULTILINE)
 ASSUMPTION_UNITS = 50_000  # of work, for an assumption that TLC does not evaluate
 _DEFAULT_VALUE = "defaultInitValue"  # of a PlusCal variable without an initial value
@@ -132,7 +138,13 @@ def load(
 
 @cache
 def find_definition(key: str, arities: tuple[int, ...]) -> Term | None:
-    """`Model.find_definition`, from Library.tla."""
+    """Returns a LAMBDA term that defines a built-in operator in TLA+, if Library.tla has one.
+
+    The evaluator has Python code for such operators, but a compiler needs a definition.
+
+    key: the name with its module, such as "Functions!Restrict". arities: for each parameter, 0 or
+    the arity of the operator that it takes. The LAMBDA treats an operator as a function of a tuple.
+    """
     name = re.sub(r"\W+", "_", key)
     if f"\n{name}(" not in _read_library():
         return None
@@ -173,6 +185,7 @@ def _has_config(spec: Path, source: Source) -> bool:
 
 
 def _read_config(spec: Path, source: Source, path: Path | None) -> Config:
+    """Parses the configuration at `path`, or by default the one beside the spec or inside it."""
     if path is None:
         path = spec.with_suffix(".cfg")
         if not exists(path):
@@ -206,6 +219,7 @@ def limit_nesting(source: Source) -> Iterator[None]:
 
 
 def _add_implied(root: syntax.Module, config: Config) -> None:
+    """Adds the entries that the PlusCal translator would have written into the configuration."""
     for keyword, name in root.implied.items():
         names = [word.text for word in config.names(keyword)]
         if keyword == "SPECIFICATION" and (names or config.names("INIT") or config.names("NEXT")):
@@ -216,7 +230,10 @@ def _add_implied(root: syntax.Module, config: Config) -> None:
 
 
 def _assign_default_value(root: syntax.Module, config: Config) -> None:
-    """The constant of a translation that is made in memory is in no configuration."""
+    """Makes PlusCal's `defaultInitValue` a model value if the translation was made in memory.
+
+    The user has never seen that constant, so it is in no configuration.
+    """
     symbol = root.symbols.get(_DEFAULT_VALUE)
     is_generated = symbol and symbol.location and symbol.location.generated
     if is_generated and all(entry.name.text != _DEFAULT_VALUE for entry in config.assignments):
@@ -224,14 +241,18 @@ def _assign_default_value(root: syntax.Module, config: Config) -> None:
 
 
 class _ShadowingResolver(Resolver):
-    """For expressions outside of modules, whose local names may hide others."""
+    """Resolves expressions from outside any module, whose local names may hide others."""
 
     def add(self, symbol: syntax.Symbol, is_local: bool = True) -> None:
         self.scope[symbol.name] = symbol
 
 
 class LoadedSpec:
-    """A model, and the means to make further terms in the scope of its root module."""
+    """A model, and the means to make further terms in the scope of its root module.
+
+    folds: are constant definitions treated as in TLC, so that a random one is drawn once, while
+    loading (constants.py)?
+    """
 
     def __init__(
         self, root: syntax.Module, config: Config, loader: ModuleLoader, folds: bool = True
@@ -349,7 +370,12 @@ class LoadedSpec:
 
     @with_deep_stack
     def expression(self, text: str, names: Sequence[Term] = (), definitions: str = "") -> Term:
-        """An expression that may use these names and definitions. Raises SpecErrors."""
+        """Returns the finished term for an expression that is given as text. Raises SpecErrors.
+
+        names: bound names and model values that it may use besides the module's names.
+
+        definitions: the text of further definitions, as it would stand in a LET.
+        """
         source = make_source("<expression>", text)
         with limit_nesting(source):
             expression = parse_expression(source)
@@ -391,7 +417,10 @@ class LoadedSpec:
         return Formula(text, term, term.location or location)
 
     def import_predicate(self, name: str) -> Formula:
-        """`Module!Operator`, of a module that the root module need not use. Raises SpecErrors."""
+        """Returns the state predicate that is named `Module!Operator`. Raises SpecErrors.
+
+        The root module need not use that module.
+        """
         module, _, operator = name.partition("!")
         is_known = module in self._loader.modules and operator in self._root.symbols
         text = operator if is_known else f"LET _Added == INSTANCE {module} IN _Added!{operator}"
@@ -448,12 +477,17 @@ class LoadedSpec:
         return [self._expand_name(keyword, word, highest) for word in self._config.names(keyword)]
 
     def _section(self, keyword: str, highest: Level) -> tuple[Formula, ...]:
+        """Returns the finished formulas that the configuration names after a keyword.
+
+        highest: the highest level that they may have.
+        """
         return self._finish_all(self._expand_section(keyword, highest))
 
     def _single(self, keyword: str, highest: Level) -> Formula | None:
         return next(iter(self._section(keyword, highest)), None)
 
     def _read_constants(self) -> tuple[Formula, ...]:
+        """Returns the values of the declared constants without parameters."""
         constants = []
         for declaration in self._root.declarations:
             if declaration.is_variable or declaration.arities:
@@ -461,7 +495,7 @@ class LoadedSpec:
             assert declaration.location is not None
             was_read = declaration in self._expander.replaced
             (constant,) = self._finish_all([self._expand_symbol(declaration, declaration.location)])
-            if not was_read:  # the title of a report is no use
+            if not was_read:  # to be shown in the title of a report does not count as a use
                 self._expander.replaced.discard(declaration)
             if _level_without_effects(constant.term) > Level.CONSTANT or _reads_search(constant):
                 message = f"the configuration replaces `{constant.name}` by a non-constant"
@@ -640,14 +674,17 @@ _LEVEL_HINTS = {
 
 
 def _level_without_effects(term: Term) -> Level:
-    """Effects such as Print have the level STATE only so that they are not computed early."""
+    """Returns the level of a term, counting one that reads no variable as a constant.
+
+    Effects such as Print have the level STATE only so that they are not computed early.
+    """
     if term.level is Level.STATE and not term.free:
         return Level.CONSTANT
     return term.level
 
 
 def _reads_search(formula: Formula) -> bool:
-    """Does it ask TLCGet for something that has no value before the search?"""
+    """Does a formula ask TLCGet for something that has no value before the search?"""
     effects = walk([formula.term]) if formula.term.has_effects else ()
     keys = {term.operands[0].data for term in effects if term.data == "TLC!TLCGet"}
     return not keys.isdisjoint({"diameter", "distinct", "generated", "queue"})

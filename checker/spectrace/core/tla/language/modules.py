@@ -1,4 +1,12 @@
-"""Finds, parses and resolves the modules that a spec needs."""
+"""Finds, parses and resolves the TLA+ modules that a spec extends or instantiates.
+
+Loading is recursive: while the resolver (resolve.py) binds the names of one module, it calls
+`ModuleLoader.find` for each module that is named there.
+
+The standard and community modules need no files. Most of their operators are *native*: they are
+Python functions (semantics/builtins.py), with one symbol each. A user's own copy of such a module
+is read in its place, but the operators that TLC computes in Java stay native.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +27,8 @@ from spectrace.core.tla.language.resolve import Resolver
 from spectrace.core.tla.language.syntax import Module, Reference, Symbol
 from spectrace.core.tla.semantics import builtins
 
-# Their files define numbers in terms that no model checker evaluates.
+# These are built in even if the user has a copy: their files define numbers in terms that no model
+# checker evaluates.
 NUMBER_MODULES = ("Naturals", "Integers", "Reals")
 # The built-in modules that are written in TLA+
 WRITTEN_MODULES = ("Apalache", "Option", "Quorum", "QuorumTheorems", "RealTime", "Variants")
@@ -57,11 +66,12 @@ class ModuleLoader:
         self.warnings: list[str] = []
         self.omissions: list[NotChecked] = []
         self.levels = LevelChecker()
-        self._open: list[str] = []
+        self._open: list[str] = []  # the modules that are being resolved, to detect a cycle
         self._natives: dict[str, Symbol] = {}
         self._definitions: dict[str, dict[str, Symbol]] = {}
 
     def omit(self, entry: NotChecked) -> None:
+        """Records something that will not be checked, for the report and as a warning."""
         self.omissions.append(entry)
         self.warnings.append(entry.warning)
 
@@ -121,6 +131,7 @@ class ModuleLoader:
             message = f"the module in {wanted.name}.tla is called {module.name}"
             hint = "a module and its file must have the same name"
             raise errors.error(errors.UNKNOWN_MODULE, message, module.location, hint)
+        # TLC would replace the module's operators by the Java code in this file.
         compiled = Path(source.name).with_name(f"{module.name}.class")
         if os.path.isfile(compiled):
             reason = "is not loaded: the definitions in TLA+ are used"
@@ -154,6 +165,7 @@ class ModuleLoader:
         return self._natives[builtin.key]
 
     def _load_builtin(self, reference: Reference) -> Module:
+        """Makes a module without text, which exports the operators of a built-in module."""
         name = reference.name
         module = Module(name, None, [], [])
         exported = builtins.exported_by(name).values()

@@ -49,10 +49,12 @@ _MOST_DIGITS = 9  # of a level that the scanner reads correctly
 def check_nesting(code: Code) -> bytes | None:
     """Raises SpecErrors if the code is nested too deeply for the parser.
 
-    After a syntax error, any bullet may open a list. If that could be too many, this returns the
-    text with other operators for the bullets, which must be parsed first.
+    Usually it returns None. But after a syntax error, the scanner may take any bullet for the start
+    of a list. If that could be too many, this returns the text with other operators for the
+    bullets. The caller must parse that first, to find syntax errors without opening a list.
     """
     text = code.data.decode()
+    # Most texts do not even contain enough opening tokens to exceed a limit.
     if all(sum(map(text.count, starts)) <= limit for starts, limit in _STARTS):
         return None  # compiling the patterns would take longer than parsing
     lists: list[tuple[int, int]] = []  # the column of each, and the number of brackets around it

@@ -1,4 +1,14 @@
-"""What the files of a model supply, and loading has not used."""
+"""Finds the assumptions and configuration entries of a TLA+ model that a check does not use.
+
+A user who writes them expects them to count, so the report lists each as a `NotChecked` entry:
+
+- An AXIOM, or an ASSUME in a module that is only instantiated. TLC evaluates neither. Where such an
+  ASSUME is quick to evaluate and true, `decide_assumptions` takes it off the list again.
+- An entry of CONSTANT that another one overrules, or whose value no checked formula reads.
+
+What was used is known from the `Expander` (expand.py), which notes every symbol that it inlines. A
+*view* is an assumption as it is seen through one INSTANCE, with that instance's substitutions.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +25,10 @@ from spectrace.core.tla.semantics.terms import Kind, make
 def list_skipped_assumptions(
     modules: Iterable[syntax.Module], used: Collection[syntax.Symbol]
 ) -> Iterator[NotChecked]:
-    """TLC evaluates neither an AXIOM nor the ASSUME of an instantiated module."""
+    """Yields an entry for each AXIOM or ASSUME that is not among the `used` symbols.
+
+    An instance that substitutes other constants must have its own view of the assumption used.
+    """
     modules = list(modules)
     for module in modules:
         modules += [unit for unit in module.units if isinstance(unit, syntax.Module)]
@@ -60,7 +73,7 @@ def decide_assumptions(
 
 
 def _list_instantiated(module: syntax.Module) -> Iterator[tuple[str, syntax.Symbol]]:
-    """Each assumption as a module sees it through a chain of instances, after its place."""
+    """Yields (file and line, view) for each assumption that a chain of instances reaches."""
     for instance in module.instances:
         own = [(each.body.location.place, each) for each in instance.module.assumptions]
         for place, symbol in (*own, *_list_instantiated(instance.module)):

@@ -6,7 +6,10 @@ from typing import NamedTuple
 
 
 class Operator(NamedTuple):
-    """A symbol. Two symbols conflict if their ranges of precedence overlap."""
+    """An operator symbol, whose precedence is the range from `low` to `high`.
+
+    Two symbols need parentheses between them if their ranges overlap (precedence.py).
+    """
 
     spelling: str
     low: int
@@ -63,7 +66,7 @@ def _read_table(table: dict[tuple[int, int], str], is_associative: bool) -> dict
 
 
 OPERATORS = _read_table(_NOT_ASSOCIATIVE, False) | _read_table(_ASSOCIATIVE, True)
-"""By the parser's name."""
+"""All symbols, by the type of their node in tree-sitter's grammar."""
 
 SYNONYMS = {
     "=<": "<=",

@@ -111,6 +111,11 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
 
 
 def _find_module(word: Word, loader: ModuleLoader) -> Module:
+    """Returns the module M of an entry `Op <- [M] Other`.
+
+    A built-in module also gets the operators that its definitions in TLC use, so that they can be
+    replaced too.
+    """
     if word.text not in loader.modules and word.text not in builtins.MODULES:
         message = f"the spec uses no module {word.text}"
         hint = suggest_name(word.text, loader.modules)

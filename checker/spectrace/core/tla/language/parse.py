@@ -1,8 +1,9 @@
-"""Turns tree-sitter's tree of a module into our syntax tree. Proofs are skipped.
+"""Turns tree-sitter's tree of a TLA+ module into the syntax tree of syntax.py. Proofs are skipped.
 
-`_READERS` has a method for each type of node. Names stay unresolved until resolve.py. The grammar's
-nesting of operators is not used: `a + b * c` is flattened and grouped again by precedence. A real
-number becomes `Unevaluable`, so that a module which only mentions one loads.
+`_READERS` has a method for each type of node; the types are those of the grammar
+tree-sitter-tlaplus. Names stay unresolved until resolve.py. The grammar's nesting of operators is
+not used: `a + b * c` is flattened and grouped again by precedence (precedence.py). A real number
+becomes `Unevaluable`, so that a module which only mentions one loads.
 """
 
 from __future__ import annotations
@@ -101,7 +102,10 @@ class _Reader:
         return Location(self.code.source, span, self.definition)
 
     def text_of(self, node: Node) -> str:
-        """The text of a node as it is written. The parser has seen some words in disguise."""
+        """Returns the text of a node as it is written.
+
+        The node's own text may differ, because grammar.py replaces some words before parsing.
+        """
         return self.code.data[node.start_byte : node.end_byte].decode()
 
     def name_of(self, node: Node) -> str:
@@ -154,6 +158,7 @@ class _Reader:
         raise errors.error(errors.SYNTAX, "this cannot stand in a module", self.locate(node))
 
     def check_hidden_facts(self, node: Node) -> None:
+        """Refuses a HIDE of anything but named facts. Apart from that, USE and HIDE are ignored."""
         body = _children(_children(node)[0])[0]
         if not self.text_of(node).startswith("HIDE") or body.type != "use_body_expr":
             return
@@ -291,7 +296,8 @@ class _Reader:
         return Construct(self.locate(node), _CONSTRUCTS[node.type], self.read_all(_children(node)))
 
     def check_arrow(self, node: Node) -> None:
-        """The grammar takes the `x \\in S` of `[x \\in S -> e]` for a set."""
+        r"""Refuses `[x \in S -> e]`, a slip for `|->` that the grammar reads as a set of
+        functions."""
         symbol = _children(node)[0].child_by_field_name("symbol")
         if symbol is not None and symbol.type == "in":
             arrow = next(child for child in node.children if child.type == "maps_to")

@@ -1,7 +1,8 @@
-"""Groups a run of operators and operands as SANY does.
+r"""Groups a flat run of TLA+ operators and operands by precedence, as TLC's parser SANY does.
 
-tree-sitter gives each operator one precedence, and so accepts `a /\\ b \\/ c`. In TLA+ an operator
-has a range, and operators with overlapping ranges need parentheses.
+tree-sitter gives each operator one precedence, and so accepts `a /\ b \/ c`. In TLA+ an operator
+has a range (operators.py), and operators with overlapping ranges need parentheses. So parse.py
+flattens tree-sitter's grouping, and `group` redoes it with the shunting-yard algorithm.
 """
 
 from __future__ import annotations
@@ -25,7 +26,7 @@ class Occurrence(NamedTuple):
 class Operand(NamedTuple):
     expression: Expression
     location: Location
-    """Including any parentheses."""
+    """Where the expression stands, including any parentheses around it."""
 
 
 def group(items: list[Occurrence | Operand]) -> Expression:
@@ -46,6 +47,8 @@ def group(items: list[Occurrence | Operand]) -> Expression:
             start = left.location
         location = Location(start.source, start.span.to(right.location.span), start.definition)
         result: Expression = Reference(location, occurrence.operator.spelling, arguments)
+        # `A \X B \X C` is one set of triples, unlike `(A \X B) \X C`. So only a product that this
+        # run has made is extended.
         if occurrence.operator.spelling == "\\X":
             first = arguments[0]
             if first in products and isinstance(first, Construct):

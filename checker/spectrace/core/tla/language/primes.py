@@ -1,4 +1,23 @@
-"""Removes primes and the other kinds that exist only during loading."""
+r"""Pushes primes down to the variables, so that no evaluator has to know about priming.
+
+This is one of the last passes of loading a TLA+ model; definitions are already inlined
+(expand.py). Afterwards `x'` is a leaf of the kind NEXT, as `x` is one of the kind VARIABLE:
+
+    (x + y)'             x' + y'
+    UNCHANGED <<x, y>>   x' = x /\ y' = y
+    [A]_v                A \/ UNCHANGED v
+    <<A>>_v              A /\ ~(v' = v)
+
+A `StateView` maps each variable to its term in one state, and translates terms for that state. To
+translate `e'` is to translate e in the view of the following state.
+
+`ENABLED A` asks whether A has a step to some other next state, so it binds the NEXT terms in A. In
+`(ENABLED A)'`, unprimed variables are already NEXT terms, so A gets fresh ones for its primes.
+
+In `INSTANCE M WITH v <- e`, each use of v is a SUBSTITUTED term with both v and e. It is normally
+replaced by e. But under an ENABLED in M, `v'` stays a variable of its own, since TLA+ asks there
+for a next value of v, and not of the variables in e.
+"""
 
 from __future__ import annotations
 
@@ -63,6 +82,7 @@ class StateView:
             return make(kind, *operands, data=function, location=term.location)
         result = terms.with_operands(term, operands)
         is_level = term.data == "TLC!TLCGet" and operands == [terms.string("level")]
+        # `TLCGet("level")` is the depth of the current state, so under a prime it is one more.
         if kind is Kind.EFFECT and is_level and self.following is None:
             one = terms.number(1)
             return make(Kind.BUILTIN, result, one, data="Naturals!+", location=term.location)
@@ -75,6 +95,7 @@ class StateView:
         return self._functions[old]
 
     def _translate_step(self, term: Term) -> Term:
+        """Translates a prime, an UNCHANGED, `[A]_v` or `<<A>>_v`. The last operand is primed."""
         location = term.location
         assert location is not None
         if self.following is None:

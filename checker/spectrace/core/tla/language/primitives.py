@@ -1,4 +1,10 @@
-"""The terms for the operators of the language itself."""
+r"""Builds the terms for the operators of TLA+ itself, which need no module, such as `\cup` or `'`.
+
+expand.py calls this while it turns syntax trees into terms (semantics/terms.py). Most operators
+have a kind of term of their own. The others are rewritten: `a # b` to `~(a = b)`, `BOOLEAN` to
+`{FALSE, TRUE}`, and `P ~> Q` to `[](P => <>Q)`. A `context` is the module instance in which the
+operator is written; only ENABLED depends on it.
+"""
 
 from __future__ import annotations
 
@@ -56,13 +62,18 @@ def apply_primitive(name: str, operands: list[Term], context: Context, location:
 
 
 def make_fairness(kind: Kind, operands: list[Term], context: Context, location: Location) -> Term:
+    """Returns the term for `WF_v(A)` or `SF_v(A)`, with operands `ENABLED <<A>>_v` and
+    `<<A>>_v`."""
     subscript, action = operands
     taken = make(Kind.CHANGING_STEP, action, subscript, location=location)
     return make(kind, _make_enabled(taken, context, location), taken, location=location)
 
 
 def bind_values(values: dict[Term, Term], body: Term, location: Location) -> Term:
-    """The body, with bound names for values that are computed once."""
+    """Returns a term that computes each value once, binds its name, and then evaluates the body.
+
+    Terms have no LET, so each binding is a call of a function with one parameter.
+    """
     for name, value in reversed(values.items()):
         function = Function(location.definition, (name,), level=body.level)
         function.has_effects = body.has_effects
@@ -72,5 +83,8 @@ def bind_values(values: dict[Term, Term], body: Term, location: Location) -> Ter
 
 
 def _make_enabled(action: Term, context: Context, location: Location) -> Term:
-    """Until primes are removed, the data lists the variables of the instances around it."""
+    """Returns the term for `ENABLED action`.
+
+    Until primes.py rewrites it, its data lists the variables of the instances around it.
+    """
     return make(Kind.ENABLED, action, data=context.visible_variables, location=location)

@@ -1,8 +1,12 @@
-"""Follows the replacements of a configuration into the operators of built-in modules.
+"""Makes a replacement in the configuration also reach the built-in operators that depend on it.
 
-TLC evaluates most community operators from their definitions, so `Seq <- Short` changes `Path`.
-Here they are code. An operator that a replacement reaches is expanded from Definitions.tla instead,
-or refused if it is not there.
+TLC evaluates most operators of the Community Modules from their TLA+ definitions. The one of `Path`
+uses `Seq`, so the entry `Seq <- Short` changes `Path` too. Here those operators are Python code,
+which would ignore the replacement and give another result than TLC.
+
+So modules/uses.txt lists which operators each definition uses. An operator that depends on a
+replaced one, directly or not, is expanded from its definition in modules/Definitions.tla instead.
+If it has none there, the spec is refused.
 """
 
 from __future__ import annotations
@@ -19,7 +23,7 @@ from spectrace.core.tla.semantics.terms import Location
 
 @cache
 def read_uses() -> dict[Builtin, list[Builtin]]:
-    """For each operator, those that its definition in TLC's module names."""
+    """Returns, for each built-in operator, those that its definition in TLC's module names."""
     uses = {}
     for line in (WRITTEN_FOLDER / "uses.txt").read_text(encoding="utf-8").splitlines():
         if not line.startswith("#"):
@@ -34,7 +38,10 @@ def list_used_in(module: str) -> list[Builtin]:
 
 
 class ReplacedBuiltins:
-    """The built-in operators that one configuration replaces."""
+    """The built-in operators that one configuration replaces.
+
+    `_by_name` has those of entries `Op <- Other`, and `_by_module` those of `Op <- [M] Other`.
+    """
 
     def __init__(self, overrides: Overrides, loader: ModuleLoader) -> None:
         self._loader = loader
@@ -42,7 +49,10 @@ class ReplacedBuiltins:
         self._by_module = set(filter(None, map(builtin_of, overrides.by_module)))
 
     def find_definition(self, native: Native, location: Location) -> Symbol | None:
-        """`Overrides.find_definition`. Raises SpecErrors."""
+        """Returns the definition to expand for a built-in operator that a replacement reaches.
+
+        Returns None if none reaches it. Raises SpecErrors if it needs a definition and has none.
+        """
         builtin = native.builtin
         replaced = self._find_replaced(builtin) if self._by_name or self._by_module else None
         if replaced is None:
@@ -60,9 +70,10 @@ class ReplacedBuiltins:
         raise errors.error(errors.UNSUPPORTED, message, location, hint)
 
     def _find_replaced(self, builtin: Builtin) -> Builtin | None:
-        """A replaced operator on which its definition depends."""
+        """Returns a replaced operator on which the definition of this one depends, if any."""
         for used in read_uses().get(builtin, ()):
-            # What a module does not export, it has by a LOCAL INSTANCE.
+            # What a module uses but does not export, it has by a LOCAL INSTANCE, which a plain `Op
+            # <- Other` does not reach.
             is_shared = exported_by(builtin.module).get(used.name) == used
             if used in self._by_module or (is_shared and used in self._by_name):
                 return used

@@ -1,11 +1,14 @@
-"""Finds the symbol of every name in a module, and checks the numbers of arguments.
+"""Finds the symbol of every name in a TLA+ module, and checks the numbers of arguments.
 
-TLA+ defines a name before its use, so one pass with a growing scope suffices. RECURSIVE enters a
-definition early.
+It fills in the syntax tree (syntax.py) in place: the `symbol` of each reference, and the scope and
+exports of the module. TLA+ defines a name before its use, so one pass with a growing scope
+suffices. RECURSIVE enters a definition early.
 
-Defining a name twice is an error, with two exceptions. Of two imports with the same form, the first
-stays, as in SANY. And a spec may define a name of a community module, which may have gained it
-after the spec was written.
+Defining a name twice is an error, with two exceptions. Of two imports with the same *form* (both
+declarations or both definitions, with the same parameters), the first stays, as in SANY, the parser
+of TLC. And a spec may define a name of a built-in community module such as SequencesExt, which may
+have gained it after the spec was written. The built-in operator then *gives way*, and
+`Module.shadowed` remembers it.
 """
 
 from __future__ import annotations
@@ -74,6 +77,7 @@ class Resolver:
         self.scope = PRIMITIVE_SYMBOLS | module.symbols
         self.submodules = dict(module.submodules)
         self.open_functions: set[Symbol] = set()
+        """The functions `f[x \\in S] == ...` being resolved. A use of one makes it recursive."""
 
     def resolve_module(self) -> None:
         module = self.module
@@ -149,10 +153,13 @@ class Resolver:
     def add_import(
         self, symbol: Symbol, location: Location | None, is_local: bool, any_arity: bool = False
     ) -> None:
-        """Of two symbols with the same name and form, the first stays, as in SANY.
+        """Brings a symbol of another module into scope, and settles a clash of names.
 
-        For EXTENDS, SANY does not compare their parameters. An operator of a community module
-        gives way where SANY would refuse the spec, which is then meant for a release without it.
+        Of two symbols with the same name and form, the first stays, as in SANY. An operator of a
+        community module gives way where SANY would refuse the spec, which is then meant for a
+        release without it.
+
+        any_arity: ignore the parameters, as SANY does for EXTENDS.
         """
         assert location is not None
         known = self.scope.get(symbol.name)
@@ -181,6 +188,7 @@ class Resolver:
         return _may_be_shadowed(operator) and not _have_same_form(operator, other)
 
     def announce(self, operator: syntax.Parameter, siblings: list[syntax.Unit]) -> None:
+        """Puts the definition that a RECURSIVE declares into scope, before it is reached."""
         assert operator.location is not None
         for unit in siblings:
             if isinstance(unit, Definition) and unit.name == operator.name:
@@ -199,6 +207,7 @@ class Resolver:
         raise errors.error(errors.UNKNOWN_NAME, message, operator.location, "define it below")
 
     def resolve_definition(self, definition: Definition, is_local: bool) -> None:
+        # In the user's copy of a built-in module, some operators stay built in.
         native = self.natives.get(definition.name)
         if native and not is_local and native.arities == definition.arities:
             self.scope[native.name] = self.module.exports[native.name] = native
@@ -250,6 +259,7 @@ class Resolver:
             return
         for symbol in module.exports.values():
             if not isinstance(symbol, Declaration):
+                # What no substitution can change stays the same symbol in the instance.
                 is_shared = symbol in module.parameter_free or isinstance(symbol, syntax.Native)
                 imported = symbol if is_shared else instance.member(symbol)
                 if is_shared and is_local:
@@ -343,6 +353,7 @@ class Resolver:
                 raise unknown
             reference.arguments = []
             return
+        # An operator that has given way is still meant if only it takes this many arguments.
         if not reference.selectors and (hidden := self.module.shadowed.get(original_of(symbol))):
             count = arity or len(reference.arguments)
             if len(symbol.arities) != count == len(hidden.arities):
@@ -396,7 +407,7 @@ class Resolver:
 
 
 def _precedes_arrow(location: Location) -> bool:
-    """Is it the `a` of `[a -> ...`?"""
+    """Is the name at this location the `a` of `[a -> ...`, a likely slip for `[a |-> ...`?"""
     span = location.span
     line = location.source.line(span.line)
     is_first = line[: span.column - 1].rstrip().endswith("[")

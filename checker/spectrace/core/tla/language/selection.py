@@ -1,7 +1,17 @@
-"""Resolves what follows a `!`: members of instances, labels and subexpressions.
+r"""Resolves what follows a `!` in TLA+: members of instances, labels and subexpressions.
 
-A selected subexpression becomes a definition of its own. Its parameters are those of the
-definition that it lies in, followed by the names that are bound on the way to it.
+`I!Op` names a definition in the instance I. After the name of a definition, each selector moves
+one step into its body:
+
+    Op!2          the second operand; `<<` and `>>` are the left and the right one
+    Op!name       the subexpression with the label `name::`, or the definition `name` of a LET
+    Op!(a), Op!@  the body of a quantifier or another form that binds names, with or without values
+    Op!:          the body itself
+
+A selected subexpression becomes a definition of its own, so that later passes need not know about
+selectors. Its parameters are those of the definition that it lies in, followed by the names that
+are bound on the way to it. With `Op(x) == \A y \in S : x < y`, `Op(1)!(2)` is thus a call of a
+definition with the parameters x and y and the body `x < y`.
 """
 
 from __future__ import annotations
@@ -42,7 +52,11 @@ def _invalid(selector: Selector, message: str) -> SpecErrors:
 
 
 class _Selection:
-    """A position inside a definition."""
+    """A position inside a definition, which each selector moves further in.
+
+    `parameters` and `lets` collect what is bound and defined on the way, since the selected
+    expression may use it.
+    """
 
     def __init__(self, definition: Definition) -> None:
         self.definition = definition

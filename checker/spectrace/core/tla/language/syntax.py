@@ -1,6 +1,12 @@
-"""The syntax tree of a module, and the symbols that its names refer to.
+"""The syntax tree of a TLA+ module, and the symbols that its names refer to.
 
-The parser builds the tree; the resolver fills in each `symbol`.
+A `Module` is a list of *units*: declarations, definitions, instances and so on. Their bodies are
+`Expression`s, in which each use of a name or an operator is a `Reference` to a `Symbol`. Nodes are
+compared by identity.
+
+The parser (parse.py) builds the tree, the resolver (resolve.py) fills in each `symbol`, and
+expand.py turns it into the terms that are evaluated. The *community modules* are the TLA+ Community
+Modules, such as SequencesExt, which are built in like the standard ones.
 """
 
 from __future__ import annotations
@@ -118,7 +124,10 @@ class Imported(Symbol):
 
 @dataclass(eq=False)
 class LocalCopy(Imported):
-    """A second symbol for what a LOCAL INSTANCE leaves unchanged. `<-` replaces only one."""
+    """A second symbol for an operator that a LOCAL INSTANCE imports unchanged.
+
+    It is distinct so that `Op <- Other` in a configuration replaces only one of the two.
+    """
 
 
 @dataclass(eq=False)
@@ -241,7 +250,7 @@ class Statement:
     definition: Definition
     """Its name is empty if the statement has none."""
     is_checked: bool
-    """Only an ASSUME is."""
+    """Is it evaluated before a search? Only an ASSUME is."""
     is_theorem: bool = False
 
 
@@ -257,18 +266,19 @@ class Module:
     code: str = ""
     """Its text without comments; empty if it is built in or nested."""
     implied: dict[str, str] = field(default_factory=dict)
-    """If its algorithm was never translated: what that would add to its configuration."""
+    """If its PlusCal was never translated: the entries that the translator would add to its
+    configuration, such as {"SPECIFICATION": "Spec"}."""
     instantiated: list[str] = field(default_factory=list)
     """The names of the modules that it instantiates, other than nested ones."""
     instances: list[Instance] = field(default_factory=list)
-    """Those outside of a LET, including those of the modules that it extends."""
+    """Its instances outside of a LET, including those of the modules that it extends."""
     symbols: dict[str, Symbol] = field(default_factory=dict)
     """Everything that is in scope at its end."""
     exports: dict[str, Symbol] = field(default_factory=dict)
     """What EXTENDS brings into scope."""
     submodules: dict[str, Module] = field(default_factory=dict)
     assumptions: list[Definition] = field(default_factory=list)
-    """Those that are checked, including those of the modules that it extends."""
+    """Its ASSUME statements, including those of the modules that it extends."""
     parameter_free: set[Symbol] = field(default_factory=set)
     """The symbols that come from modules without declarations. No INSTANCE changes them."""
     replaced: set[Definition] = field(default_factory=set)
@@ -308,9 +318,10 @@ def original_of(symbol: Symbol) -> Symbol:
 def see_through_instances(
     module: Module, select: Callable[[Module], Iterable[Symbol]]
 ) -> Iterator[Symbol]:
-    """Some symbols of a module, and those of the modules that it instantiates as it sees them.
+    """Yields the symbols that `select` picks in a module and in the modules that it instantiates.
 
-    Instances with parameters are left out."""
+    The latter come as the module sees them, like `I!Op`. Instances with parameters are left out.
+    """
     yield from select(module)
     for instance in module.instances:
         if not instance.parameters:

@@ -1,8 +1,13 @@
-"""Prepares the text of a file for the parser, and maps the parser's positions back.
+r"""Prepares the text of a TLA+ file for the tree-sitter parser, and maps its positions back.
 
-Comments are blanked here, since the parser would read PlusCal inside them. Spaces are added so
-that bulleted lists are aligned as in SANY, which has tab stops of 8 columns and counts some
-characters twice.
+The parser does not read the file as it is:
+
+- Comments are blanked, since the parser would read PlusCal inside them.
+- Columns decide where a bulleted list of `/\` or `\/` ends, so spaces are added until they are
+  those of SANY, the parser of TLC. It has tab stops of 8 columns and counts some characters twice.
+- Very long lines are wrapped, since the parser's time is quadratic in their length.
+
+`Code` holds the result, and turns the parser's rows and byte columns into positions in the file.
 """
 
 from __future__ import annotations
@@ -25,6 +30,8 @@ from spectrace.core.tla.semantics.values import MAX_INT, MIN_INT
 TAB_WIDTH = 8
 STRING = r'"(?:[^"\\\n]|\\.)*"'
 _HEADER = re.compile(r"-{4,}\s*MODULE\b\s*(\w*)")
+# What matters for finding comments and the end of a module: a string, the start of a comment, and
+# the first and last line of a module.
 _LANDMARK = re.compile(rf"{STRING}|\\\*.*|\(\*|-{{4,}}\s*MODULE\b|={{4,}}")
 _COMMENT_MARK = re.compile(r"\(\*|\*\)")
 _NOT_LAYOUT = re.compile(r"[^\n\t]")
@@ -152,7 +159,10 @@ class Code:
     """What the parser reads of a source."""
 
     def __init__(self, source: Source, text: str, before: str = "", after: str = "") -> None:
-        """`before` and `after` are whole lines that complete the text to a module."""
+        """Lays out `text`, which is the source without its comments, for the parser.
+
+        `before` and `after` are whole lines that complete the text to a module.
+        """
         self.source = source
         self.added_rows = before.count("\n")
         self.text = text
@@ -210,10 +220,10 @@ class Code:
 
 
 def _wrap(line: str) -> Iterator[tuple[int, str]]:
-    """Breaks a long line at commas, since the parser's time is quadratic in its length.
+    """Breaks a long line at commas, and yields (shift, text) for each piece.
 
     Each piece is indented so that it stays in its bulleted list, and bullets keep their columns.
-    It comes with the difference between its columns and the line's, in bytes.
+    The shift is what to add to a column of the piece to get that of the line, in bytes.
     """
     breaks = [(0, 0)]  # a position, and the indentation of the piece that starts there
     first_comma = None  # since the last bullet

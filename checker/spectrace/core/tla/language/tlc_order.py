@@ -1,7 +1,15 @@
-"""TLC's orders of strings, of variables and of `kSubset`. All are accidents of its implementation.
+"""Reproduces the orders in which TLC keeps strings and variables, so that results equal TLC's.
 
-CHOOSE and the order of successors depend on the order of strings. With SYMMETRY and a VIEW, the
-number of states depends on both.
+All of these orders are accidents of its implementation, but a user can see them:
+
+- Strings are sorted by when TLC first met their text, as any word of any file, not alphabetically.
+  So if a module declares `VARIABLE b` and has no earlier word `a`, then "b" comes before "a".
+  CHOOSE and the order of successors depend on this. `order_strings` goes through the modules in the
+  order of SANY, TLC's parser. Built-in modules have no files here, so a table has their words.
+- Variables come in the order of a Java hash table, which `order_variables` simulates. With SYMMETRY
+  and a VIEW, the number of states depends on this order and on that of strings.
+- `kSubset(k, S)` is enumerated without being sorted, and `ToString` shows an interval by its
+  bounds. The last two public functions rewrite terms to do the same.
 """
 
 from __future__ import annotations
@@ -22,6 +30,7 @@ _TOKEN = re.compile(rf"{STRING}|[WS]F_|\]_|>>_|\\[a-zA-Z]+|(\w+)")
 _STRING = re.compile(STRING)
 _PREDEFINED_WORDS = ("STRING", "FALSE", "TRUE", "BOOLEAN")
 _PREDEFINED_SYMBOLS = 72  # in SANY's table of each module
+# The operators that go through a set in order, with the position of that set among their operands.
 _ORDERED_OPERANDS = {
     "SequencesExt!SetToSeq": 0,
     "FiniteSetsExt!FoldSet": 2,
@@ -83,10 +92,11 @@ _BUILTIN_WORDS: dict[str, tuple[str, str, str]] = {
 
 
 def order_strings(config: Config, root: Module, modules: dict[str, Module]) -> tuple[str, ...]:
-    """TLC orders strings by when it first saw their text.
+    """Returns all texts that may be strings of the model, in the order in which TLC first sees
+    them.
 
-    That is: the values in the configuration, then the words of the modules as they are parsed,
-    then the string literals as the modules are analysed.
+    That is: the values in the configuration, then the words of the modules as they are parsed, then
+    the string literals as the modules are analysed.
     """
     graph = _ImportGraph(modules)
     texts = [*(atom.data for atom in config.atoms), *_PREDEFINED_WORDS]
@@ -135,7 +145,10 @@ class _ImportGraph:
         return names
 
     def parsing_order(self, root: str) -> list[str]:
-        """SANY follows every EXTENDS that it knows of before the next INSTANCE."""
+        """Returns the names of the modules in the order in which SANY parses them.
+
+        It follows every EXTENDS that it knows of before the next INSTANCE.
+        """
         parsed = [root]
 
         def find_missing(imports: Callable[[str], list[str]]) -> str | None:
@@ -155,6 +168,7 @@ class _ImportGraph:
                 yield from self._preorder(imported, parsed, seen)
 
     def analysis_order(self, name: str, seen: set[str]) -> Iterator[str]:
+        """Yields the names of the modules, each after those that it imports."""
         if name not in seen:
             seen.add(name)
             for imported in self.extended(name) + self.instantiated(name):
@@ -163,7 +177,12 @@ class _ImportGraph:
 
 
 def order_variables(root: Module, modules: dict[str, Module]) -> list[str]:
-    """TLC takes the variables from a Java `Hashtable` of all the root module's symbols."""
+    """Returns the names of the variables in TLC's order.
+
+    TLC takes them from a Java `Hashtable` of all the root module's symbols. That starts with 11
+    buckets, puts a new entry first in its bucket, and is rehashed into 2n + 1 buckets when it is
+    three quarters full. Other symbols affect only when it grows, so they are merely counted.
+    """
     buckets: dict[int, list[str]] = {}
     capacity = 11
 
@@ -190,7 +209,11 @@ def order_variables(root: Module, modules: dict[str, Module]) -> list[str]:
 
 
 def _count_entries(symbol: syntax.Symbol, visible: set[str], graph: _ImportGraph) -> int:
-    """An instance has an entry for each `I!Op`. Built-in modules export more here than in TLC."""
+    """Returns how many entries a symbol has in SANY's table.
+
+    An instance has one for each `I!Op`. Built-in modules export more here than in TLC, so their
+    operators count only if their module is among the `visible` ones.
+    """
     original = syntax.original_of(symbol)
     if isinstance(original, syntax.Native):
         return int(original.builtin.module in visible)
@@ -214,6 +237,7 @@ def follow_subset_order(term: Term) -> Term:
     others = term.operands[:position] + term.operands[position + 1 :]
     if term.kind is not Kind.CHOOSE:
         return build(Kind.BUILTIN, *others, listed, data=_FOLD_SEQUENCE) if others else listed
+    # CHOOSE would sort the set, so choose the first fitting position in the sequence instead.
     index = new_bound("position")
     test = substitute(others[0], {term.data: build(Kind.APPLY, listed, index)})
     chosen = build(Kind.CHOOSE, build(Kind.DOMAIN, listed), test, data=index)

@@ -1,6 +1,16 @@
-"""Writes the formula of a step.
+r"""Writes the TLA+ action for one step of a PlusCal algorithm: the code from a label to the next.
 
-Once a step has assigned a variable, its later expressions read the primed variable.
+steps.py has already turned control flow into assignments to `pc`. Each statement becomes a
+conjunct, and the variables that are not assigned stay UNCHANGED. Statements run in order, so once
+a step has assigned a variable, its later expressions read the primed variable:
+
+    A: x := x + 1;        A == /\ pc = "A"
+       y := x;                 /\ x' = x + 1
+    B: ...                     /\ y' = x'
+                               /\ pc' = "B"
+
+The set `assigned` that the methods pass around has the variables assigned so far. The result is a
+`Text`, a block of lines (layout.py), laid out as by the official translator.
 """
 
 from __future__ import annotations
@@ -30,7 +40,7 @@ _LONGEST_REPEATED = 5  # up to this length, `x' = x` is shorter than `UNCHANGED 
 
 
 def parenthesize(value: Text) -> Text:
-    """An expression as the right side of `=` or `\\in`."""
+    r"""Returns an expression in parentheses if it needs them on the right of `=` or `\in`."""
     depth = 0
     for token in split_tokens(value):
         if token in OPENING or token in CLOSING:
@@ -41,7 +51,11 @@ def parenthesize(value: Text) -> Text:
 
 
 class ActionWriter:
-    """Writes the steps of one routine. A `column` is the number of characters before a formula."""
+    """Writes the steps of one process or procedure, or of an algorithm without processes.
+
+    `subscript` selects the running process in a variable, as `[self]` does. A `column` is the
+    number of characters before a formula, which is needed to wrap lines at `width`.
+    """
 
     def __init__(self, variables: list[str], indexed: set[str], subscript: Text, width: int):
         self.variables = variables
@@ -82,7 +96,7 @@ class ActionWriter:
         ]
 
     def write_block(self, block: Block, assigned: set[str], column: int) -> list[Text]:
-        """The conjuncts. Adds to `assigned`."""
+        """Returns the conjuncts for a list of statements, and adds their targets to `assigned`."""
         return [
             attribute(self.write_statement(statement, assigned, column), statement.token.line)
             for statement in block
@@ -110,7 +124,10 @@ class ActionWriter:
         return expression
 
     def write_branches(self, statement: Statement, assigned: set[str], column: int) -> list[Text]:
-        """Each branch leaves unchanged what only other branches assign."""
+        """Returns a formula for each branch of an `if` or an `either`.
+
+        Each branch leaves unchanged what only other branches assign.
+        """
         column += len("/\\ ")
         branches = []
         for block in statement.blocks:
@@ -166,7 +183,7 @@ class ActionWriter:
             raise statement.place.error(ASSIGNED_TWICE, f"`{name}` is assigned twice", hint)
 
     def write_equation(self, group: list[Assignment], assigned: set[str]) -> Text:
-        """The new value of one variable."""
+        """Returns `x' = ...` for the simultaneous assignments to one variable or to parts of it."""
         name = group[0].variable
         is_indexed = name in self.indexed or name in ("pc", "stack")
         updates = []

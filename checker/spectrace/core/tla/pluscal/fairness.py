@@ -1,4 +1,15 @@
-"""Writes the fairness conditions of `Spec`."""
+r"""Writes the fairness conditions of `Spec` in the translation of a PlusCal algorithm.
+
+A `fair process` is weakly fair and a `fair+ process` strongly, and so are the procedures that it
+calls. A label `L:-` is exempt from that, and a label `L:+` is strongly fair. For example,
+`fair process (P \in S)` with the label `Wait:-` gives
+
+    \A self \in S : WF_vars((pc[self] # "Wait") /\ P(self))
+
+The translator's options `-wf` and `-sf` give fairness to the processes that declare none,
+`-wfNext` gives it to `Next` as a whole, and `-nof` removes it. A *routine* is a process or a
+procedure, and a `Text` is a block of lines (layout.py).
+"""
 
 from __future__ import annotations
 
@@ -10,7 +21,7 @@ _AND = " /\\ "
 
 
 def write_fairness(algorithm: Algorithm, options: Options) -> list[Text]:
-    """The conjuncts."""
+    r"""Returns the conjuncts that follow `Init /\ [][Next]_vars`."""
     whole = [join("WF_vars(Next)")]
     if not algorithm.is_multiprocess:
         return whole if algorithm.is_fair or options.fairness not in ("", "nof") else []
@@ -27,6 +38,7 @@ def write_fairness(algorithm: Algorithm, options: Options) -> list[Text]:
 
 
 def _write_process(algorithm: Algorithm, process: Routine, strength: str, width: int) -> Text:
+    """Returns the fairness of a process and its procedures. `strength` is "WF" or "SF"."""
     identity = "self"
     prefix: Text = ()
     if process.is_set:
@@ -64,7 +76,7 @@ def _list_conditions(routine: Routine, strength: str, identity: str) -> list[str
 
 
 def find_callees(algorithm: Algorithm, process: Routine) -> list[Routine]:
-    """The procedures that it calls, and then those that each of them can reach."""
+    """Returns the procedures that a process calls, and then those that each of them can reach."""
     procedures = {procedure.name: procedure for procedure in algorithm.procedures}
     names = list(process.calls)
     for name in process.calls:

@@ -1,4 +1,4 @@
-"""The rules for where labels must be, and where they cannot be.
+"""Checks where a PlusCal algorithm must have labels and where it cannot, and adds missing ones.
 
 A step of an algorithm runs from one label to the next. It becomes one TLA+ action, which can
 neither loop nor give a variable two next values. So a statement needs a label if it:
@@ -99,6 +99,11 @@ class _Labeller:
     def label_statement(
         self, statement: Statement, assigned: set[str], in_with: bool
     ) -> tuple[set[str], str | None]:
+        """Labels a statement other than `with`, and the blocks inside it.
+
+        Returns the variables that the step has assigned after it, and the reason why the next
+        statement needs a label, or None.
+        """
         if isinstance(statement, syntax.While):
             self.label_block(statement.blocks[0], set(), False)
             return set(), None
@@ -116,10 +121,11 @@ class _Labeller:
     def label_with(
         self, statement: syntax.With, before: set[str], in_with: bool
     ) -> tuple[set[str], str | None]:
-        """Like the official translator, it looks only at what was assigned before its own block.
+        """Does for a `with` what `label_statement` does for other statements.
 
-        Adding other labels than that one would change the states. `actions` refuses the second
-        assignments that this misses.
+        Like the official translator, it looks only at what was assigned before the block that
+        contains the `with`. Adding other labels than that translator would change the states.
+        actions.py refuses the second assignments that this misses.
         """
         assigned, ends = self.label_block(statement.blocks[0], before if in_with else set(), True)
         if not in_with and (twice := before & assigned):

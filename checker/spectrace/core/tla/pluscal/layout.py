@@ -1,8 +1,8 @@
 r"""TLA+ text of several lines, and operations on it that keep bulleted lists aligned.
 
 In TLA+ columns have a meaning: the items of a list are the bullets `/\` or `\/` in one column, and
-an item ends at the first token that is not to the right of its bullet. The translator does not
-parse the expressions of an algorithm, so it has to preserve their layout. A `Text` is therefore
+an item ends at the first token that is not to the right of its bullet. The PlusCal translator does
+not parse the expressions of an algorithm, so it has to preserve their layout. A `Text` is therefore
 moved as a block. Joining `ok == ` and a list of two lines indents the second line too:
 
     ok == /\ a
@@ -143,6 +143,11 @@ def find_names(text: Text) -> set[str]:
 
 
 def _find_shift(shifts: list[dict[int, int]], column: int) -> int:
+    """Returns how far a line that starts in this column must move.
+
+    That is as far as the nearest token at or before the column has moved, in the last line above
+    that has one.
+    """
     for line in reversed(shifts):
         if starts := [start for start in line if start <= column]:
             return line[starts[-1]]
