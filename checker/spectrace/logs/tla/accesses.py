@@ -1,9 +1,17 @@
-r"""The parts of a TLA+ state that a formula reads and changes.
+r"""Finds the parts of a TLA+ state that a formula reads and changes.
+
+A log may leave the order of concurrent events open. Log validation need not try both orders of two
+events that touch different parts of the state. This module finds those parts from the text of an
+action, and footprints.py fills in the arguments that an event gives. For example,
 
     Put(i) == up[i] /\ box' = [box EXCEPT ![i].size = n] /\ seen' = seen \cup {i} /\ n' = n
 
-reads `up[i]`, writes `box[i].size`, reads `n` for the sake of `box`, and adds `i` to `seen`. The
-elements of a set count as its parts. Any other use of a variable is an access to all of it.
+reads `up[i]`, writes `box[i].size`, reads `n` for the sake of `box`, and adds `i` to `seen`. A
+part is a variable with a sequence of *keys*, such as `i` and `"size"`. The elements of a set count
+as its parts. Any other use of a variable is an access to all of it, which is safe: too many
+accesses only cost time.
+
+Adding to a set has a mode of its own, TRAFFIC, since two additions commute.
 """
 
 from __future__ import annotations
@@ -41,14 +49,17 @@ class Effect(NamedTuple):
 
 
 class UseFinder:
-    """Terms are a shared graph, so each result is kept."""
+    """Finds the accesses of expressions (`read`) and of actions (`run`).
+
+    Terms share their subterms, so each result is cached.
+    """
 
     def __init__(self) -> None:
         self.read = cache(self._read)
         self.run = cache(self._run)
 
     def _read(self, term: Term, keys: Keys = ()) -> frozenset[Use]:
-        """What the part of a value at these keys depends on.
+        """Returns the reads on which the part of an expression's value at these keys depends.
 
         A primed part counts as the part itself: it is either that, or written by the same step.
         """
@@ -94,6 +105,8 @@ class UseFinder:
         return Effect(self.read(term))
 
     def _combine(self, term: Term, subactions: dict[int, Term]) -> Effect:
+        """Returns the accesses of an action that is made of other actions, such as a
+        conjunction."""
         uses = set(self._read_all(x for n, x in enumerate(term.operands) if n not in subactions))
         if term.kind is Kind.EXISTS and _find_place(term.operands[0]):
             uses = set(self.read(term.operands[0], (term.data,)))

@@ -1,7 +1,11 @@
-"""A shortcut for the ordinary event: one action, with one step that matches the line.
+"""Speeds up the validation of a log against TLA+, for the ordinary line that stands for one step.
 
-It returns what `PlanRunner` would, and remembers it for the same line in the same state. It never
-rejects: whatever is unusual or does not match is left to the general search.
+The general search (`PlanRunner` in ../validation/) handles sequences of steps, optional steps and
+many candidate states. Most lines need none of that: they name one action, and exactly one of its
+steps has the logged values. This shortcut returns what the general search would, and remembers it
+for the same line in the same state.
+
+It never rejects: whatever is unusual or does not match is left to the general search.
 """
 
 from __future__ import annotations
@@ -20,7 +24,7 @@ from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.values import ForeignValue
 from spectrace.logs.validation.rules import BindingRules, DecodedEvent
 
-MAX_MISSES = 3_000  # in a row; then the states of the log are taken not to repeat
+MAX_MISSES = 3_000  # of the cache, in a row; then states are taken not to repeat, and it is unused
 
 
 class DirectSteps:
@@ -64,6 +68,7 @@ class DirectSteps:
 
 
 def _agrees(decoded: DecodedEvent, before: State, after: State) -> bool:
+    """Does a step lead to the values that the line has logged? A MISSING value means unchanged."""
     env = decoded.env
     for comparison, want in decoded.after:
         evaluate = comparison.expr.evaluate

@@ -1,7 +1,27 @@
-"""The footprints of events in a TLA+ module.
+r"""Computes what each event of a log can read and write in a TLA+ state: its *footprint*.
+
+If a log leaves the order of events open, the search tries both orders of two events only if their
+footprints conflict (../validation/footprints.py). accesses.py finds the accesses of an action with
+symbolic keys, such as `box[i].size`. Here the logged arguments replace the symbols.
 
 The target of an access is a path into the state, as far as the event gives its keys. Each shorter
-path gets a READ_PART or WRITE_PART, so two accesses conflict if one path continues the other.
+path gets a READ_PART or WRITE_PART, so two accesses conflict if one path continues the other. For
+a write of `box[i].size`:
+
+    the line gives i = a     WRITE box[a].size, and WRITE_PART of box[a], box and the state
+    the line has no i        WRITE box, and WRITE_PART of the state
+
+The first conflicts with a read of `box[a]`, but not with any access to `box[b]`.
+
+Properties can tell orders apart even if the steps commute. An event is *visible* if it changes
+what a property reads, and the search may have to try all orders of those. A *local* invariant,
+such as `\A n \in Node : term[n] >= 0`, needs less: once it has refused a step, only changes to the
+entries of the same key conflict.
+
+A *route* is one way in which `Next` uses an action, with the quantifiers and guards around it. A
+*pattern* is a logged JSON value, which may have several *meanings* in TLA+, such as the string "a"
+and the model value a. The *default format* is that of lines that name their action in `ev`; there
+a field may be a whole variable, or its entry for the line's node.
 """
 
 from __future__ import annotations
@@ -51,7 +71,8 @@ Known = dict[Term, Any]  # the patterns that an event gives for terms
 
 
 class TlaAnalysis:
-    """What all searches of one module share. It is computed when it is first needed."""
+    """The accesses of a module's actions and properties, computed on demand for all its
+    searches."""
 
     def __init__(self, machine: NamedTlaMachine) -> None:
         self.machine = machine
@@ -60,7 +81,11 @@ class TlaAnalysis:
         self.initial_states: list[State] = []  # those of the last search
 
     def _analyse_action(self, action: Action) -> list[Template]:
-        """One template for each route. A name that two quantifiers bind stays unknown."""
+        """Returns the symbolic accesses of each route to an action, with the terms of its
+        arguments.
+
+        A name that two quantifiers bind stays unknown.
+        """
         templates: list[Template] = []
         for route in action.origin:
             choices = [(name, value) for name, _, value in route.list_choices()]
@@ -119,7 +144,7 @@ class TlaFootprints(Footprints):
 
     @cached_property
     def _domains(self) -> dict[str, frozenset[Value]]:
-        """For the variables that are functions with the same keys in every state."""
+        """The domain of each variable that is a function with the same keys in every state."""
         replaced = {x.variable for x in self._uses if x.mode in CHANGES and not x.keys}
         domains = {}
         for name in self._machine.variables.keys() - replaced:
@@ -194,6 +219,7 @@ class TlaFootprints(Footprints):
     def _make_footprint(
         self, source: Action | Term, names: tuple[tuple[str, Value], ...]
     ) -> Footprint:
+        """Returns the footprint of an action or an expression, given the values of some names."""
         if isinstance(source, Action):
             templates = self._analysis.of_action(source)
         else:
@@ -209,8 +235,10 @@ class TlaFootprints(Footprints):
         return frozenset(accesses)
 
     def _list_accesses(self, use: Use, keys: list[str | None]) -> Iterator[Access]:
+        """Yields the access at the known prefix of the keys, and those to all enclosing parts."""
         path = (STATE, use.variable, *takewhile(lambda key: key is not None, keys))
         mode = use.mode
+        # The number of keys that are cut off. The path begins with STATE and the variable.
         unknown = len(keys) + 2 - len(path)
         if mode is Mode.TRAFFIC and unknown != 1:  # additions commute only within one known set
             mode = Mode.WRITE

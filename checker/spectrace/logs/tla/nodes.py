@@ -1,7 +1,16 @@
-r"""Finds the argument of an action for which the field `node` of the default format stands.
+r"""Guesses which argument of a TLA+ action is the node that wrote a line of a log.
 
-That is the first parameter, as in `Vote(n)`, but not a record, as in `Receive(m)`. An action
-without parameters may bind the node itself: `Timeout == \E n \in Node : ...`.
+A log can be validated without a binding if its lines are in the *default format*, such as
+`{"ev": "Vote", "node": "a"}`. That line should be the step `Vote(a)`, but TLA+ has no types or
+processes that say which argument is a node.
+
+It is the first parameter, as in `Vote(n)`, but not a record, as in `Receive(m)`. An action without
+parameters may bind the node itself: `Timeout == \E n \in Node : ...`. Such a name counts if every
+step binds it, and its set is that of the first parameter of other actions, or contains a logged
+node.
+
+`action.origin` lists the *routes* of an action: the ways in which `Next` uses it, each with its
+arguments and the `\E` around and inside it (`binders`, which maps a bound name to its set).
 """
 
 from __future__ import annotations
@@ -92,6 +101,7 @@ def _is_named(route: Route, term: Term, name: str) -> bool:
 
 
 def _always_binds(term: Term, name: str) -> bool:
+    r"""Does every step of a formula pass through an `\E` that binds this name?"""
     if term.kind is Kind.EXISTS and term.data.data.text == name:
         return True
     parts = [_always_binds(part, name) for _, part in list_subactions(term)]

@@ -1,8 +1,12 @@
-"""Decides whether a field of the default format is a whole variable, or the entry of its node.
+"""Decides whether a logged field is a whole TLA+ variable, or its entry for the node that logged
+it.
+
+Without a binding, the line `{"ev": "Vote", "node": "a", "term": 3}` says that after the step either
+`term` or `term[a]` is 3. These are the two *readings* of the field.
 
 Most values can only be one of the two: for a function `term`, 3 is an entry. But if `votes` maps
-nodes to sets, `{"a": {}, "b": {}}` is either the set {a, b} or the function with two empty sets.
-A log that could choose anew in each line would pass although a node has kept its votes.
+nodes to sets, `{"a": {}, "b": {}}` is either the set {a, b} or the function with two empty sets. A
+log that could choose anew in each line would pass although a node has kept its votes.
 
 So the search notes how it has read the values that have the keys of the variable. If it has needed
 both readings, `TlaValidation.run` repeats it with each of them alone.
@@ -43,6 +47,8 @@ class VariableReading:
             entry = self._entry.evaluate(state, None, decoded.env)
         except ModelError:  # the variable has no entry for this node
             return is_whole
+        # `parts` pairs the parts of the logged value with keys of the variable. Without any, the
+        # value cannot be mistaken, and `self.fixed` does not restrict it.
         function = as_mapping(whole) if type(want.plain) in (dict, list) else {}
         parts = want.reader.align(want.plain, function) if function else None
         fixed = self.fixed if parts else None

@@ -1,7 +1,17 @@
-"""Compiles a binding for TLA+, or reads lines in the default format if it has no [[event]].
+"""Turns the lines of a log into steps of a TLA+ module, and values to compare with its state.
 
-In that format, `{"ev": "Pay", "node": "a", "amount": 3, "balance": 7}` is a step `Pay(a, 3)` of
-`Pay(n, amount)`, after which `balance`, or else `balance[a]`, is 7.
+A *binding* is the user's TOML file, in which each [[event]] is a *rule* for one kind of line.
+../validation/rules.py compiles it, and the classes here supply what is special to TLA+: values have
+no types, and any definition that is an action can be a step.
+
+Without any [[event]], lines are in the *default format*, and `DefaultRules` makes up the rules as
+lines arrive. There `{"ev": "Pay", "node": "a", "amount": 3, "balance": 7}` is a step `Pay(a,
+3)` of `Pay(n, amount)`, after which `balance`, or else `balance[a]`, is 7. That is:
+
+    ev                     names the action, or is "Init" for the initial state
+    node                   is the argument that nodes.py finds, usually the first
+    an argument's name     gives that argument; one that no field gives may have any value
+    a variable's name      is compared after the step, as a whole or as the node's entry
 """
 
 from __future__ import annotations
@@ -61,7 +71,10 @@ class TlaDecoder(FieldDecoder):
 
 
 def _omit_missing(given: Any) -> Any:
-    """A binding may build an object or a list from fields that a line lacks."""
+    """Drops the missing entries of an object, and makes those of a list wildcards (`...`).
+
+    A binding may build an object or a list from fields that a line lacks.
+    """
     if type(given) is dict:
         return {key: _omit_missing(x) for key, x in given.items() if x is not MISSING}
     if type(given) in (list, tuple):
@@ -114,7 +127,7 @@ class TlaExpressionReader(StateExpressionReader):
 
 
 class TlaPlanParser(PlanParser):
-    """A step is a definition on the way from `Next`, or else any that is an action."""
+    """Parses the steps of a rule. A step is a definition that `Next` uses, or any other action."""
 
     machine: NamedTlaMachine
 
@@ -159,7 +172,11 @@ def list_field_names(machine: NamedTlaMachine) -> list[str]:
 
 
 class DefaultRules(TlaRules):
-    """Makes a rule for each action and set of fields that occurs."""
+    """The rules of the default format: one for each action and set of fields that occurs.
+
+    `fixed_readings` says for some variables whether their field is always the whole variable or
+    always the node's entry (readings.py).
+    """
 
     def __init__(self, planner: PlanParser, fixed_readings: dict[str, str]) -> None:
         super().__init__(planner)
@@ -184,7 +201,7 @@ class DefaultRules(TlaRules):
         self.unlogged_only = set()
 
     def _find_added_actions(self) -> dict[str, list[Action]]:
-        """A line may also name an action in the `definitions` of the binding."""
+        """Returns the actions in the `definitions` of the binding, which a line may name too."""
         machine = self.machine
         definitions = self.binding.definitions
         names = machine.opened.module.list_definitions(definitions, with_module=False)
@@ -246,6 +263,8 @@ class DefaultRules(TlaRules):
             )
         fields = {*given, *self.binding.fields.keys() & self.machine.variables} - {"ev"}
         calls = tuple(self._make_call(action, fields, argument) for action in known.get(name, ()))
+        # A line without `node` still selects an entry if it gives the first argument, and the
+        # action uses that as an index.
         if calls and not has_node and NODE not in self.machine.variables:
             action = calls[0].action
             first = next(iter(action.types), "")
@@ -300,9 +319,10 @@ class DefaultRules(TlaRules):
         return decoded
 
     def _check_node(self, e: LogEvent, kind: EventRule, argument: str) -> None:
-        """The field of an argument wins over `node`, which may be the sender in `Send(to)`.
+        """Checks a line that gives an argument both in its own field and in `node`.
 
-        Raises UsageError if the line then gives another entry of a variable than the step uses.
+        If they differ, the field wins, as `node` may be the sender in `Send(to)`. Raises UsageError
+        if the line then gives another entry of a variable than the step uses.
         """
         node = self._get_node(e.data)
         (call,) = kind.last_calls

@@ -1,15 +1,17 @@
-r"""The search in a TLA+ module, and its reasons for a rejection.
+r"""Finds the steps of a TLA+ module that explain a line of a log, and says why if there are none.
 
-The general search (../validation/) asks for the steps that can explain an event. Here they come
-from solving the one action that the event names, with its logged arguments. The logged state helps
-to solve it: if a line has `x = 5`, then `x' \in Nat` gives one successor. The search still compares
-the states afterwards.
+The general search (../validation/) keeps all states that the log so far allows, and asks for the
+steps that can explain the next event. Here they come from solving the one action that the event
+names, with its logged arguments. The logged state helps to solve it: if a line has `x = 5`, then
+`x' \in Nat` gives one successor. The search still compares the states afterwards.
 
 An evaluation error ends the listing of an action's steps, and may hide the one that fits. So after
 an error the log can still be accepted, but no longer rejected for certain.
 
-In the default format, a field `term` may be the whole variable, or its entry for the line's node.
-Both *readings* are tried, and `TlaReasons` reports a difference in the one that seems to be meant.
+In the *default format*, which needs no binding, a field `term` may be the whole variable, or its
+entry for the line's node (`comparison.otherwise`). Both *readings* are tried, and `TlaReasons`
+reports a difference in the one that seems to be meant. It works from *notes*, which the search
+leaves wherever a step fails to match the rejected line.
 """
 
 from __future__ import annotations
@@ -188,22 +190,29 @@ class TlaSearch(LogSearch):
         return expected
 
     def _note_error(self, error: ModelError) -> None:
-        """An error may have hidden further steps of the action, so no rejection is certain."""
+        """Makes a rejection inconclusive, as the error may have hidden further steps of the
+        action."""
         if not error.is_violation:
             self.statistics.cut = error.describe()
             self.error = self.error or self.statistics.cut
 
     def _note_refusal(self, name: str | None) -> None:
-        """Footprints cover errors, and the local properties that have refused a step before."""
+        """Records that the property `name`, or an error if that is None, has refused a step.
+
+        Another order of the events might avoid that. For errors, and for invariants about single
+        entries, the next footprints (footprints.py) account for it. Other properties need the
+        search that tries all orders which they can tell apart.
+        """
         self.refusals.add(name)
         if name is not None and name not in self._analysis.local_properties:
             self._note_order_sensitivity()
 
 
 def find_meant(comparison: StateComparison, want: Pattern, value: Value) -> StateComparison | None:
-    """Is a field of the default format the variable with this value, or the node's entry of it?
+    """Returns the comparison that a field seems to mean: with the variable, or the node's entry of
+    it.
 
-    None if the shapes of the values do not tell.
+    `value` is that of the variable. The result is None if the shapes of the values do not tell.
     """
     if comparison.otherwise is None or not isinstance(value, Function | tuple):
         return comparison
@@ -260,7 +269,8 @@ class TlaReasons(Reasons):
                 yield from explain_false(condition.expr, state, n.state, self._env)
 
     def _resolve(self, n: RejectionNote) -> RejectionNote:
-        """The note about the node's entry of a variable, if the field seems to be that."""
+        """Rewrites a note on a whole variable to one on the node's entry, if the field seems to be
+        that."""
         comparison, want, got = n.what
         entry = comparison.otherwise
         if entry and n.state:

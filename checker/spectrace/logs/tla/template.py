@@ -1,4 +1,12 @@
-"""Writes a first binding for a log and a TLA+ module. Guesses are marked with `?`."""
+"""Drafts a binding for a log and a TLA+ module, for `spectrace new --binding`.
+
+A *binding* is the TOML file that tells `validate` which action each line stands for, and which
+fields equal which variables. The draft pairs them by similar names, from statistics on the fields
+of the log (../guessing/). Guesses are marked with `?`, for the user to check.
+
+If each line already names its action in `ev` (the *default format*), the draft only renames fields.
+Otherwise it has one [[event]] rule for each kind of line.
+"""
 
 from __future__ import annotations
 
@@ -50,7 +58,10 @@ def make_tla_template(file: str, options: TlaOptions, log: Log) -> str:
 
 
 def _write_default_format(stats: FieldStatistics, machine: NamedTlaMachine) -> Iterator[str]:
-    """Rules would check only what this log shows, and so less than no binding does."""
+    """Yields the sections for a log that needs no [[event]] rules.
+
+    Rules would check only what this log shows, and so less than no binding does.
+    """
     yield "# Each line names its action in `ev`, so no [[event]] is needed."
     yield "[fields]"
     names = list_field_names(machine)

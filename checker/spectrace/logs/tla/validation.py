@@ -1,11 +1,15 @@
-"""Opens a TLA+ module for some logs: its constants and initial states may come from them.
+"""Sets up `spectrace validate` for a TLA+ module, and lists what the run has not checked.
+
+The search itself is in ../validation/, and `TlaValidation` supplies what depends on the language.
+The *binding* is the user's TOML file that maps lines to steps; simple logs need none.
 
 A configuration for TLC has small constants, and `Init` may have too many states to list. So the
-binding's `[sizes]` replace the constants, and if need be `Init` is solved with the values in the
-first lines of the logs.
+binding's `[sizes]`, which may come from the log, replace the constants, and if need be `Init` is
+solved with the values in the first lines of the logs.
 
-A field `term` may be the whole variable, or its entry for the line's node. A field must have one
-such *reading* in the whole log. If an accepting search has mixed them, it is repeated with each.
+Without a binding, a field `term` may be the whole variable, or its entry for the line's node. A
+field must have one such *reading* in the whole log (readings.py). If an accepting search has mixed
+them, it is repeated with each.
 """
 
 from __future__ import annotations
@@ -101,7 +105,11 @@ class TlaValidation(Validation):
         self._fixed_readings: dict[str, str] = {}  # by variable
 
     def _open(self, options: TlaOptions) -> OpenModel:
-        """Names are strings, unless the configuration has model values in their place."""
+        """Opens the module with the constants of `[sizes]`.
+
+        Names in these are strings, unless the configuration has model values in their place. Then
+        the module is opened a second time, with the quotes removed.
+        """
         sizes = {name: size for name, size in self.sizes.items() if name not in options.constants}
         texts = {}
         for name, size in sizes.items():
@@ -128,7 +136,8 @@ class TlaValidation(Validation):
         return OpenModel(replace(options, constants=constants))
 
     def run(self, follow: bool = False) -> LogResult:
-        """Raises UsageError if a pass rests on one of two readings that both fit the log."""
+        """Validates the logs. Raises UsageError if a pass rests on one of two readings that both
+        fit."""
         result = self._run_with_one_reading(follow)
         assert isinstance(result.search, TlaSearch)
         for reading in result.search.readings if result.verdict == "accept" else ():
@@ -164,7 +173,10 @@ class TlaValidation(Validation):
         return TlaSearch(rules, order, thorough, self._analysis)
 
     def _list_initial(self, search: TlaSearch) -> list[Config]:
-        """All `set` lines apply from the start, as an invariant may relate the nodes."""
+        """Returns the initial configurations, with the values that lines give by `set`.
+
+        All such lines apply from the start, as an invariant may relate the nodes.
+        """
         has_settings = any(rule.set for rule in self.binding.event)
         events = self._read_initial_events() if has_settings else []
         states = self._solve_init(search)
@@ -204,7 +216,10 @@ class TlaValidation(Validation):
         return expected
 
     def _read_initial_events(self) -> list[DecodedEvent]:
-        """Those that come before the steps of their node. The search reports any error."""
+        """Returns the events that describe the initial state, and precede the steps of their node.
+
+        Errors are ignored here, since the search reports them.
+        """
         following = [log.follow for log in self.logs]
         self.follow(False)
         search = self.search(thorough=False)

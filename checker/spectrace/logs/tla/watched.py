@@ -1,8 +1,19 @@
-"""A TLA+ model for `watch`.
+"""Lets `spectrace.watch` check running code against a TLA+ module.
 
-Without types, only a state can tell what a reported value is about. In
-`did("Prepare", "r1", rmState="prepared")` it is the entry `rmState[r1]`, because "prepared" is no
-function and the argument is a key.
+The code reports each step with its arguments and, if it likes, the values of variables after it.
+The watcher (../watching/) keeps the states that fit the reports. This module finds the steps for a
+report, and compares the reported values with a state.
+
+Without types, only a state can tell what a reported value is about. It is the whole variable,
+except in these cases, for `did("Prepare", "r1", ...)`:
+
+    rmState="prepared"           the entry `rmState[r1]`, because "prepared" is no function
+                                 and the argument is a key
+    rmState={"r1": "prepared"}   some entries, if the function has the keys that it had initially
+    tmPrepared=True              whether the set contains the only argument
+
+A *plain* value is a Python value from the code. A `Pattern` wraps one, and equals each TLA+ value
+for which it may stand.
 """
 
 from __future__ import annotations
@@ -182,7 +193,10 @@ def _list_entries(value: Value) -> Mapping[Value, Value]:
 
 
 def _refuse_history(machine: NamedTlaMachine) -> None:
-    """A watcher remembers the steps from each state, so they must depend on nothing else."""
+    """Raises UsageError if the module uses `TLCGet` or randomness.
+
+    A watcher remembers the steps from each state, so they must depend on nothing else.
+    """
     formulas = [prop.origin.term for prop in machine.properties]
     for term in walk(filter(None, [machine.model.init, machine.model.next, *formulas])):
         if term.kind is Kind.EFFECT and (is_level(term) or reads_history(term)):

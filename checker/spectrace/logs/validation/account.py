@@ -1,9 +1,17 @@
-"""What a validation has not checked, of the log, the binding and the spec.
+"""Lists what a validation of a log has not checked, of the log, the binding and the spec.
 
-Each value of a line is read or listed (`survey.py`), each line is checked or dropped for a reason,
-and each rule, step and comparison of the binding is used or listed. The kind `rule` is only for
-what a run need not exercise. A step or a comparison that its own lines never use has another kind,
-so that declaring `rule` cannot hide it.
+An accepted log means little if a misspelt field was never compared, or a rule matched no line. So
+the report of `validate` lists each such gap as a `NotChecked` entry, with a kind, a subject, a
+reason and a remedy. The *binding* is the user's TOML file, whose [[event]] *rules* map lines to
+steps and comparisons. In its `not_checked`, the user *declares* gaps as intended, one by one or by
+kind.
+
+Each value of a line is read or listed (`survey.py` finds out which, and keeps sample lines), each
+line is checked or dropped for a reason, and each rule, step and comparison of the binding is used
+or listed. The kind `rule` is only for what a run need not exercise. A step or a comparison that its
+own lines never use has another kind, so that declaring `rule` cannot hide it.
+
+In the code, a variable named `kind` is usually a compiled rule (`EventRule`).
 """
 
 from __future__ import annotations
@@ -72,6 +80,7 @@ def count_totals(result: LogResult) -> dict[str, int]:
 
 
 def _list_unused_keys(result: LogResult) -> Iterator[NotChecked]:
+    """Yields the settings of the binding that have no effect, or name another spec."""
     binding = result.binding
     for key in KEYS_OF_TIME if binding.order.by != "time" else ():
         if getattr(binding.order, key) != getattr(OrderSection, key):
@@ -135,6 +144,7 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
 
 
 def _list_fields(result: LogResult) -> Iterator[NotChecked]:
+    """Yields the fields of the log that nothing reads, and adds them to `result.unread`."""
     judged = result.survey.judged
     read = {x.path for x in judged if x.is_read}
     # An empty list or object is a value, and its field is read where it has parts.
@@ -207,6 +217,7 @@ def _list_clock(result: LogResult) -> Iterator[NotChecked]:
 
 
 def _list_arguments(result: LogResult) -> list[NotChecked]:
+    """Returns the parameters of steps that some line left open, so that any value was accepted."""
     rules = result.rules
     account = Account()
     for (call, *given), event in rules.given.items():
@@ -253,6 +264,7 @@ def _list_steps(result: LogResult) -> Iterator[NotChecked]:
 
 
 def _list_rules(result: LogResult) -> Iterator[NotChecked]:
+    """Yields the rules and comparisons that no line used, and the rules that check nothing."""
     binding = result.binding
     has_receipts = any(decoded.received for decoded, _, _ in result.survey.samples)
     comparisons = [x for kind in result.rules.kinds for x in (*kind.before, *kind.after)]

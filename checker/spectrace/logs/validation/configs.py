@@ -5,6 +5,11 @@ lines so far allow: a state, with the messages in flight and the events that wer
 *event* is a line as the binding reads it. An `Attempt` tries to explain one event in one
 configuration, and `EventProgress` is where some of its steps have led. An attempt that completes
 gives a configuration for the next event. During a diagnosis, one that fails leaves a note.
+
+Hidden steps, which left no line, are of two sorts. The binding's [[silent]] rules allow some, up to
+a budget. And a process that was killed may have taken a *last step* that it could not log
+(`[unlogged]`), which `KilledProcess` records. Events are postponed where the log leaves their order
+open (orders.py); the *position* of an event is its index in the order of reading.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Coverage of a validation: how often each action, rule, guard and comparison was used."""
+"""Reports how much of the spec and the binding a log has exercised, for `validate --coverage`.
+
+An accepted log says nothing about actions that it never took. This counts how often each action,
+guard, rule of the binding and comparison with a field was used, as text and as JSON.
+"""
 
 from __future__ import annotations
 

@@ -1,8 +1,12 @@
-r"""Opens the texts of a line that hold JSON, so that the survey can count and change their parts.
+r"""Parses the strings in a log line that hold JSON, so that their unread parts can be reported.
 
-A binding with `json(body).stage` leaves `body.size` unread in this line:
+survey.py finds the values of a log that validation never reads: it changes each, and looks whether
+that matters. If a string with JSON counted as one value, a binding with `json(body).stage` would
+seem to read all of this line, although it leaves `body.size` unread:
 
     {"body": "{\"stage\": \"open\", \"size\": 3}"}
+
+So the survey changes a part of the unpacked line, and packs it again for the binding to read.
 """
 
 from __future__ import annotations

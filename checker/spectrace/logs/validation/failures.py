@@ -1,4 +1,14 @@
-"""Finds the event to report when a search over several orders has no configuration left."""
+"""Chooses the event to blame when no allowed order of a log's events is a behaviour of the spec.
+
+In a single order, that is the first event that fails. With several (orders.py), most failures are
+harmless: a receipt fails if it is tried before its send, and succeeds after it. So failures are
+recorded as the search goes, and forgotten once some order explains the event and all before it. Of
+those that remain, the report prefers one that is *due*: no later event could have helped it by
+happening first.
+
+The *position* of an event (`seq`) is its index in the order of reading. A *waiting* event has been
+read, but is postponed in the order being tried.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +39,7 @@ class EventFailures:
         self.by_position: dict[int, EventFailure] = {}
 
     def note_success(self, waiting: Waiting, position: int) -> None:
-        """Some order explains the events up to a position, except the waiting ones."""
+        """Records that some order explains the events up to a position, except the waiting ones."""
         first_open = waiting[0].decoded.event.seq if waiting else position + 1
         if first_open > self.first_open:
             self.first_open = first_open
@@ -56,7 +66,7 @@ class EventFailures:
             known.due = due
 
     def note_due(self, decoded: DecodedEvent) -> None:
-        """No later event can help this waiting one."""
+        """Records that no later event can help this waiting one."""
         if failure := self.by_position.get(decoded.event.seq):
             failure.due = True
 

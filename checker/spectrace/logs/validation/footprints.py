@@ -1,13 +1,19 @@
-"""What an event can read and write, so that orders of independent events need not all be tried.
+"""What an event of a log can read and write, so that not all orders of events need be tried.
 
-A footprint is a set of accesses. Each names a variable (or a part of the network), the key of the
-cell if the event gives it, and a mode. Footprints cover every step that the binding allows for the
-event, the silent ones before it included.
+The logs of several nodes leave the order of concurrent events open. If two events touch different
+parts of the state, both orders lead to the same state, and the search (orders.py) tries only one.
+This module has what both spec languages share; ../spec/ and ../tla/ analyse the actions.
+
+A *footprint* is a set of accesses. Each names a variable (or a part of the network), the key of the
+cell if the event gives it, and a mode. A write of `term[a]` conflicts with a read of `term[a]` or
+of all of `term`, but not with one of `term[b]`. Footprints cover every step that the binding allows
+for the event, including the silent ones before it, which leave no line.
 
 A variable is *unread* if its value decides no step and no comparison, not even through other
-variables. Footprints leave it out, and states that differ only there are one candidate. That
-candidate is a real state, so an acceptance stands. A rejection has to be repeated if a property
-that reads the variable, or an evaluation error, has refused a step.
+variables, as is typical of a history variable. Footprints leave it out, and states that differ only
+there are one candidate. That candidate is a real state, so an acceptance stands. A rejection has to
+be repeated if a property that reads the variable, or an evaluation error, has refused a step. Such
+causes are collected as *refusals*, and the next search takes them into account.
 """
 
 from __future__ import annotations
@@ -106,6 +112,7 @@ class Footprints:
         return self._find_unread(self.refusals)
 
     def _find_unread(self, refusals: Refusals) -> frozenset[str]:
+        """Returns the variables from which no chain of flows leads to a condition or a refusal."""
         if None in refusals:
             return frozenset()
         flows = set(self.list_flows())

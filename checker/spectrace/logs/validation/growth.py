@@ -1,4 +1,10 @@
-"""Says why a search has many candidates."""
+"""Tells the user why the validation of a log is slow, in a line of progress.
+
+The search keeps every state of the spec that the lines so far allow. These *candidates* multiply if
+the log leaves things open: the order of events, steps without a line, optional steps or arguments.
+The message names the variables in which they differ and the likely causes, so that the user can log
+more, or tighten the binding that maps lines to steps.
+"""
 
 from __future__ import annotations
 

@@ -1,8 +1,21 @@
-"""What the complete search knows of events that it has not reached, from one more pass.
+"""Indexes all events of a log in advance, so that the search knows which are worth postponing.
 
-An event has to wait only for a later event that may overtake it and on which it may depend.
-Otherwise it can happen first in every order that explains the log, and the other orders need not be
-tried: a partial-order reduction.
+The logs of several nodes leave the order of concurrent events open. The search (orders.py) reads
+events in one order, where each has a *position* (`seq`), and covers the others by letting events
+wait. A later event *may overtake* an earlier one if the clocks allow that it happened first.
+
+An event has to wait only for a later event that may overtake it and on which it may depend, as
+judged by their *footprints*, the parts of the state that they read and write. Otherwise it can
+happen first in every order that explains the log, and the other orders need not be tried: a
+partial-order reduction. The position of the last such event is its *horizon*. For example:
+
+    position 0   node a reads x      horizon 2: it may have seen the write
+    position 1   node b writes y     no horizon: it happens at once
+    position 2   node b writes x
+
+Finding that needs the future, so the log is read once more before the complete search. This pass
+also finds the restarts of killed processes. With `[unlogged]` in the binding, such a process may
+have taken a *last step* that left no line, at any time after its previous event.
 """
 
 from __future__ import annotations
@@ -68,6 +81,7 @@ class Lookahead:
         self.checked_from = checked_from
         self.footprints = footprints
         self.conflicts = CONFLICTS
+        # (target, mode) → key of the cell → chain → positions of the events with that access
         self.index: dict[tuple[Hashable, Mode], dict[Any, Positions]] = defaultdict(dict)
         self.chains: dict[Any, list[LogEvent]] = defaultdict(list)
         self.depends = lru_cache(1 << 16)(self._depends)
@@ -142,6 +156,8 @@ class Lookahead:
         return footprint
 
     def find_overtakers(self, e: LogEvent) -> Overtakers:
+        """Returns, for each chain, the position of its last event that may have happened before
+        `e`."""
         overtakers = {}
         for name, chain in self.chains.items():
             # If one event of a chain cannot overtake e, the later ones cannot either. `may_wait`
@@ -184,6 +200,7 @@ class Lookahead:
         return bool(self.restarts) or depends_on(later - {VISIBLE}, earlier, self.conflicts)
 
     def _find_last(self, overtakers: Overtakers, access: Access) -> int:
+        """Returns the position of the last overtaker that conflicts with an access, or -1."""
         last = -1
         for mode in self.conflicts[access.mode]:
             by_key = self.index.get((access.target, mode))

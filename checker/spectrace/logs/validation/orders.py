@@ -1,10 +1,29 @@
-"""Tries the orders of events that a log leaves open.
+"""Tries the orders of events that a log leaves open, such as those of concurrent nodes.
 
-Events are read in one order. Each happens at once or waits, and waiting events happen after later
-ones. `GreedyOrder` follows a single order, in which an event waits only if it cannot happen now.
-`AllOrders` is complete: it keeps a configuration for every set of waiting events that a later event
-could make necessary. `DeferredOrders` is complete too, and keeps fewer, as it lets no event happen
-before all that may conflict with it are read.
+A log is accepted if any order that its clocks allow is a behaviour of the spec. Listing all would
+take too long, so events are read in one order, in which each has a *position*. Each happens at once
+or *waits*, and waiting events happen after later ones, which *overtake* them. The *frontier* is the
+list of configurations so far, each a state with its waiting events. A *group* is those with the
+same waiting events. For concurrent events A and B that conflict, from the state s:
+
+    after reading A     s with A waiting, and A(s)
+    after reading B     B(A(s)) and A(B(s)), as far as the spec allows these steps
+
+A `Lookahead` knows which events conflict, and gives each a *horizon*: the position of the last
+event that may overtake it and on which it may depend. Once nothing unread can help a waiting event,
+it is *due* and must happen. An event is *ready* if none of its predecessors waits, and *visible* if
+it changes what a property reads.
+
+There are three strategies:
+
+- `GreedyOrder` follows a single order, in which an event waits only if it cannot happen now. It is
+  tried first, as it is cheap.
+- `AllOrders` is complete: it keeps a configuration for every set of waiting events that a later
+  event could make necessary.
+- `DeferredOrders` is complete too, and keeps fewer, as it lets no event happen before all that may
+  conflict with it are read.
+
+A search that drops configurations at a limit records a *cut*, and can then accept but not reject.
 """
 
 from __future__ import annotations
@@ -51,7 +70,7 @@ class EventStepper(Protocol):
 
 
 class Orders:
-    """What both strategies share."""
+    """What all strategies share."""
 
     def __init__(self, steps: EventStepper) -> None:
         self.steps = steps
@@ -80,7 +99,7 @@ class Orders:
 
 
 class GreedyOrder(Orders):
-    """All configurations have the same waiting events.
+    """Follows one order, so all its configurations have the same waiting events.
 
     It may give up at any point: only its success is a verdict, as every order that it follows is
     one that the log allows.
@@ -137,11 +156,14 @@ class GreedyOrder(Orders):
 
 
 class AllOrders(Orders):
-    """Invariant: between two events, the frontier also has every configuration that one of its own
+    """Follows all orders that can make a difference, and runs each event as soon as it is read.
+
+    Invariant: between two events, the frontier also has every configuration that one of its own
     reaches by waiting events, or one that can explain the same logs.
 
     Without a `lookahead`, every event depends on all others, and times are taken to increase.
-    `stays_open(o)`: the event may have to wait for lines that are not written yet."""
+    `stays_open(event)` says that an event may have to wait for lines that are not written yet.
+    """
 
     def __init__(
         self,
@@ -251,7 +273,7 @@ class AllOrders(Orders):
         return set(due)
 
     def _close(self, reached: Groups) -> Groups:
-        """The configurations that may keep waiting, after any number of the waiting events."""
+        """Lets waiting events happen in all ways, and returns the groups in which none is due."""
         kept: Groups = {}
         # An event that happens shortens the list by one. So with the longest lists first, each
         # group is complete when its turn comes.
@@ -296,7 +318,11 @@ class AllOrders(Orders):
         )
 
     def _fewest(self, groups: Groups) -> Groups:
-        """Groups are dropped only after a cut, which makes a rejection inconclusive."""
+        """Returns the groups to go on with: all, or after a cut those with the fewest waiting
+        events.
+
+        Too many groups cause a cut, which makes a rejection inconclusive.
+        """
         statistics = self.steps.statistics
         limit = max(ORDERS_AFTER_LIMIT, self.steps.rules.binding.states // STATES_PER_ORDER)
         if len(groups) > limit and not statistics.cut:
@@ -310,7 +336,9 @@ class AllOrders(Orders):
 
 
 class DeferredOrders(AllOrders):
-    """Tries only a persistent set in each group: ready events of which one is first, in some
+    """Follows all orders that can make a difference, and runs events as late as possible.
+
+    In each group it tries only a persistent set: ready events of which one is first, in some
     equivalent of every order. All groups have the same number of waiting events, so those with the
     same ones meet.
 
@@ -343,7 +371,12 @@ class DeferredOrders(AllOrders):
         return chosen if len(chosen) == len(groups) else []
 
     def _choose(self, waiting: Waiting) -> list[int]:
-        """The indices of a smallest persistent set; none if unread events may belong to each."""
+        """Returns the indices of a smallest persistent set; none if unread events may belong to
+        each.
+
+        From each ready event, a set is grown by its *rivals*, the concurrent events on which it may
+        depend. A rival that is not ready is represented by a ready predecessor.
+        """
         assert self.current
         ready = {waiting[i].number: i for i in _ready(waiting)}
         by_number = {w.number: w for w in waiting}

@@ -1,7 +1,17 @@
-"""Runs the steps that an event stands for in one configuration, and keeps the runs that match it.
+"""Runs the steps that one event of a log stands for, and keeps the runs that match the event.
+
+This is the inner loop of log validation; search.py calls it for each *configuration*, a state of
+the spec that the earlier lines allow. The user's binding gives each kind of line *plans*, which are
+like regular expressions over actions (plans.py). `Propose; Apply*` has two *items*, each a choice
+of *calls* of actions, and each repetition of an item is a *round*. A *run* (`EventProgress`) is
+where some steps of a plan have led. Plans are run by backtracking, and equal runs are merged after
+each round.
 
 A run matches if it agrees with the logged state before and after it, and violates no property.
-During a diagnosis, each mismatch leaves a note.
+During a diagnosis, each mismatch leaves a *note*, from which reasons.py explains the rejection.
+Dropping runs at a limit sets `statistics.cut`, which makes a rejection inconclusive.
+
+The methods at the end are hooks for `.spec` files, whose messages are matched with the log too.
 """
 
 from __future__ import annotations
@@ -157,7 +167,10 @@ class PlanRunner:
     def _run_if_enabled(
         self, attempt: Attempt, progress: EventProgress, item: PlanItem
     ) -> Iterable[EventProgress]:
-        """A step that contradicts the log or a property is still enabled."""
+        """Returns the runs of `A if enabled`, which skips A only if the spec has no such step.
+
+        A step that contradicts the log or a property is still enabled.
+        """
         before = self.enabled_steps
         runs = self._run_rounds(attempt, progress, item)
         if self.enabled_steps == before and attempt.decoded.after and not runs:
@@ -330,14 +343,17 @@ class PlanRunner:
             self.statistics.cut = error.describe()
 
     def _note_refusal(self, name: str | None) -> None:
-        """The property with this name, or else an evaluation error, has refused a step."""
+        """Records that the property `name`, or an evaluation error if that is None, refused a
+        step."""
         self.refusals.add(name)
         self._note_order_sensitivity()
 
     def _note_order_sensitivity(self) -> None:
-        """Footprints may leave out what has refused this step, so another order might allow it.
+        """Records that another order of the events might allow the step that was just refused.
 
-        A rejection then has to be confirmed with exact footprints.
+        The search skips orders by the read and write sets of events (footprints.py), which may
+        leave out what has refused this step. A rejection then has to be confirmed with exact
+        footprints.
         """
         if self.first_order_sensitive is None:
             self.first_order_sensitive = self.position

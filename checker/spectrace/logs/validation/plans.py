@@ -1,7 +1,15 @@
-"""Parses the steps that a line may stand for, such as `Propose(v = value)` or `receive; Apply*`.
+"""Parses the steps that a line of a log may stand for, such as `Propose(v = value)` or
+`receive; Apply*`.
+
+Such a text is a *plan*. The user writes it as `do` in the binding, the TOML file that maps lines to
+steps, and plan_runner.py runs it. `v = value` takes the parameter `v` from the field `value`, and
+`receive` is the handler of the message that the line received.
 
 `;` is a sequence, `|` a choice, `?` optional, `*` any number of times, `{n}` as often as the field
 n says (`i` then counts from 0 in the arguments). `A if enabled` is nothing where A is blocked.
+
+Plans do not nest: one is a list of `PlanItem`, each a choice of `ActionCall` with one repetition.
+The parameter `near` locates an error in the binding, by a line number or a text.
 """
 
 from __future__ import annotations
@@ -46,7 +54,7 @@ class ActionCall:
 
 @dataclass(frozen=True, eq=False)
 class PlanItem:
-    """One place in a plan.
+    """One element of a plan's sequence: a choice of calls, and how often it is taken.
 
     kind: "" once, "?" optional, "*" any number of times, "n" as often as `count` says, or
     IF_ENABLED.
@@ -67,7 +75,7 @@ class PlanItem:
 
 
 class PlanParser:
-    """Parses plans."""
+    """Parses plans, and checks their actions and arguments against the spec."""
 
     def __init__(
         self,
@@ -110,6 +118,7 @@ class PlanParser:
     def _item(self, text: str, args: Texts, used: set[str], near: Any) -> PlanItem:
         kind = ""
         count = None
+        # `A{n}(v = x)` or `(A | B){n}`: what precedes the count, the count, and the rest
         times = re.fullmatch(r"(\([^{]*\)|[^({]+)\{([^{}]*)\}(.*)", text)
         if guarded := re.fullmatch(r"(.*\S)\s+if\s+enabled", text, re.S):
             kind = IF_ENABLED

@@ -66,7 +66,7 @@ class Reasons(ABC):
     def _label(self, call: ActionCall, args: dict[str, Value]) -> str: ...
 
     def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
-        """What follows "is false" for a condition."""
+        """Returns the text that follows "is false" in the reason for a failed condition."""
         return ""
 
     @abstractmethod

@@ -1,7 +1,22 @@
-"""Compiles a binding for an instance: the steps that an event may stand for, and what to compare.
+"""Compiles the binding of a log, and decodes each event into what the search needs of it.
+
+A *binding* is the user's TOML file that relates a log to a spec. Each [[event]] in it is a *rule*:
+
+    [[event]]
+    when = "ev == 'pay'"                  the lines to which it applies
+    do = "Pay(amount = sum)"              its *plan*: the steps, with arguments from fields
+    after = { "balance" = "left" }        a *comparison* of a spec expression with a field
+
+The compiled rule of an event is also called its `kind`. [names] makes fields available in spec
+expressions, as an event's `env`. [[silent]] allows steps that leave no line, and [unlogged] a last
+step of a process that was killed before it could log it.
 
 An event is decoded once, for all states that the search tries. All expressions of the binding are
-checked here, before the first line is read.
+checked here, before the first line is read. A `Getter` is a compiled expression over the fields of
+a line, and gives MISSING if a field is absent.
+
+The rules also record what was used and what was skipped (`seen`, the `note_` methods, `list_uses`).
+No verdict depends on that; account.py reports from it what was not checked.
 """
 
 from __future__ import annotations
@@ -84,7 +99,8 @@ class EventRule:
 
     @cached_property
     def optional_calls(self) -> list[ActionCall]:
-        """Those that an event can do without: `A?`, `A | B`, and those of one plan among several.
+        """The calls that an event can do without: `A?`, `A | B`, and those of one plan among
+        several.
 
         `receive?` is no option: it demands the step if a handler accepts the message.
         """
@@ -96,7 +112,7 @@ class EventRule:
 
     @cached_property
     def may_be_idle(self) -> bool:
-        """Has it steps, and can it yet explain an event without any?"""
+        """Can the rule explain an event without any step, although it has steps?"""
         has_empty_run = any(all(item.kind for item in plan) for plan in self.plans)
         receives = any(call.only_received for call in calls_in(self.plans))
         return has_empty_run and any(self.plans) and not receives
@@ -108,7 +124,7 @@ class EventRule:
 
     @cached_property
     def last_calls(self) -> set[ActionCall]:
-        """Those after which no further step of the event can come."""
+        """The calls after which no further step of the event can come."""
         return {call for call in calls_in(plan[-1:] for plan in self.plans) if not call.repeats}
 
     @property
@@ -117,7 +133,7 @@ class EventRule:
 
     @property
     def brief_title(self) -> str:
-        """Its name, or else its steps without their arguments."""
+        """The rule's name, or else its steps without their arguments."""
         steps = "/".join(item.title for plan in self.plans for item in plan)
         return self.rule.name or steps or self.short_title
 
@@ -254,6 +270,10 @@ class BindingRules:
         return rule
 
     def _find_branches(self, rule: EventRule) -> None:
+        """Finds the conditions that decide which fields a rule reads in a line.
+
+        survey.py looks for unread fields separately in the lines of each outcome.
+        """
         texts = [x.field for x in (*rule.before, *rule.after) if x.field]
         texts += [text for call in calls_in(rule.plans) for _, _, text in call.args.values()]
         # Lines are told apart by whether they have `self` anyway.
@@ -347,7 +367,7 @@ class BindingRules:
                 self._unmatched = [x for x in self._unmatched if x[0] is not rule]
 
     def complete(self, events: Iterable[LogEvent]) -> None:
-        """Makes the rules that the binding leaves to the lines."""
+        """Makes the rules that are derived from the lines, as for TLA+ without a binding."""
 
     def _find_other_rule(self, e: LogEvent) -> EventRule:
         fields = {k: v for k, v in e.data.items() if k not in ("lines", "first", "last")}
@@ -386,6 +406,10 @@ class BindingRules:
     def _wanted_values(
         self, e: LogEvent, comparisons: list[StateComparison], env: dict[str, Value]
     ) -> list[tuple[StateComparison, Value]]:
+        """Pairs each comparison that applies to an event with the value that the log demands.
+
+        That is true for a condition, and MISSING for a value that must not change.
+        """
         out: list[tuple[StateComparison, Value]] = []
         for comparison in comparisons:
             names = comparison.expr.names
@@ -409,7 +433,10 @@ class BindingRules:
         skipped: str,
         comparison: StateComparison | None = None,
     ) -> None:
-        """A name whose field is null is missing. For `self`, that stands for a single process."""
+        """Records that a comparison or an argument was skipped, as the line lacks one of its names.
+
+        A name whose field is null is missing. For `self`, that stands for a single process.
+        """
         for name in names:
             bound = self.phrase_reader.names[name]
             if "null" in bound.text or "missing" in bound.text:  # the binding provides for it
@@ -472,7 +499,10 @@ class BindingRules:
     # ── what an event takes from its fields ──
 
     def list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
-        """Functions of an event's fields, for all that has taken part in its validation."""
+        """Yields a function of the event's fields for each thing that validation took from them.
+
+        survey.py changes a field, and calls it unread if none of these functions then changes.
+        """
         e = decoded.event
         kind = decoded.kind
         names = {"self"} if self.has_message_ids and decoded.received else set()  # the receiver
@@ -512,7 +542,10 @@ class BindingRules:
         yield lambda data: [bool(when(data)) for when in hidden]
 
     def _make_use(self, e: LogEvent, t: Type, get: Getter, text: str) -> Getter:
-        """A field as a value of the spec. Converting is costly, so the first value is kept."""
+        """Returns a function that reads a field as a value of the spec.
+
+        Converting is costly, so the first value is kept.
+        """
         first: list[Any] = []
 
         def use(data: Fields) -> Value:
@@ -527,7 +560,8 @@ class BindingRules:
 
     @contextmanager
     def without_records(self) -> Iterator[None]:
-        """For trying lines that are not in the log: they are neither counted nor located."""
+        """Suspends counting and locating of lines, in order to try lines that are not in the
+        log."""
         reader = self.reader
         logs, file, unknown = reader.logs, reader.file, self.unknown_messages.copy()
         reader.logs, reader.file = (), None
@@ -550,7 +584,7 @@ def _read_in_round(get: Getter, call: ActionCall, i: int, data: Fields) -> Any:
 
 
 def _is_skipped(item: PlanItem, data: Fields) -> bool:
-    """Is it `A{n}` in a line whose n is 0 or less? Then nothing reads the arguments of A."""
+    """Is the item `A{n}`, in a line whose n is 0 or less? Then nothing reads the arguments of A."""
     with suppress(UsageError):
         rounds = item.count and item.count(data)
         return isinstance(rounds, int) and rounds <= 0
@@ -558,7 +592,8 @@ def _is_skipped(item: PlanItem, data: Fields) -> bool:
 
 
 def _has_more(item: PlanItem, argument: Getter, data: Fields) -> bool:
-    """Is it `A{n}(v = xs[i])` in a line with more than n items? Nothing reads the others."""
+    """Is the item `A{n}(v = xs[i])`, in a line with more than n values? Nothing reads the
+    others."""
     with suppress(UsageError):
         rounds = item.count and item.count(data)
         return type(rounds) is int and argument(Round(data, rounds)) is not MISSING

@@ -1,10 +1,24 @@
 """Searches for the configurations of a spec that explain a log, event by event.
 
-A configuration is a state of the spec, the messages in flight by their ids, the silent steps used,
-and the events that wait because they may happen later. `happen` lets one event happen, after any
-hidden steps, which left no line; `orders.py` decides which event is next. A first, cheap search
-tries such steps and other orders only where nothing else explains an event. If it accepts, the log
-is accepted. Only a thorough search with a `Lookahead` is complete.
+A log does not determine the state, so the search keeps a *frontier* of all configurations that the
+events so far allow. The log is rejected when none is left. A *configuration* is a state of the
+spec, the messages in flight by their ids, the silent steps used, and the events that wait because
+they may happen later.
+
+`happen` lets one event happen, after any *hidden* steps, which left no line; `orders.py` decides
+which event is next, and plan_runner.py runs the steps. The user's binding allows two sorts of
+hidden steps:
+
+    [[silent]]   steps that the code does not log, within budgets: `run` in a row, `limit` in all
+    [unlogged]   the *last step* of a process that was killed before it could log it. It comes
+                 before the event with which the process restarts
+
+A first, cheap search tries such steps and other orders only where nothing else explains an event.
+If it accepts, the log is accepted. But it can fail for a correct log, as when an event matched
+without a silent step that had to come before it. Only a *thorough* search with a `Lookahead`, an
+index of the later events, is complete. validate.py runs one after the other.
+
+Subclasses in ../spec/ and ../tla/ add messages, footprints (read and write sets) and a shortcut.
 """
 
 from __future__ import annotations
@@ -76,7 +90,9 @@ class LogSearch(PlanRunner):
         self.checks_hidden_steps = False  # their properties, even without `checks_properties`
         self.can_start_again = False  # if this search fails, a complete one follows
         self.survey: FieldSurvey | None = None  # is told of each event
-        self.kept_from = inf  # from here on, kept messages are tried even if an event needs none
+        # A node may keep a message that it cannot handle yet (../spec/refused.py). From this
+        # position on, such messages are tried even if an event needs none.
+        self.kept_from = inf
         self.merges_unread = False  # states that differ only in unread variables are one candidate
         self._read_variables: tuple[Hashable, list[str]] = None, []  # with what they are for
         self.greedy_order = GreedyOrder(self)
@@ -157,7 +173,8 @@ class LogSearch(PlanRunner):
         )
 
     def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
-        """The only configuration that `explain` would give; None if it has to decide.
+        """Returns the only configuration that `explain` would give, by a shortcut; None if none
+        applies.
 
         It never rejects, so leaving out a case costs only time.
         """
@@ -227,11 +244,18 @@ class LogSearch(PlanRunner):
     def _after_restart(
         self, config: Config, decoded: DecodedEvent, after: State
     ) -> tuple[KilledProcess, ...]:
-        """The record of the process stays while it has messages without an id."""
+        """Returns the records of killed processes that are still needed after one has restarted.
+
+        The record of that process stays while it has messages without an id.
+        """
         return tuple(k for k in config.killed if k.sent or k.restart.event.seq != decoded.event.seq)
 
     def _key(self, config: Config) -> Hashable:
-        """All that decides which logs can follow, except the budgets: see `_uses_at_most`."""
+        """Returns the part of a configuration that decides which logs can follow, to merge equal
+        ones.
+
+        The budgets are left to `_uses_at_most`.
+        """
         killed = tuple(process.key for process in config.killed)
         values = tuple(map(config.state.__getitem__, self.list_read_variables()))
         return values, config.in_flight, config.waiting, killed

@@ -1,4 +1,12 @@
-"""Finds the sizes that a binding derives from the log."""
+"""Reads the sizes of the spec's instance from a log, before the log is validated.
+
+The instance must have all the nodes and numbers that occur in the log. The user's binding, a TOML
+file, can say where to find them:
+
+    [sizes]
+    Server = { from = "id", also = ["spare"] }    the names in the field `id`, and one more
+    MaxTerm = { max = "term", plus = 1 }          the largest `term`, plus 1
+"""
 
 from __future__ import annotations
 
@@ -15,7 +23,7 @@ from spectrace.logs.files.lines import Log
 def find_sizes(binding: Binding, logs: list[Log], reader: FieldCompiler) -> dict[str, Any]:
     """Finds the sizes given by `from` and `max`, in one pass through the logs.
 
-    Those of `from` are lists with the first value of each name.
+    A size with `from` is a list of names, each in the form in which it first occurs.
     """
     wanted: dict[str, tuple[str, list[Any]]] = {}
     for key, v in binding.sizes.items():

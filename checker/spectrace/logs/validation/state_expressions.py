@@ -1,7 +1,11 @@
-"""Reads the binding's expressions in the language of the spec.
+"""Compiles those expressions of a log's binding that are written in the language of the spec.
 
-They are over the state, and over names that stand for fields of the log. `[names]` gives a field a
+A *binding* is the user's TOML file that relates a log to a spec. In `"term[self]" = "t"`, the right
+side is a field of the line, and the left is an expression over the state, which is compared with
+it. Such expressions can use names that stand for fields of the log. `[names]` declares them with a
 type: `self = "Server = node"`.
+
+This is the base class; `.spec` and TLA+ each have a subclass with their own compiler.
 """
 
 from __future__ import annotations
@@ -59,7 +63,7 @@ class StateExpressionReader(ABC):
         return name in self.names
 
     def reads_next(self, expression: Expression) -> bool:
-        """Has it primed variables?"""
+        """Does the expression have primed variables?"""
         return False
 
     def expr(self, text: str, parameters: Iterable[str] = ()) -> Expression:

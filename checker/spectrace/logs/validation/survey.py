@@ -1,17 +1,20 @@
-"""Counts the values of a log that take part in its validation, and finds those that do not.
+"""Finds the values in a log that its validation never reads, so that the report can list them.
 
-The *uses* of an event are all that the search takes from it: its rule, arguments, compared values,
+A log may be accepted only because the binding, the user's mapping from lines to steps, ignores a
+field. Its expressions can compute anything from a line, so this is found out by experiment. The
+*uses* of an event are all that the search takes from it: its rule, arguments, compared values,
 messages and place in the order. A value is *read* if another value in its place changes a use.
 
-Trying that for every value would take longer than the validation. So values that the binding
-treats alike are only counted, and the first line with each kind of value is kept and tried at the
-end. Two values are alike if they have the same path, and their lines have the same rule and take
-the same branches of its expressions. Items of lists must also be alike (see `label_items`):
+Trying that for every value would take longer than the validation. So values that the binding treats
+alike are only counted (`Shape`), and the first line with each kind of value is kept as a *sample*
+and tried at the end (`LineProbe`, `_judge_parts`). Two values are alike if they have the same path,
+and their lines have the same rule and take the same branches of its expressions. Items of lists
+must also be alike (see `label_items`):
 
     {"ev": "add", "items": [{"v": 2}, {"v": 77}]}      do = "Add(v = items[0].v)"
 
-Here `items[].v` is read in the first item and unread in the second. The number of kinds is
-bounded, so the memory does not grow with the log.
+Here `items[].v` is read in the first item and unread in the second. The number of kinds is bounded,
+so the memory does not grow with the log.
 """
 
 from __future__ import annotations
@@ -52,6 +55,7 @@ class Anything(str):
     __hash__ = str.__hash__
 
 
+# The values that are tried in the place of a logged one.
 PROBES = (OTHER, Anything(OTHER), "")
 
 
@@ -86,10 +90,11 @@ class Shape:
         return is_new
 
     def label_items(self, items: list[Any]) -> Iterable[tuple[Hashable, Any]]:
-        """Pairs each item with all by which a binding can select it.
+        """Pairs each item of a list with a label, which has all by which a binding can select it.
 
         `items[0]` and `items[-1]` go by its position, `[x.v for x in items if x.op == 'put']` by
-        its tags, and `{x.op: x.v for x in items}` keeps only the last item with the same tags.
+        its *tags*, such as 'put', and `{x.op: x.v for x in items}` keeps only the last item with
+        the same tags.
         """
         if not self.words:
             return zip(_label_positions(len(items)), items)
@@ -228,7 +233,11 @@ class LineProbe:
     def __init__(
         self, event: LogEvent, n: int, uses: Iterable[Getter], readers: dict[Hashable, list[int]]
     ) -> None:
-        """`readers`: for each place, the uses that have read it in other lines, to try first."""
+        """Prepares to change line `n` of an event.
+
+        `readers` has, for each place in a line, the uses that have read it in other lines. They are
+        tried first.
+        """
         self._lines = [line.data for line in event.lines]
         self._is_group = event.data is not self._lines[0]
         self._n = n
@@ -264,7 +273,10 @@ class LineProbe:
 
 
 def _try(use: Getter, data: Fields) -> list[Any]:
-    """In a list, a missing value equals itself."""
+    """Returns the result of a use in a list, or an empty list if it fails.
+
+    In a list, a missing value equals itself.
+    """
     try:
         return [use(data)]
     except (UsageError, UnreadableValue, ModelError):
@@ -288,6 +300,7 @@ def _judge_parts(
         return
     is_object = type(value) is dict
     if done.is_map is None and is_object:
+        # If an added key matters, the object is read as a whole, as a map.
         done.is_map = bool(path) and matters(path, value | {OTHER: OTHER})
     prefix = f"{path}." if path else ""
     for n, (label, part) in enumerate(value.items() if is_object else shape.label_items(value)):

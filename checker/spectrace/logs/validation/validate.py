@@ -1,7 +1,22 @@
-"""Validates a log against a spec, using a binding.
+"""Validates a log against a spec: runs the searches of `spectrace validate`, and gives the verdict.
 
-The cheap search streams the log, and keeps only the frontier and the last events. If it fails, a
-complete search reads the log again. The verdict is reject only if that search reached no limit.
+The *binding*, a TOML file, says which steps each line stands for. A search (search.py) keeps the
+*frontier* of all configurations, states with messages in flight, that the events so far allow. A
+log may leave open the order of events, and steps that wrote no line. Trying all that is costly, so
+searches of growing cost run until the verdict is certain:
+
+1. The *cheap* search streams the log, keeps only the frontier and the last events, and tries
+   alternatives only where it is stuck. If it accepts, or there were no alternatives, that is final.
+2. Otherwise a *complete* search reads the log again. It skips orders of events whose *footprints*,
+   their read and write sets, do not conflict. The faster variant, which *defers* events
+   (orders.py), is tried first.
+3. Footprints leave out what only properties read. So if a property has refused a step, the search
+   is repeated with the orders and the variables that the property can tell apart.
+
+The verdict is reject only if the last search reached no limit, and is otherwise inconclusive. A
+*position* (`seq`) is the index of an event in the order of reading.
+
+The functions at the end find the binding if the user names none.
 """
 
 from __future__ import annotations
@@ -111,7 +126,7 @@ class Validation(ABC):
         self.logs = logs
         self.has_wrong_start = False  # all initial states violate a property
         self.following = False
-        self.shared_ids: set[Any] = set()
+        self.shared_ids: set[Any] = set()  # of messages that several nodes send; they order nothing
         # positions of the events on which the last search failed
         self.unexplained: set[int] = set()
         self.last_line: int | None = None  # the search stops after the line with this number
@@ -120,7 +135,9 @@ class Validation(ABC):
         self.refusals: set[Refusal] = set()  # of all searches so far
         self.kept_from = inf  # see `LogSearch`
         self.needs_all_states = False  # also those that differ only in unread variables
-        self.outside = True  # may messages be kept outside of the states?
+        # May messages in flight be tracked by their ids alone, and not in the states? A search that
+        # finds that it needs them there is void, and is repeated.
+        self.outside = True
 
     @abstractmethod
     def _make_search(self, order: Ordering, thorough: bool) -> LogSearch: ...
@@ -163,7 +180,7 @@ class Validation(ABC):
         return []
 
     def list_scope_data(self, result: LogResult) -> list[str]:
-        """For JSON, it also has some of what was not checked."""
+        """Returns the lines of `list_scope` for JSON, with some of what was not checked."""
         return []
 
     def list_name_warnings(self) -> list[str]:
@@ -201,7 +218,7 @@ class Validation(ABC):
         return other
 
     def follow(self, on: bool) -> None:
-        """Whether to wait for more lines at the end of the logs."""
+        """Sets whether to wait for more lines at the end of the logs."""
         for log in self.logs:
             log.follow = on and not log.interrupted
 
@@ -213,6 +230,8 @@ class Validation(ABC):
         self.following = follow
         started = perf_counter()
         result = self._confirm(self._search(False))
+        # A node may have kept a message that it could not handle, and handled it during another
+        # event (../spec/refused.py). That is tried in every way only near the failure.
         if result.stopped and any(isinstance(x, RefusedMessage) for x in self.refusals):
             self.kept_from = result.stopped.event.seq - KEPT_EVENTS
             result = self._confirm(self._search(False))
@@ -239,7 +258,11 @@ class Validation(ABC):
         return self._search_completely(first)
 
     def _search_completely(self, first: LogResult) -> LogResult:
-        """The verdict of a complete search, after the cheap one has failed."""
+        """Returns the result of a complete search, after the cheap one has failed.
+
+        The search is repeated if its footprints prove too small, or if a log that is followed has
+        grown beyond what the lookahead has seen.
+        """
         while True:
             lookahead = self._lookahead(None)
             has_choices = first.rules.silent_rules or first.search.reorders or lookahead.restarts

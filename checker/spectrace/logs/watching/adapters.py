@@ -1,4 +1,13 @@
-"""Turns what the code logs anyway into reports: the common part, `logging` and structlog."""
+"""Lets `spectrace.watch` take the steps of running code from what that code logs anyway.
+
+A watcher checks *reports* such as `did("Pay", order, status="paid")` against a spec. With an
+adapter, the code need not call it: `log.info("order.pay", order_id=7,
+status="paid")` becomes that report. `Translator` finds the step by the name of the event, and its
+arguments and variables among the fields. The *key* is the identity that is checked by itself, here
+the order.
+
+The adapters for `logging` and structlog are here, and that for OpenTelemetry is in spans.py.
+"""
 
 from __future__ import annotations
 
@@ -71,7 +80,10 @@ class Translator:
             raise arguments.InvalidArgumentError(text, suggest_name(name, known))
 
     def _default_spellings(self) -> dict[str, str]:
-        """`Pay` may be `pay`, `order.pay` or `orders.pay`, after the sort or the protocol."""
+        """Maps the names that an event may have to its step.
+
+        `Pay` may be `pay`, `order.pay` or `orders.pay`, after the sort or the protocol.
+        """
         model = self.reader.model
         prefixes = ["", model.machine.name, *model.sorts]
         spellings: dict[str, str] = {}
@@ -88,7 +100,8 @@ class Translator:
     def _find_sources(
         self, step: str, fields: Mapping[str, str | None], reserved: Collection[str]
     ) -> list[tuple[str, str, bool]]:
-        """The names in the spec, each with a field that gives it and whether it can be none."""
+        """Returns (name in the spec, field that gives it, can it be none?) for the values of a
+        step."""
         model = self.reader.model
         wanted = {**model.variables, **self.reader.signature(step).arguments}
         prefix, dot, _ = (self.key or "").rpartition(".")
@@ -117,7 +130,7 @@ class Translator:
             self.monitor.note_ignored(event)
 
     def lacks_field(self, step: str, fields: Fields) -> bool:
-        """Could the event say more about its step?"""
+        """Is there an argument or a variable of the step that the event has no field for?"""
         given = {name for name, field, _ in self._sources[step] if field in fields}
         return any(name not in given for name, _, _ in self._sources[step])
 
@@ -182,7 +195,10 @@ class LoggingHandler(logging.Handler):
         self._report = report
 
     def handle(self, record: logging.LogRecord) -> bool:
-        """Takes no lock of the handler: the watcher has its own, and calls back without it."""
+        """Filters and emits a record, without the handler's lock.
+
+        The watcher has its own lock, and calls back without it.
+        """
         __tracebackhide__ = True
         is_wanted = bool(self.filter(record))
         if is_wanted:

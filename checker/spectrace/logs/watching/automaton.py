@@ -1,4 +1,8 @@
-"""A deterministic automaton over sets of states, built on demand and shared by all keys.
+"""Caches which states of a spec remain possible after an event, as a deterministic automaton.
+
+`watch` and `validate --per` follow many *keys*, such as orders, each through its own copy of the
+spec. Events do not determine the state, so a key has a set of *candidate* states. Each such set is
+a node, as in the subset construction, and the automaton is built on demand and shared by all keys.
 
 A key only points to its node. Keys mostly repeat each other's steps, so a step usually costs one
 lookup, and the spec runs only for a pair of node and event that is new.
@@ -45,7 +49,8 @@ class Automaton:
         self._cached_states = 0
 
     def node(self, candidates: Mapping[Hashable, Any], limit: str = "") -> Node:
-        """The node of these candidates, which are given by what identifies them."""
+        """Returns the one node for a set of candidates, which are given as {identity:
+        candidate}."""
         identity = frozenset(candidates), limit
         node = self._nodes.get(identity)
         if node is None:

@@ -1,4 +1,10 @@
-"""Says why a reported step is rejected, in the names that the code uses."""
+"""Writes the message with which `spectrace.watch` rejects a step that running code has reported.
+
+The watcher keeps the *candidates*: the states of the spec that fit the earlier reports about one
+*key*, such as one order. When none allows a step, it is tried again in a few of them, to collect
+the reasons: a false guard, a variable with another value than the code reported, or a violated
+property. The message ends with the last steps of the key, and uses the names that the code uses.
+"""
 
 from __future__ import annotations
 
@@ -73,7 +79,7 @@ class Explanation:
         return [*lines, f"  {self.record.steps + 1}. {last}  <- rejected"]
 
     def label(self, step: ReportedStep) -> str:
-        """`Pay(a): status[a] = paid`"""
+        """Formats a step with its reported values, as in `Pay(a): status[a] = paid`."""
         if step is ANY_STEPS:
             return "(a step that could not be read)"
         signature = self.stepper.reader.signature(step.name)

@@ -1,6 +1,11 @@
-"""What a watcher remembers of each key, within its limits.
+"""Stores what `spectrace.watch` knows about each key, in bounded memory.
 
-A key that is forgotten leaves a mark in a Bloom filter, which has no false negatives. So a key
+A *key* is an identity that is checked by itself, such as an order. Its record has the states of the
+spec that it may be in (a `Node`), and its last steps. A service can meet keys without end, so old
+ones are forgotten. But if one came back and were taken for new, its next step would be rejected
+wrongly.
+
+So a key that is forgotten leaves a mark in a Bloom filter, which has no false negatives. A key
 without a mark is new, and starts in the initial states. One with a mark starts in every state that
 a forgotten key can be in: no correct step of it is rejected, and its steps count as unchecked.
 """
@@ -23,10 +28,10 @@ FILTER_HASHES = 4
 
 @dataclass(slots=True)
 class KeyRecord:
-    """One key."""
+    """The possible states and the history of one key."""
 
     node: Node
-    names: Names
+    names: Names  # the identities of other sorts that it has met, by their names in the code
     may_be_forgotten: bool = False  # steps before the first one here may be missing
     history: tuple[ReportedStep, ...] = ()  # its last steps
     steps: int = 0

@@ -1,4 +1,13 @@
-"""What a watcher needs of a language, beyond its `StateMachine`."""
+"""The interface through which `spectrace.watch` uses a spec, in either language.
+
+Running code *reports* its steps, as in `did("Pay", order, status="paid")`, and the watcher keeps
+the states of the spec that fit. Beyond the steps of a `StateMachine`, it needs to read the Python
+values of a report, to compare them with a state, and to show values in the code's own names.
+../spec/watched.py and ../tla/watched.py implement that.
+
+A *key* is an identity that is checked in an instance of its own, such as each order with
+`per="Order"`. Only `.spec` files have keys.
+"""
 
 from __future__ import annotations
 
@@ -31,10 +40,11 @@ class Observation(Protocol):
     def fits(self, state: State) -> bool: ...
 
     def describe(self, presenter: Presenter) -> str:
-        """`status[a] = paid`"""
+        """Returns the observation as text, such as `status[a] = paid`."""
 
     def contrast(self, presenter: Presenter, state: State) -> tuple[str, str, str]:
-        """Where it does not fit a state, and the values there in the spec and in the code."""
+        """Returns the place that does not fit a state, and its values in the spec and in the
+        code."""
 
 
 class ReportedStep(NamedTuple):

@@ -1,8 +1,24 @@
-"""How an expression of a model depends on the keys.
+"""Decides whether an expression of a spec relates several keys, such as two different orders.
 
-Compare an instance with many keys to the instances with one key each, whose states are the slices
-of its state. `Dependence` says how the values of an expression in these are related. An expression
-that fits no rule is refused, so a missing rule costs a feature and never a verdict.
+With `per = "Order"`, `validate` and `watch` check each order, a *key*, in an instance that has only
+that one. This is sound only if keys cannot affect each other. independence.py checks that for the
+declarations and statements of a spec, and asks this module about their expressions.
+
+The *slice* of a value for a key is the part about that key: its entry in a map, or the elements of
+a set that contain it. Compare an instance with many keys to the instances with one key each, whose
+states are the slices of its state. `Dependence` says how the values of an expression in these are
+related. With a set of orders `paid`:
+
+    3                 FREE     no key matters
+    o in paid         OWN      only `o` matters, the key *in scope*, as in an action `Pay(o)`
+    paid              SLICED   it is the union of its values for the single keys
+    paid == {}        EVERY    it is the conjunction of these values
+    paid != {}        SOME     it is their disjunction
+    len(paid)         refused with CouplingError
+
+FREE and OWN are called *plain*. Only those may decide a step, as they have the same value in the
+instance of one key. An expression that fits no rule is refused, so a missing rule costs a feature
+and never a verdict.
 
 Invariant: a value that belongs to one key contains no other key, since no expression can name two.
 """
@@ -67,7 +83,7 @@ class SharedStateError(UsageError):
 
 @dataclass(frozen=True)
 class Scope:
-    """What an expression can name."""
+    """The local names that an expression can use, and the context in which it is evaluated."""
 
     names: dict[str, Dependence] = field(default_factory=dict)  # without those of another key
     has_key: bool = False  # one key is in scope
@@ -77,7 +93,10 @@ class Scope:
         return replace(self, names={**self.names, name: dependence})
 
     def open_key(self, name: str) -> Scope:
-        """The scope in which `name` is a value of any key."""
+        """Returns the scope in which `name` holds an arbitrary key, which becomes the key in scope.
+
+        Names that belong to the previous key are dropped, so that using one is refused.
+        """
         kept = {n: d for n, d in self.names.items() if d is FREE or not self.has_key}
         return replace(self, names={**kept, name: OWN}, has_key=True)
 
@@ -92,7 +111,7 @@ class Classifier:
         self._checked_types: set[types.Type] = set()
 
     def plain(self, e: ir.Expr, scope: Scope) -> Dependence:
-        """The dependence of an expression that must concern at most the key in scope."""
+        """Returns the dependence of an expression, and refuses it unless that is FREE or OWN."""
         dependence = self.classify(e, scope)
         if dependence not in PLAIN:
             raise self._all_keys_error(e)
@@ -165,6 +184,11 @@ class Classifier:
     def _apply_to_slices(
         self, e: ir.Apply, args: list[Dependence], scope: Scope
     ) -> Dependence | None:
+        """Returns the dependence of an operator with a SLICED argument; None if no rule fits.
+
+        Looking up a plain value, as in `o in paid`, reads one slice. Set operations work slice by
+        slice.
+        """
         first_is_plain = args[0] in PLAIN
         rest_is_plain = PLAIN.issuperset(args[1:])
         match e.op:
@@ -258,6 +282,11 @@ class Classifier:
     def _for_each_key(
         self, e: Comprehension | ir.Mapping, bodies: tuple[ir.Expr, ...], scope: Scope
     ) -> Dependence:
+        """Checks a set or map that is built from all keys, where each key gives its own slice.
+
+        An evaluation error for one key would spoil the whole value, so in a step none may be
+        possible.
+        """
         for body in bodies:
             self.plain(body, scope.open_key(e.name))
             if (scope.has_key or scope.in_action) and self.can_fail(body):
@@ -299,7 +328,8 @@ class Classifier:
         return value
 
     def _query(self, e: ir.Sent | ir.Enabled, scope: Scope) -> Dependence:
-        """`sent` and `enabled` concern one key if an argument names it, and else any key."""
+        """Classifies `sent` and `enabled`, which concern one key if an argument names it, and else
+        any key."""
         for argument in parts(e):
             self.plain(argument, scope)
         matched = list(e.args)

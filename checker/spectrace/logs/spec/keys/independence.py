@@ -1,8 +1,21 @@
 """Decides whether the keys of a spec share nothing, so that each can be checked by itself.
 
+With `per = "Order"`, `validate` and `watch` check each order, a *key*, in an instance that has only
+that one. A spec with a counter of all orders would then get wrong verdicts, so it is refused. The
+check is on the text, and errs on the side of refusing:
+
+- A variable is a constant, or consists of one *slice* for each key, as a map from orders does.
+- An action concerns one key, which a parameter, its process, its message or a `choose` gives. It
+  reads and changes only the slices of that key.
+- A message or a fault belongs to one key, and a property is a conjunction over the keys.
+
+dependence.py classifies the expressions. One is *plain* if it depends on no key (FREE) or only on
+the key of the action (OWN). SLICED is a collection with a slice for each key. EVERY and SOME are
+conditions on all keys and on at least one.
+
 If `check_independence` passes, the behaviours of an instance with any number of keys are exactly
-the interleavings of behaviours of the instance with one key, and a property holds if and only if
-it holds for each key. One condition is left to `stuttering.py`: a step property must hold for a key
+the interleavings of behaviours of the instance with one key, and a property holds if and only if it
+holds for each key. One condition is left to `stuttering.py`: a step property must hold for a key
 that stands still while another takes a step.
 """
 
@@ -118,7 +131,10 @@ class IndependenceAnalysis:
 
     @contextmanager
     def _explaining(self, node: ir.Node, what: str, hint: str = WHOLE_HINT) -> Iterator[None]:
-        """Reports a coupling as one in the declaration `node`, which `what` names."""
+        """Turns a CouplingError into an error for the user, about the declaration `node`.
+
+        `what` names that declaration in the message.
+        """
         try:
             yield
         except CouplingError as error:
@@ -268,7 +284,11 @@ class IndependenceAnalysis:
             scope = self._check_statement(s, scope, may_open_key=False)
 
     def _check_statement(self, s: ir.Stmt, scope: Scope, may_open_key: bool) -> Scope:
-        """Returns the scope after the statement."""
+        """Checks a statement of an action, and returns the scope after it.
+
+        With `may_open_key`, a `choose` may pick the key of the action. That is not so in a branch
+        or a loop, since two of them could pick different keys.
+        """
         classifier = self.classifier
         match s:
             case ir.Require():

@@ -1,4 +1,12 @@
-"""Where the identities of the key sort occur in a type."""
+"""Says where the keys occur in a type, for the check that keys cannot affect each other.
+
+With `per = "Order"`, each identity of that sort, a *key*, is checked in an instance of its own.
+That needs variables that split into one *slice* for each key (independence.py). A map from orders
+does, and so does a set of records that each have an order. A sequence of orders does not, since its
+order relates them, nor does a set with a capacity, for which they compete.
+
+In all functions, `sort` is the name of the sort of the keys.
+"""
 
 from __future__ import annotations
 

@@ -1,11 +1,15 @@
-"""A binding for one key at a time: what it may contain, and how its lines are read.
+"""Prepares a binding for checking a log key by key, and splits each line into its key and the rest.
 
-With `per = "Order"`, a log of a million orders is checked as a million short logs, in an instance
-that has one order. That is valid only if the keys share nothing. So whatever would couple them is
-refused, such as a budget of faults, or a comparison that reads several keys.
+A *binding* says which steps of the spec a line stands for, and what to compare. With
+`per = "Order"` in it, each order is a *key*: a log of a million orders is checked as a million
+short logs, in an instance that has one order. That is valid only if the keys share nothing. So
+whatever would couple them is refused, such as a budget of faults, or a comparison that reads
+several keys.
 
 Apart from its key, one line is much like another. A *reading* is what a line says with the key left
-out, and is decoded once for all lines whose other fields are equal.
+out: `{"ev": "pay", "order": "a"}` and `{"ev": "pay", "order": "b"}` have the same one. It is
+decoded once for all lines with the same *signature*, which consists of the line's rule and the
+values of the other fields that the rule uses. keyed_search.py caches its results by reading.
 """
 
 from __future__ import annotations
@@ -44,7 +48,8 @@ MAX_READINGS = 20_000  # that are remembered
 def validation_of_one_key(
     model: Model, binding: Binding, logs: list[Log], instance: str | None, key: str = PLACEHOLDER
 ) -> SpecValidation:
-    """The validation in an instance with one key. Raises UsageError if keys share anything."""
+    """Returns the validation in an instance with one key. Raises UsageError if keys share
+    anything."""
     sort = binding.per
     assert sort is not None
     declared = model.instances.get(instance or binding.instance or "")
@@ -107,8 +112,8 @@ class Reading:
     """What a line says about its key. Lines that say the same share one."""
 
     decoded: DecodedEvent | None  # None: the line contradicts the types of the spec
-    is_shared: bool = False
-    shape: Shape | None = None  # the fields that such lines have had
+    is_shared: bool = False  # it is cached, so other lines may have it too
+    shape: Shape | None = None  # counts the fields of such lines, to report the unread ones
 
 
 @dataclass(frozen=True)
@@ -164,7 +169,10 @@ class KeyedReader:
         return RuleFields(tuple(keys.values()), rest)
 
     def recall(self, kind: EventRule, data: Fields) -> tuple[str, tuple[Any, ...] | None]:
-        """The key of a line, and what identifies its reading; None if it must be decoded."""
+        """Returns the key of a line and the signature of its reading, without decoding the line.
+
+        The signature is None if the fields alone do not tell them, so that `read` has to.
+        """
         fields = self._fields[id(kind)]
         key = None
         absent: tuple[Any, ...] = ()
@@ -189,7 +197,8 @@ class KeyedReader:
     def read(
         self, event: LogEvent, kind: EventRule, signature: tuple[Any, ...] | None
     ) -> tuple[str | None, Reading]:
-        """Decodes a line. Its key is None if it has none. Raises UsageError."""
+        """Decodes a line into its key, or None if it has none, and its reading. Raises
+        UsageError."""
         rules = self.rules
         rules.decoder.keys_read.clear()
         decoded = None
@@ -212,7 +221,12 @@ class KeyedReader:
         return key, reading
 
     def read_keys(self, kind: EventRule, uses: Iterable[Getter], data: Fields) -> list[Any]:
-        """The keys that the uses of an event read. Their results do not tell keys apart."""
+        """Returns the keys that a line yields, for the survey of unread fields
+        (validation/survey.py).
+
+        `uses` are the functions that take values from the line. They decode every key to the same
+        placeholder, so their results alone would make the field of the key look unread.
+        """
         self.rules.decoder.keys_read.clear()
         for use in uses:
             with suppress(UsageError):
@@ -221,7 +235,8 @@ class KeyedReader:
         return [*named, *sorted(self.rules.decoder.keys_read), self._key_from_sizes(data)]
 
     def only_key(self, event: LogEvent) -> str | None:
-        """The key among the values that were decoded last. Raises UsageError for several."""
+        """Returns the key among the values that were decoded last. Raises UsageError for
+        several."""
         keys = sorted(self.rules.decoder.keys_read)
         if len(keys) > 1:
             raise UsageError(

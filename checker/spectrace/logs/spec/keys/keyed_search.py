@@ -1,17 +1,20 @@
-"""Validates a log key by key, with the search of `validation/` behind an automaton.
+"""Validates a log key by key (`validate --per`), and caches the search in an automaton.
 
-Every key is remembered until the end, so the verdict is exact.
+A *key* is one identity of the binding's `per` sort, such as an order. Keys cannot affect each
+other, so the lines of each are a short log of their own. These logs are much alike, and all keys
+share one automaton. Its *nodes* are the sets of configurations (states of the spec with their
+messages in flight) in which a key may be, and its edges are *readings*: what a line says with the
+key left out. So the search of ../../validation/ runs for the first order that is paid after it was
+placed, and for later ones the line is a lookup.
 
-A *key* is one identity of the binding's `per` sort, such as an order. All keys share one automaton.
-Its *nodes* are the sets of configurations (../../validation/) in which a key may be, and its edges
-are *readings*: what a line says with the key left out. So the search runs for the first order that
-is paid after it was placed, and for later ones the line is a lookup.
+Every key is remembered until the end, so no line goes unchecked. An edge without a target rejects
+the line, unless a search for that key may have been cut short. That is why a node carries the
+`limit` that was reached on the way to it.
 
-An edge without a target rejects the line, unless a search for that key may have been cut short.
-That is why a node carries the `limit` that was reached on the way to it.
-
-Spans that overlap have no known order. They wait in the key's timeline
-(../../watching/timeline.py), and are *settled* once all that may come before them have been read.
+A line may be an OpenTelemetry *span*, whose step happens at some moment between its start and its
+end. Spans that overlap have no known order. They wait in the key's timeline
+(../../watching/timeline.py), and are *settled*, that is, tried in all possible orders, once all
+that may come before them have been read.
 """
 
 from __future__ import annotations
@@ -78,8 +81,8 @@ class KeyedSearch:
     """One pass through the logs.
 
     Args:
-        validation: That of one key.
-        binding: As the user wrote it.
+        validation: The validation in the instance with one key.
+        binding: The binding as the user wrote it.
         has_spans: Lines are spans, in the default order of OTLP.
     """
 
@@ -108,7 +111,10 @@ class KeyedSearch:
 
     @property
     def is_order_open(self) -> bool:
-        """Does the binding allow orders that are not tried, as they link keys through nodes?"""
+        """Does the binding allow orders of the lines that this search does not try?
+
+        It cannot try them, since the order within each process of the system links the keys.
+        """
         return self.search.order.reorders and not self.has_spans
 
     # The automaton
@@ -118,6 +124,8 @@ class KeyedSearch:
         return self.automaton.node({_identify(config): config for config in fresh}, limit)
 
     def _compute(self, node: Node, reading: Reading) -> Edge:
+        """Makes a new edge, by running the search for one line from the configurations of a
+        node."""
         decoded = reading.decoded
         if decoded is None:
             return Edge(None, None)
@@ -158,7 +166,10 @@ class KeyedSearch:
         return (LogEvent([line], line.data) for line in lines)
 
     def readings(self) -> Iterator[tuple[str, KeyState, LogEvent, EventRule, Reading]]:
-        """The events that concern a key. Raises UsageError."""
+        """Yields each event that concerns a key, with the key, its state, the rule and the reading.
+
+        Raises UsageError.
+        """
         find_rule = self.rules.kind
         reader = self.reader
         keys = self.keys
@@ -174,6 +185,8 @@ class KeyedSearch:
             if reading is None or event.clock_error or event.conflict:
                 found, reading = reader.read(event, kind, signature)
                 key = key if signature else found
+            # The survey counts the fields of every line, to report those that nothing reads. Lines
+            # with the same reading can usually skip its classification and use the same counters.
             if reading.decoded:
                 if not (reading.shape and self._is_simple) or kind.branches or self.survey.unpacks:
                     reading.shape = self.survey.add(reading.decoded, event)
@@ -326,7 +339,7 @@ def _start(line: LogLine) -> Any:
 
 
 def _identify(config: Config) -> Hashable:
-    """A key that is equal for configurations that continue alike.
+    """Returns a value that is equal for configurations that continue alike.
 
     It has the addresses of messages, which their `==` ignores.
     """

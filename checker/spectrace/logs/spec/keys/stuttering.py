@@ -1,7 +1,12 @@
-"""Step properties for keys that stand still.
+"""Checks that the step properties of a spec can be checked for each key by itself.
 
-A step of one key is a stuttering step of every other. So a step property can be checked per key
-only if it holds for stuttering steps, which depends on the states and not on the text alone.
+With `per = "Order"`, each order, a *key*, is checked in an instance of its own, which sees only the
+steps of that key. In the whole system, a step of one key is a stuttering step of every other. So
+`count'[o] > count[o]` for all orders may hold in each small instance, but fails as soon as there
+are two orders.
+
+A step property can thus be checked per key only if it holds for stuttering steps. That depends on
+the states and not on the text alone, so it is evaluated in each state that a key reaches.
 """
 
 from __future__ import annotations
@@ -27,7 +32,11 @@ class StutterCheck:
         ]
 
     def check_first_states(self, initial: Iterable[State]) -> None:
-        """Refuses most such specs before the first event. Raises SharedStateError."""
+        """Checks the states near the initial ones, to refuse most unfit specs before the first
+        event.
+
+        Raises SharedStateError.
+        """
         if self.properties:
             for state in explore(self.machine, initial)[0]:
                 self.check(state)
