@@ -1,4 +1,4 @@
-; made from b18a0b3c16bedde888292c9ecaf21387da4da0cf0426b5669846387d631308f8
+; made from c5afe054d3eeb6bd107e87fcbfcbf7cfb4aabfdcd6bd46ee2ca7dd8fabc59d06
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %2, -65536

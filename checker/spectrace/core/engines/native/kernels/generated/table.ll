@@ -1,4 +1,4 @@
-; made from b6ed7b60eac356a0e2d688e12977a8aa9814f245e80239e425e65f78f6b74e34
+; made from 454d0d17eb92a63cec9122f13acd91da8638031e2ea6df276a276fc6fd283b11
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @split_groups(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {

@@ -1,4 +1,4 @@
-; made from f22a85515529d50a5fd3ef2e2a264f6c354e8120499a5cd45b270944bd211a3e
+; made from 90011523938d3a88b26a6bdf39031e743810647dcc01b728ca303635edfb5b69
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1

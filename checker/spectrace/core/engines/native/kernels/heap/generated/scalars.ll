@@ -1,4 +1,4 @@
-; made from 9775e3e10e979beb032659d505154d497d5bf051d7e046c6a1db3751a41d8877
+; made from 3da58a86cfdb549c9b2cde136d0d27cd583e6163607e62a00a8d6f53aeade4e8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [4 x i64] [i64 297750249798, i64 1163219540, i64 435728179558, i64 1702195828], align 8
 @1 = private constant [6 x i64] [i64 34, i64 92, i64 110, i64 116, i64 114, i64 102], align 8

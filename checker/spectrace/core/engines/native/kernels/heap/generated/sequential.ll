@@ -1,4 +1,4 @@
-; made from ddcdd721c5158b9370bcdc969a97dca270e930d7ddd01bb9aa2241958a17d816
+; made from f500da392b8ce75d9e461093d0cc008b0ae556b0d3b9273502148ec07ee9d0e7
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %3 = add i64 %1, 64

@@ -1,4 +1,4 @@
-; made from d69f884793cb2966fc278edd9705c55b5ecf96256a6e6dfcae5f2500d4d81f5c
+; made from c72a584704889e24c251fe01fffb210c5930e9f23d57b6d01c3102da140d1645
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {

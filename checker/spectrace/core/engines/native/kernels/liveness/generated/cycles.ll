@@ -1,4 +1,4 @@
-; made from 4aed1d9a6e6d9d8453d00023f4f60f343fc6a133ccdf8f22f1faacb950e678e4
+; made from 2a9513e2204b8d0def4173ff0e9b2729b53ef721f863b3bfe0377ae9a362a2e0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

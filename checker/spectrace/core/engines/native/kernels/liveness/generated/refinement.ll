@@ -1,4 +1,4 @@
-; made from 10d2296dfefd33d91124fe4aebb54e748026a2ec74d087d31ed1b5384e0e66c2
+; made from 31fea079adaa68d001ebd8f16daf733d64c7eb8877fc0ce9a03c6bef0ac72c48
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72

@@ -1,4 +1,4 @@
-; made from db5d99360882c3e926eb272a0c0fd3e67f951536b4a90b57dc7c95021573bc55
+; made from 67dcce14dddf02b8d746399e1877106859c970a1cf67308cc636c093f73ded00
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

@@ -1,4 +1,4 @@
-; made from 4a84e3decb45351701cfeaa89b375002de392b871209bd2c6c2a3483ab225ed4
+; made from 84553f050ef2908c483120330374c1944219b085a61c0714beb264837701f6af
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

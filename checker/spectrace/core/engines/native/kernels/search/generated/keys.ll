@@ -1,4 +1,4 @@
-; made from 99083c0c5e072095f34c3258c4576cf4b1e8efa0551a28e1135c378b91562360
+; made from 80a8a11514cda6770a25f397d3f1282fbe4d79599bc80b989c57ecfa3ee74ed9
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @hash_records(i64 %0, ptr readonly %1, i64 %2, ptr writeonly %3, i64 %4) nounwind {
   %6 = icmp slt i64 %4, 1

@@ -1,4 +1,4 @@
-; made from 8e566b0f33d1e954f068899d0d4aa0e0d6651a05aad09c28122effe767802a91
+; made from adb86f115d54b28ff94e1b989b592ec516c24a3a3f672d26a02979376d1979c0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, i64 %8, ptr %9, i64 %10) nounwind {
   %12 = ptrtoint ptr %4 to i64

@@ -1,4 +1,4 @@
-; made from fbd5d79e933271ef74ae4ce2135f3a17a11aaccffdef1609041526fd5050ee2d
+; made from 3af738898e96a6fb6dad605c788a97f100dd2b3edf3f7413607773dd3d3a5cbe
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

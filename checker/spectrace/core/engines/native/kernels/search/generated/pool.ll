@@ -1,4 +1,4 @@
-; made from e1a414c395ad81d6fdcc212149d171dbccfb3434c997b051df3da078c5d25e6a
+; made from a4ebc3846531811d684d64cfcbcaffad6e8090225f8bf20656d3e8977ed454f6
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @serve(i64 %0, i64 %1) nounwind {
   %3 = inttoptr i64 %0 to ptr

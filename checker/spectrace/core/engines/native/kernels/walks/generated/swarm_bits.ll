@@ -1,4 +1,4 @@
-; made from b021da3d5b7f53fcd72352aceb1b052b49bc182c286e5f6bdaf172a7d9970134
+; made from dab1e98e25a7bba1d690e2e411b5e7d0a0acae1a08fd99921fa629a145b535da
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from 6a84202221e183d93ee29f87114f2571592652be4f1e4b18b684cd4ace06a7c9
+; made from 132df8839bd6949f6366ad1ced0fe0549dadad204950ddbaf1dae6673ac82113
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192

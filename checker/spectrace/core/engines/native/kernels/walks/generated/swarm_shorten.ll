@@ -1,4 +1,4 @@
-; made from 45b1bbd4ff2fac12b11ae7d57fcb7c43a45cb827b38bfad47e27247cf3153686
+; made from e97de779209d4c42a300d71c9bbfb02447abf5a03a02e813bc47af3de80df425
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [8 x i64] [i64 1, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 4611686018427387904], align 8
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {

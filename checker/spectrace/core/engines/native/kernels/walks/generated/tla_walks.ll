@@ -1,4 +1,4 @@
-; made from 2b0a39c17cf1b672d05229e65882fac2d907fbdd21cc59729ae2f9fc11b64fe4
+; made from 4ebc9c8abd48c2df78b74a31ea0b75062ec697866b943aff00a61e58c887760e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
