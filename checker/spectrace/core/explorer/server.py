@@ -154,7 +154,8 @@ class ExplorerHandler(BaseHTTPRequestHandler):
             raise RequestError(HTTPStatus.FORBIDDEN, text)
 
     def _explain_wrong_host(self, host: str) -> str:
-        """The usual cause is that the port was forwarded to a different one."""
+        """Returns the text for a wrong Host header, whose usual cause is a port forwarded to
+        another."""
         port = self.server.server_port
         text = f"this server answers only as {HOST}:{port}"
         text += f"; forward the same port: ssh -L {port}:{HOST}:{port}"

@@ -373,7 +373,7 @@ class Explorer:
     # ── output ──
 
     def sizes_text(self) -> str:
-        """`RM = 3, max_ballot = 2`"""
+        """The sizes and parameters of the instance, such as `RM = 3, max_ballot = 2`."""
         return self.presenter.format_sizes()
 
     def diagram(self, **fields: Any) -> Diagram:

@@ -17,6 +17,8 @@ def guide() -> TextDocument:
     Its `text` is Markdown."""
     from spectrace.core.spec.typed.operators import TABLE
 
+    # guide.md has two placeholders, which are filled from the table of the language's operators:
+    # one for the functions that Python has too, which are only named, and one for the others.
     calls = [row for row in TABLE.values() if "(" in row.call]
     builtin_calls = ", ".join(f"`{row.call}`" for row in calls if hasattr(builtins, row.called))
     others = "\n".join(

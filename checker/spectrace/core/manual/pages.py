@@ -33,6 +33,10 @@ def _to_name(path: str) -> str:
 
 @cache
 def _read_redirects() -> dict[str, dict[str, str]]:
+    """Returns, for each page of an earlier release, the `PAGE#SECTION` that each section moved to.
+
+    The key "" stands for the page as a whole.
+    """
     file = spec_files.HERE / "docs" / "redirects.toml"
     return tomllib.loads(file.read_text(encoding="utf-8")) if file.is_file() else {}
 

@@ -1,4 +1,4 @@
-"""The state graph of a small model: a node for each state, an edge for each step.
+"""Explores a small model for `spectrace graph`: a node for each state, an edge for each step.
 
 The first node shows its whole state, and the others their differences from it. Violations and
 deadlocks are marked, and so is a shortest path to one. In a large graph, states are merged if they
@@ -123,7 +123,7 @@ class ExploredGraph:
     # ── drawing ──
 
     def drawing(self, whole: bool = False) -> GraphDrawing:
-        """The nodes and edges to draw. With `whole`, states are never merged."""
+        """Returns the nodes and edges to draw. With `whole`, states are never merged."""
         states = self.states
         merge = not whole and len(states) > MAX_UNMERGED_STATES and bool(self._observed)
         node_of = self._merge_states(states) if merge else list(range(len(states)))

@@ -1,7 +1,12 @@
-"""Follows a scenario whose steps are the labels of a `StateMachine`, by a breadth-first search.
+"""Finds a trace of a TLA+ model that follows a scenario: a list of steps that a user has written.
 
-A line is a label, the name of an action (with any arguments), `expect CONDITION`, or `...` for any
-steps. `.spec` files have a richer syntax, which spec/scenarios.py compiles for the native search.
+A line is the label of a step as traces show it, the name of an action (with any arguments),
+`expect CONDITION`, or `...` for any steps. So `...` followed by `expect x = 3` asks for a shortest
+trace to a state with that value. The search is breadth-first, over pairs of a state and the number
+of lines followed so far. If it never gets past some line, the outcome has a trace up to that line,
+and the reason.
+
+`.spec` files have a richer syntax, which spec/scenarios.py compiles for the native search.
 """
 
 from __future__ import annotations
@@ -57,7 +62,10 @@ def follow_labels(
     start: State | None,
     level: int,
 ) -> ScenarioOutcome:
-    """See `Presenter.follow`. actions: the names with which a label can begin."""
+    """Searches for a shortest trace that follows the scenario `text`, as `Presenter.follow` does.
+
+    actions: the names with which a label can begin.
+    """
     search = LabelSearch(presenter, _parse_lines(text, actions, parse_condition))
     end = None if limits.time_limit is None else perf_counter() + limits.time_limit
     try:
@@ -106,7 +114,7 @@ class LabelSearch:
         self.machine = presenter.machine
         self.lines = lines
         self.nodes: list[Node] = []
-        self.cut = False
+        self.cut = False  # whether the bound has excluded a state that the scenario allows
 
     def run(self, start: State | None, level: int, max_states: int | None) -> ScenarioOutcome:
         for node in search_breadth_first(self._begin(start, level), self._expand, self._identify):
@@ -169,7 +177,8 @@ class LabelSearch:
                 yield from self._pass_conditions(longer, done)
 
     def _pass_conditions(self, path: Path, done: int) -> Iterator[Node]:
-        """Yields a node, and again for each condition that it then satisfies."""
+        """Yields the node for a path, and one more for each following `expect` that is true
+        there."""
         yield Node(path, done)
         while (goal := self.lines[done].condition) and goal.holds(None, path.state, path.level):
             done += 1

@@ -1,5 +1,7 @@
-"""The one way to take a step in a model of either language.
+"""The interface through which Python code steps a model of either language, `.spec` or TLA+.
 
+The explorer, state graphs and the checks of logs and of running code use only `StateMachine`, so
+each works for both languages. spec/machine.py and tla/machine.py implement it.
     state = next(machine.initial_states())
     for step in machine.steps(state):                       # all steps, as a search needs them
         ...
@@ -82,7 +84,7 @@ class Action:
     parameters: tuple[str, ...]
     """The process as `self`, then the parameters or the fields of the message."""
     types: Mapping[str, Type]
-    """Of all arguments that can be given: the parameters, the sender as `from`, and choices."""
+    """The types of all possible arguments: the parameters, the sender as `from`, and choices."""
     kind: str = "action"
     process: str | None = None
     origin: Any = None
@@ -106,7 +108,7 @@ class Step:
     """The step as the language has it."""
 
     def require_state(self) -> State:
-        """The state after it. Raises its error."""
+        """Returns the state after the step, or raises the step's evaluation error."""
         if self.state is None:
             assert self.error
             raise self.error
@@ -124,7 +126,7 @@ class Property(NamedTuple):
     origin: Any = None
 
     def is_required(self, is_initial: bool) -> bool:
-        """Must it hold in an initial state, or else after a step?"""
+        """Returns whether the property must hold in an initial state, or else after a step."""
         return self.kind in ("invariant", "lemma", "initial" if is_initial else "step")
 
 
@@ -144,7 +146,7 @@ class Expression(NamedTuple):
     """Takes a state, the next state for primed variables, and the values of the names."""
     type: Type
     names: frozenset[str]
-    """Those of the additional names that it uses."""
+    """The names that it uses, among those that the caller has offered besides the spec's own."""
     origin: Any = None
 
 
@@ -154,11 +156,11 @@ class StateMachine(ABC):
     name: str
     variables: Mapping[str, Type]
     actions: Sequence[Action]
-    """Each step belongs to one of them."""
+    """The actions, of which each step belongs to one."""
     named_actions: Mapping[str, Sequence[Action]]
-    """What each name stands for that a user may give to a step."""
+    """For each name by which a user may refer to a step, the actions that it stands for."""
     properties: Sequence[Property]
-    """Of the kinds "invariant", "lemma", "reachable", "initial" and "step"."""
+    """The properties of the kinds "invariant", "lemma", "reachable", "initial" and "step"."""
     liveness: Mapping[str, str] = {}
     """The temporal properties, which only a search decides, with their places."""
     intended: Sequence[str] = ()
@@ -171,17 +173,17 @@ class StateMachine(ABC):
     checks_beyond_bound = False
     """Must the invariants hold in the first state outside the bounds?"""
     terminal: Property
-    """Where it holds, a state without steps is no deadlock."""
+    """The condition under which a state without steps is no deadlock."""
     refinements: Sequence[Property] = ()
     conditions: Sequence[Property] = ()
-    """They need not hold, but must have a value in each state."""
+    """Conditions that need not hold, but must evaluate without an error in each state."""
 
     @abstractmethod
     def initial_states(self, random: Random | None = None) -> Iterator[State]:
         """The initial states, also those beyond the bound; with `random`, at most one."""
 
     def key(self, state: State) -> tuple[Value, ...]:
-        """Equal for equal states."""
+        """Returns a hashable form of a state: the values of its variables, in order."""
         return tuple(map(state.__getitem__, self.variables))
 
     def make_state(self, key: Sequence[Value]) -> State:
@@ -234,5 +236,5 @@ class StateMachine(ABC):
         """
 
     def session(self) -> AbstractContextManager[None]:
-        """A block in which many calls are cheaper."""
+        """Returns a context manager within which a series of calls to the machine is cheaper."""
         return nullcontext()

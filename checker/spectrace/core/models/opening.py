@@ -1,4 +1,8 @@
-"""Chooses the presenter and the step table for the language of a machine."""
+"""Chooses the implementations that fit the language of a `StateMachine`, `.spec` or TLA+.
+
+A presenter turns the machine's states and steps into text. A step table lists its steps in a
+compact form, for tools that hold millions of them.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The outcome of following a scenario, and the properties that fail on its trace."""
+"""The outcome of following a scenario, and the properties that fail on its trace.
+
+A scenario is a list of steps, declared in a spec or typed by a user, for which a search tries to
+find a trace. The searches for both languages (spec/scenarios.py, labelled_scenarios.py) return
+these types.
+"""
 
 from __future__ import annotations
 

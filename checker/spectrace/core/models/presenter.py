@@ -1,7 +1,18 @@
-"""What users read and write about a `StateMachine`: labels, traces, explanations and scenarios.
+"""The interface between a `StateMachine` and the user: labels, traces, explanations and scenarios.
 
-A `Trace` has the states of the machine in an *exported* form, which can be compared with those of
-an ITF file: in TLA+ the values are plain, and in `.spec` those that exceed a bound are restored.
+A machine only takes steps. Tools such as the explorer and the state graph leave all text to a
+`Presenter`, so that they work for both languages. spec/presenter.py and tla/presenter.py implement
+it.
+
+A state has three forms:
+
+    the machine's   what `StateMachine` takes and returns
+    exported        what a `Trace` holds. It can be compared with the states of an ITF file (a
+                    JSON format for traces): in TLA+ the values are plain, and in `.spec` those
+                    that exceed a bound are restored
+    named           what the library returns to its caller, with identities by their names
+
+A *level* is the position of a state in its trace, from 1.
 """
 
 from __future__ import annotations
@@ -48,16 +59,19 @@ class ShownTrace(Protocol):
 
 
 class Presenter(ABC):
-    """Its methods take the states of the machine, unless they say otherwise."""
+    """Shows and reads the states and steps of one machine.
+
+    The methods take states in the machine's form, unless they say otherwise.
+    """
 
     machine: StateMachine
     names: tuple[str, str]
-    """Of the spec, and of its instance or configuration."""
+    """The names of the spec, and of its instance or configuration."""
     file: str
     caveat: str | None = None
-    """As `SearchReport.caveat`."""
+    """What a verdict on this model is for, if that is not what the user may take it for."""
     omissions: Sequence[NotChecked] = ()
-    """What the files supply, and no step depends on."""
+    """The parts of the files that no step depends on, which reports list as not checked."""
 
     # ── traces ──
 
@@ -103,7 +117,10 @@ class Presenter(ABC):
 
     @abstractmethod
     def make_coverage(self, counts: Mapping[int, int]) -> Coverage:
-        """counts: the number of steps with each value of `Step.covered`."""
+        """Returns which actions and branches were exercised.
+
+        counts: the number of steps with each value of `Step.covered`.
+        """
 
     # ── what users type ──
 
@@ -121,7 +138,7 @@ class Presenter(ABC):
         """The exported states of an ITF object, which may lack variables. Raises UsageError."""
 
     def read_trace(self, trace: Trace) -> Trace:
-        """A trace that the library has returned, with exported states."""
+        """Converts a trace that the library has returned into one with exported states."""
         return trace
 
     @abstractmethod
@@ -147,7 +164,10 @@ class Presenter(ABC):
 
     @abstractmethod
     def format_sizes(self, defaults: bool = True) -> str:
-        """`RM = 3, max_ballot = 2`. defaults: also the parameters that have their default."""
+        """Formats the sizes and parameters, such as `RM = 3, max_ballot = 2`.
+
+        defaults: also list the parameters that have their default.
+        """
 
     @abstractmethod
     def format_state(self, state: State, only: set[str] | None = None) -> list[tuple[str, str]]:

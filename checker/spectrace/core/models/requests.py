@@ -1,11 +1,18 @@
-"""The requests that a spec declares in its `.run.toml`, as drivers and bindings follow them.
+"""The interface for checking an implementation's replies to clients against a spec.
+
+A spec has actions, but no clients. The *settings* beside it, `NAME.run.toml`, declare the requests
+that a client can make: which action a request causes, at which step it is over, and what the reply
+is. Drivers (which test running code) and bindings (which map a log to a spec) use the types here to
+follow the open requests along with the steps. As they may not know the spec's state exactly, they
+keep an `OpenCalls` with each *candidate* state.
 
 A *call* is one request of a client at one node. It passes through up to three stages:
 
     waiting ─ the node takes its action ─▶ running ─ a step that the settings name ─▶ due
 
 A waiting call may be refused, a due one gets the reply that the settings compute, and any may be
-given up. Only the runtime can evaluate the settings, so it implements `Service`.
+given up. Only the runtime, the package that runs a spec as a cluster, can evaluate the settings, so
+it implements `Service`.
 """
 
 from __future__ import annotations
@@ -55,12 +62,12 @@ class Call(NamedTuple):
     me: Value
     arguments: Values
     id: Hashable = None
-    """What its reply refers to; None once nobody waits for that."""
+    """The id by which its reply refers to it; None once nobody waits for the reply."""
     is_taken: bool = False
     progress: tuple[Values, Values] | None = None
     """While it is running: the parameters of its action, and the node's variables after that."""
     endings: tuple[Ending, ...] = ()
-    """A waiting read has one for each moment at which the node may have taken it."""
+    """The possible replies. A waiting read has one for each moment when it may have been taken."""
     expects_reply: bool = True
     """False if no line of the log refers to its id again."""
 
@@ -121,10 +128,16 @@ class Service(Protocol):
         shown: str,
         position: int = 0,
     ) -> OpenCalls:
-        """Ends a call with a value that is `shown` like this. Raises WrongCall."""
+        """Ends the call `id` with a reply. Raises WrongCall.
+
+        fits: says whether the reply's value is that of an ending. shown: that value, for messages.
+        """
 
     def check_history(self, opened: OpenCalls) -> tuple[int, str] | None:
-        """The `position` of a reply that the `object` does not allow, and the reason."""
+        """Checks that the clients' history is linearizable for the `object` that the settings name.
+
+        Returns the `position` of a reply that the object does not allow, and the reason; or None.
+        """
 
     def list_omissions(
         self, given_up: Collection[tuple[str, bool]], needs_replies: bool = True
@@ -146,7 +159,10 @@ def read_run_table(spec: str, key: str) -> Mapping[str, Any]:
 
 
 def list_other_requests(spec: str, followed: Collection[str], how: str) -> Iterator[NotChecked]:
-    """The entries for the declared requests that a check leaves out. `how` includes one."""
+    """Yields a "not checked" entry for each declared request that a check does not follow.
+
+    how: tells the user how to have a request followed.
+    """
     try:
         declared = read_run_table(spec, "requests")
     except UsageError as why:  # a check that does not need the settings keeps its verdict

@@ -1,8 +1,11 @@
-"""The steps of a `StateMachine` as small numbers, for drivers and `state_space`.
+"""The steps of a `StateMachine` as small numbers, for tools that hold a large state graph in
+Python.
 
-They hold millions of steps, and cannot afford a dict for each state or an object for each step. So
-they know a state by its key, and a step by the number of its *label*, which is the step without
-its two states. `Prepare(r1)` has one number, in however many states it is taken.
+These are `spectrace.state_space` and the drivers, which test code against the steps of a spec. They
+hold millions of steps, and cannot afford a dict for each state or an object for each step. So they
+know a state by its *key*, a compact hashable form, and a step by the number of its *label*, which
+is the step without its two states. `Prepare(r1)` has one number, in however many states it is
+taken.
 """
 
 from __future__ import annotations
@@ -21,7 +24,10 @@ Key = Any
 
 
 class StepTable:
-    """error: what `initial` and `expand` raise at an evaluation error."""
+    """Lists the steps of states on demand, and numbers their labels as it meets them.
+
+    error: what `initial` and `expand` raise at an evaluation error.
+    """
 
     has_fixed_texts = False
     """Are the steps with one label shown alike, whatever their states?"""
@@ -35,7 +41,7 @@ class StepTable:
         }
         """For each variable, the function from a key to its value."""
         self.levels: dict[Key, int] = {}
-        """Where each state was first met, if the model reads that."""
+        """The depth, from 1, at which each state was first met; only if the model reads that."""
         self._error = error
         self._positions = {action: n for n, action in enumerate(machine.actions)}
         self._numbers: dict[StepLabel, int] = {}
@@ -72,6 +78,8 @@ class StepTable:
         return edges
 
     def _iterate_edges(self, state: State, level: int) -> Iterator[tuple[int, Key]]:
+        # In TLA+, steps with the same action and arguments can lead to different states. They get
+        # serial numbers, so that a state and a label determine the target.
         outcomes = Counter[StepLabel]()
         for step in self._list_steps(state, level):
             after = step.require_state()

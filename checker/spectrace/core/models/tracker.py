@@ -25,7 +25,7 @@ class Tracker(Generic[C]):
     key: Callable[[C], Hashable]
     limit: int
     on_limit: Callable[[], None]
-    """Is called if there are more candidates. Unless it raises, the others are dropped."""
+    """Is called if there are more than `limit` candidates. Unless it raises, the rest is cut."""
     subsumes: Callable[[C, C], bool] | None = None
     """Of two candidates with one key, does the first make the second needless? By default, yes."""
     on_merge: Callable[[C, C], None] | None = None
@@ -72,7 +72,10 @@ class Tracker(Generic[C]):
         return self._list_within_limit(kept) if kept else list(candidates)
 
     def _add(self, kept: dict[Hashable, list[C]], new: C) -> int | None:
-        """Returns by how much the number of candidates grows, or None if this one is needless."""
+        """Adds a candidate to those `kept` by key, and removes the ones that it subsumes.
+
+        Returns by how much their number grows, or None if the new one is needless.
+        """
         subsumes = self.subsumes
         rivals = kept.setdefault(self.key(new), [])
         for rival in rivals:

@@ -1,5 +1,12 @@
-"""What a search or random walks have not checked: the entries that both languages share, and the
-subtraction for an instance of a `.spec`. tla/account.py has that for TLA+.
+"""Lists what a search or random walks have left unchecked, for the "not checked" part of a report.
+
+`holds` would mislead if, say, an action was never taken, a bound cut off states, or the instance
+leaves out a property. Each such gap is an *entry*, a `NotChecked` with a reason and a remedy. It is
+*intended* if the user has asked for the omission. Properties are found by subtraction: those that
+the spec supplies, minus those that the run has used.
+
+This module has the entries that both languages share, and the list for an instance of a `.spec`
+file. tla/account.py has the list for TLA+.
 """
 
 from __future__ import annotations
@@ -23,7 +30,7 @@ WALK_MORE = "walk more, or use `spectrace check`"
 
 
 def intend(kind: Unchecked, subject: str, reason: str, remedy: str) -> NotChecked:
-    """An entry that the user has asked for, by a flag or a setting."""
+    """Makes an entry for an omission that the user has asked for, by a flag or a setting."""
     return NotChecked(kind, subject, reason, remedy, intended=True)
 
 
@@ -46,7 +53,10 @@ def describe_switched_off(name: str, settings: str) -> NotChecked:
 
 
 def list_spec_omissions(instance: Instance, result: Result, walked: bool) -> Iterator[NotChecked]:
-    """For a result without a failure."""
+    """Yields the properties, actions and states that a result without a failure does not cover.
+
+    walked: the result is that of random walks.
+    """
     yield from list_omitted_properties(instance, result if walked else None)
     if walked or result.stopped_by is None:
         yield from _list_untaken(instance, result, walked)

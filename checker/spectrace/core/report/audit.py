@@ -1,4 +1,8 @@
-"""The line that says what the audit of a search covered."""
+"""Formats the line of a report that says what the audit of a search covered.
+
+An audit guards against bugs in the fast engines: the slow reference interpreter recomputes some or
+all states of the search, and the results are compared.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +29,7 @@ def _format_coverage(audit: AuditSummary) -> str:
         sources.append(format_count(audit.walks, "random walk"))
     if audit.sampled:
         sources.append(f"from {format_count(audit.sampled, 'stored state')}")
+    # Spliced states are made of parts of stored ones; only the properties are compared in them.
     spliced = f" and {audit.spliced:,} spliced" if audit.spliced else ""
     return f"{format_count(audit.states, 'state')} ({', '.join(sources)}){spliced}"
 

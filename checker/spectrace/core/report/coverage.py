@@ -1,5 +1,7 @@
-"""Which actions, handlers and branches of a spec were exercised, by a driver, a monitor or a log.
+"""Reports which actions, handlers and branches of a spec were exercised by real code.
 
+A test, a monitor or a log can agree with a spec and yet never reach parts of it. Those parts, the
+*gaps*, are listed in the report, and marked on a page with the spec's source.
     coverage = SpecCoverage(instance)
     coverage.record(action, state_before, dict(step.binders), step.received)
     print(coverage.never_taken)  # ['Expire', 'Pay, line 17: status[o] := refunded']
@@ -41,7 +43,7 @@ class Gap:
     text: str
     """How it is shown."""
     block: range
-    """Its lines. There are none if an `if` without `else` was never false."""
+    """The numbers of its source lines; none if an `if` without `else` was never false."""
     note: str = "never taken"
     """What the page says beside its first line."""
 
@@ -52,7 +54,9 @@ class SpecCoverage:
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
         self.steps: Counter[ActionKey] = Counter()
-        self.branches = 0  # those that were taken, as in engines/python/branches.py
+        # The branches taken, as a mask. Each `if` has one bit for true and one for false, which
+        # `_bits` gives by the span of its condition (engines/python/branches.py).
+        self.branches = 0
         self._bits = number_branches(instance)
         self._source = instance.model.source
         written = [action for action in instance.actions if action.kind in WRITTEN_KINDS]

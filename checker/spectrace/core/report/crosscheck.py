@@ -1,4 +1,9 @@
-"""The result of `check --crosscheck`, which compares the solver with the native code."""
+"""The result of `check --crosscheck`, which compares the solver with the native code.
+
+The symbolic encoding for the SMT solver and the compiled search are two implementations of one
+semantics. Both evaluate the properties and actions in some reachable states, and a disagreement is
+a bug in spectrace. This module only holds and formats the outcome.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +35,7 @@ class CrossCheck:
     left_out: bool = False
     """Whether some properties or actions could not be encoded in time."""
     disagreements: list[tuple[str, State]] = field(default_factory=list)
-    """A description of each, and the state in which it occurs."""
+    """The description of each disagreement, and the state in which it occurs."""
     seconds: float = 0.0
     why_not: str = ""
     """The reason if nothing was compared."""

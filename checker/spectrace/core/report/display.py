@@ -119,7 +119,10 @@ class Display:
     # The values of a message are its payload, then its receiver and its sender if it has them.
 
     def is_message(self, record: Rec) -> bool:
-        """False also for the records in `channel_log`, which have only a message's payload."""
+        """Returns whether a record is a whole message.
+
+        The records in `channel_log` are not: they have a message's name, but only its payload.
+        """
         message = self.instance.messages.get(record.name)
         return message is not None and len(record.values) == len(message.full.fields)
 
@@ -269,11 +272,11 @@ class Display:
         return _parenthesise([self.value(values[name], t) for name, t in params if name != "self"])
 
     def named_arguments(self, values: dict[str, Value]) -> str:
-        """`(term = 2, leader = N1)`; empty if there are no values."""
+        """Formats values as `(term = 2, leader = N1)`; empty if there are none."""
         return _parenthesise([f"{name} = {self.value(value)}" for name, value in values.items()])
 
     def _choices(self, step: Step, shown: Collection[str] = ()) -> str:
-        """`, choosing b = 2` for the values of a step that are not already `shown`."""
+        """Formats the choices of a step that are not already `shown`, as `, choosing b = 2`."""
         type_of: dict[str, Type | None] = {}
         if action := self.transition(step):
             type_of.update(action.params)

@@ -34,7 +34,7 @@ class TextDocument(CommandResult):
 
 
 class InterruptedFiles(dict[str, str]):
-    """Texts by file name, which are as a time limit would have left them: Ctrl-C was pressed."""
+    """Generated texts by file name, whose generation Ctrl-C has cut short as a time limit would."""
 
 
 def document_from_lines(lines: Sequence[str], details: dict[str, Any]) -> TextDocument:

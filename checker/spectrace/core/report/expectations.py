@@ -1,4 +1,12 @@
-"""Compares a result with the `expect` of its instance.
+"""Compares the result of a check with what its instance declares under `expect`.
+
+An instance may record its verdict and some counts, each with its source, so that a change to the
+spec or the checker is noticed:
+
+    instance three: RM = 3
+        expect holds
+        states 288 by "TLC on TwoPhase.tla"
+        orbits 80 by "TLC with SYMMETRY"
 
 `states` and `transitions` apply to a run without symmetry, `orbits` to one with symmetry, and
 everything else to both.

@@ -86,11 +86,13 @@ def _extrapolate(levels: Sequence[int]) -> float | None:
     """The remaining states if the logarithms of the levels follow a parabola with a near end."""
     if len(levels) < FITTED_LEVELS or min(levels[-FITTED_LEVELS:]) < MIN_LEVEL / 10:
         return None
-    # Least squares for x = -3..3, with the orthogonal polynomials x and x² - 4.
+    # Least squares for x = -3..3, with the orthogonal polynomials x and x² - 4. The sums of their
+    # squares are 28 and 84.
     points = list(enumerate(map(log, levels[-FITTED_LEVELS:]), -(FITTED_LEVELS // 2)))
     slope = sum(x * y for x, y in points) / 28
     curvature = sum((x * x - 4) * y for x, y in points) / 84
     level = float(levels[-1])
+    # The rise of the parabola from x = 3, the last level, to x = 4.
     log_growth = slope + FITTED_LEVELS * curvature
     remaining = 0.0
     while level >= 1:

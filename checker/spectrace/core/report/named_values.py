@@ -1,9 +1,12 @@
 """Values for users of the library, which can be read and compared by the names that are printed.
 
-Engines know an identity only as the pair of its sort and number. A named identity is equal to that
-pair too, but it has the hash of its name, so a hash lookup of the pair misses it. Collections of
-named values therefore fall back to a linear search, and a trace must pass through `strip_names`
-before an engine sees it.
+A trace prints `phase[alice]`, so `state["phase"]["alice"]` should work in Python. But engines know
+an identity, a member of a sort, only as the pair of its sort and number. The subclasses here add
+the names, and names.py converts a trace to them.
+
+A named identity is equal to its name and to that pair, but can have only one hash, that of its
+name. So a hash lookup of the pair misses it. Collections of named values therefore fall back to a
+linear search, and a trace must pass through `strip_names` before an engine sees it.
 """
 
 from __future__ import annotations

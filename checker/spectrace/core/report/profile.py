@@ -1,4 +1,8 @@
-"""The profile of a search as text."""
+"""Formats the profile of a search, which shows the user why it is slow or large.
+
+It says how much time each action and property takes, and by what factor each variable multiplies
+the number of states.
+"""
 
 from __future__ import annotations
 

@@ -52,7 +52,7 @@ class SearchReport(CommandResult, ABC):
     @property
     @abstractmethod
     def names(self) -> tuple[str, str]:
-        """Of the spec, and of its instance or configuration."""
+        """The names of the spec, and of its instance or configuration."""
 
     @property
     @abstractmethod
@@ -84,7 +84,10 @@ class SearchReport(CommandResult, ABC):
 
     @abstractmethod
     def format_sizes(self, defaults: bool = True) -> str:
-        """`RM = 3, max_ballot = 2`. defaults: also the parameters that have their default."""
+        """Formats the sizes and parameters, such as `RM = 3, max_ballot = 2`.
+
+        defaults: also list the parameters that have their default.
+        """
 
     @abstractmethod
     def format_claim(self) -> str:
@@ -96,7 +99,7 @@ class SearchReport(CommandResult, ABC):
 
     @abstractmethod
     def format_states(self) -> str:
-        """`80 states up to symmetry of RM`"""
+        """Formats the number of states, such as `80 states up to symmetry of RM`."""
 
     @abstractmethod
     def list_conditions(self, verbose: bool) -> Iterator[str]:
@@ -104,7 +107,7 @@ class SearchReport(CommandResult, ABC):
 
     @abstractmethod
     def list_omissions(self) -> Iterator[NotChecked]:
-        """What the model supplies, minus what a result without a failure has used."""
+        """Yields the parts of the model that a result without a failure does not cover."""
 
     @abstractmethod
     def list_counts(self) -> list[str]:
@@ -120,7 +123,8 @@ class SearchReport(CommandResult, ABC):
 
     @abstractmethod
     def list_steps(self) -> list[tuple[str, int | None]]:
-        """The label of each of its steps, with the line of the action in the file of `locate`."""
+        """The label of each step of the counterexample, with its action's line in the file of
+        `locate`."""
 
     @abstractmethod
     def format_explanation(self) -> text.Lines: ...
@@ -154,6 +158,8 @@ class SearchReport(CommandResult, ABC):
 
     @cached_property
     def not_checked(self) -> list[NotChecked]:
+        """The things that the user has supplied and the verdict does not cover, with the
+        reasons."""
         entries = list(self.result.omissions)
         if not self.has_failed:  # a counterexample stands, whatever else was left out
             known = {(each.kind, each.subject) for each in entries if each.kind != Unchecked.STATES}
@@ -209,7 +215,7 @@ class SearchReport(CommandResult, ABC):
         return lines + body + [Text(f"  {line}") for line in self.format_strict_failure()]
 
     def title(self, defaults: bool = True) -> Text:
-        """`two_phase_commit · small (RM = 3)`"""
+        """The first line, such as `two_phase_commit · small (RM = 3)`."""
         return text.make_title(*self.names, self.format_sizes(defaults))
 
     def format_heading(self, headline: Text, verbose: bool = False) -> text.Lines:
@@ -221,7 +227,7 @@ class SearchReport(CommandResult, ABC):
         return [text.make_title(*self.names, ""), headline, sizes]
 
     def headline(self) -> Text:
-        """`violated: Consistent (shortest counterexample: 3 steps)`"""
+        """The verdict's line, such as `violated: Consistent (shortest counterexample: 3 steps)`."""
         claim = self.format_claim()
         if self.caveat and self.result.verdict is Verdict.HOLDS:
             claim = f"{self.caveat}: {claim}"
@@ -238,7 +244,8 @@ class SearchReport(CommandResult, ABC):
         return []
 
     def format_footer(self) -> text.Lines:
-        """`commit.spec:16: violated: Unanimous` after an empty line; nothing without a failure."""
+        """The last line of a failure, such as `commit.spec:16: violated: Unanimous`; else
+        nothing."""
         if not self.has_failed:
             return []
         file, line = self.locate()

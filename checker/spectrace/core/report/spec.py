@@ -1,4 +1,10 @@
-"""The report of a check of a `.spec` file, and whether the spec expects its result."""
+"""The report of `spectrace check` for an instance of a `.spec` file.
+
+`SearchReport` (search.py) lays out the text, the JSON and the diagram for both languages. This
+subclass supplies what depends on the language: traces, the explanation of a failure, and whether
+the result is the one that the instance declares under `expect`. The explanation is computed on
+demand and under a deadline, and a bug in it does not lose the verdict.
+"""
 
 from __future__ import annotations
 

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 
 def format_count(n: int, what: str, many: str | None = None) -> str:
-    """`1 state`, `1,145 transitions`. Give `many` if the plural is not `what` with an s."""
+    """Formats a count with its noun, such as `1 state` or `1,145 transitions`.
+
+    Give `many` if the plural is not `what` with an s.
+    """
     return f"1 {what}" if n == 1 else f"{n:,} {many or what + 's'}"
 
 
 def format_seconds(seconds: float) -> str:
-    """`0.03 s`, `2 min 05 s`"""
+    """Formats a duration, such as `0.03 s` or `2 min 05 s`."""
     if seconds < 10:
         return f"{seconds:.2f} s"
     if seconds < 60:
@@ -21,7 +24,7 @@ def format_seconds(seconds: float) -> str:
 
 
 def format_bytes(size: float) -> str:
-    """`312 kB`, `1.4 GB`"""
+    """Formats a size in decimal units, such as `312 kB` or `1.4 GB`."""
     unit = "B"
     for larger_unit in ("kB", "MB", "GB"):
         if size < 1000:
@@ -32,7 +35,7 @@ def format_bytes(size: float) -> str:
 
 
 def format_large_number(n: float) -> str:
-    """`8.1 M`, `940`"""
+    """Abbreviates a number, such as `8.1 M` or `940`."""
     for prefix, factor in (("G", 1e9), ("M", 1e6), ("k", 1e3)):
         if n >= factor:
             return f"{n / factor:.1f} {prefix}"

@@ -1,7 +1,14 @@
-"""The properties of a `.spec` that hold whatever its actions do.
+"""Finds the properties of a `.spec` that hold whatever its actions do.
 
-`eventually P` and `P implies eventually Q` start from an initial state. They demand nothing if the
-goal is true there, or the premise false. engines/native/vacuous.py examines all other states.
+A `holds` for such a property says nothing about the protocol, so the report lists it as not
+checked. Three cases need no search:
+
+- It is a placeholder, written as `true`.
+- It is circular, like `P and Q leads_to P`.
+- The initial states decide it. `eventually P` and `P implies eventually Q` start from an initial
+  state, and demand nothing if the goal is true there, or the premise false.
+
+engines/native/vacuous.py examines all other states.
 """
 
 from __future__ import annotations
@@ -31,7 +38,7 @@ from spectrace.core.spec.typed.types import BOOL
 
 
 def list_trivial(instance: Instance, result: Result) -> Iterator[NotChecked]:
-    """The entries for placeholders, and for properties that the initial states decide."""
+    """Yields a "not checked" entry for each property that holds trivially."""
     model = instance.model
     claims = {x.name: x.expr for x in model.properties if x.kind != "lemma"}
     claims |= {x.name: x.then or x.first for x in model.temporal if not x.formula}
@@ -67,7 +74,7 @@ def _list_properties(owner: Model | Instance) -> list[Property | Temporal]:
 
 
 def _is_placeholder(claim: Expr) -> bool:
-    """Is it written as `true`, perhaps after `forall` and `implies`?"""
+    """Returns whether a claim is written as `true`, perhaps after `forall` and `implies`."""
     match claim:
         case Quant(kind="forall"):
             return _is_placeholder(claim.body)
@@ -77,7 +84,8 @@ def _is_placeholder(claim: Expr) -> bool:
 
 
 def _is_circular(prop: Temporal) -> bool:
-    """Is it written like `P and Q leads_to P`, whose left side contains its goal?"""
+    """Returns whether the left side of a `leads_to` contains its goal, as in `P and Q leads_to
+    P`."""
     if prop.kind != "leads_to" or prop.then is None:
         return False
     given = list(conjuncts(prop.first))
@@ -91,7 +99,10 @@ def _is_circular(prop: Temporal) -> bool:
 
 
 def _is_never_initial(condition: Expr, prop: Temporal, instance: Instance) -> bool:
-    """Is it false in all initial states, for all values of the names that a property binds?"""
+    """Returns whether a condition is false in all initial states, whatever the property binds.
+
+    Returns False if that takes too much work to decide.
+    """
     if not reads(condition):  # a parameter has switched the property off
         return False
     for name, domain in reversed(prop.binders):

@@ -1,7 +1,10 @@
 """State space reduction (`--reduce`).
 
 It drops messages that can never be used again, and merges local states that no step or property can
-distinguish.
+distinguish. In Paxos, for example, `Prepare(0)` is of no use once every acceptor has promised
+ballot 1, and a proposer that has proposed does not read its set of promises again before it resets
+it. Unless a property reads them, states that differ only in such leftovers need to be explored
+only once.
 
 Both are computed before the search, from each process's graph of local states. Merged states are
 bisimilar, so verdicts and the lengths of shortest counterexamples are preserved; only the number of
@@ -27,7 +30,8 @@ The effects of two steps are the same if they agree on:
 
 - in a set network, the new and useful messages; in a bag, the copies of each message; in a fifo
   network, the sequence for each receiver
-- how often each assignment to a ghost runs, and with which local values
+- how often each assignment to a ghost (an auxiliary variable for properties) runs, and with which
+  local values
 - for an `if` that reads something outside the process: the effects of both branches, the local
   values that the condition reads, and the messages sent before it
 
@@ -36,7 +40,8 @@ matters.
 
 A process is not reduced if its steps cannot be enumerated in isolation. This is the case if:
 
-- it reads an identity parameter outside an `if`
+- it reads an identity parameter (a parameter of the spec whose value is a member of a symmetric
+  sort) outside an `if`
 - a global action writes its variables
 - a guard follows a statement whose evaluation error the local analysis cannot see: an assignment to
   a ghost, or a `send` into a network with a capacity

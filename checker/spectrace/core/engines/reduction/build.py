@@ -1,9 +1,13 @@
-"""Computes the reduction (a `Reduction`) of an instance.
+"""Computes the tables with which `--reduce` maps each state to a simpler, bisimilar one.
 
-__init__.py explains the method, and why it keeps verdicts. This module joins its stages:
+A *local state* is the values of one process's variables. For each of them, the resulting
+`Reduction` has a representative of its bisimulation class, and the messages that it can still use.
+The search replaces local states by their representatives, and drops the messages that no process
+can use. __init__.py explains why that keeps verdicts. This module joins the stages:
 
 1. Each process is *isolated*, so that its steps can be listed without the rest of the state. One
-   for which that fails, or that has too many local states, stays unreduced and gives an *obstacle*.
+   for which that fails, or that has too many local states, stays unreduced and gives an *obstacle*:
+   a reason that is reported to the user.
 2. The graphs of local states are explored together. A *foreign* kind of message has a sender
    outside these graphs, so it may arrive with any content.
 3. Classes of local states are split until nothing changes. A message is *dead* as long as no class
@@ -46,7 +50,7 @@ class Analysis:
 
 
 def build_reduction(instance: Instance, strict: bool = False) -> tuple[Reduction, list[str]]:
-    """The reduction, and the reasons that prevent more.
+    """Returns the reduction of an instance, and the reasons that prevent more.
 
     `strict`: keep stuttering steps, so that deadlocks are preserved.
     """
@@ -156,11 +160,12 @@ def _refine_to_fixpoint(
 def _find_observable_discards(
     instance: Instance, partitions: list[BisimulationClasses], kinds: frozenset[str]
 ) -> list[list[Hashable]]:
-    """For each local state, the discards that other processes can observe.
+    """Returns, for each local state of each graph, the discards that other processes can observe.
 
-    A message of `kinds` that the state cannot use is dropped anyway, so discarding it is
-    unobservable. The exception is a kind of broadcast of which some state discards a message that
-    it could still use.
+    A handler's `discard` condition removes messages from the network, so states that discard
+    different ones must not be merged. But a message of `kinds` that the state cannot use is dropped
+    anyway, so discarding it is unobservable. The exception is a kind of broadcast of which some
+    state discards a message that it could still use.
     """
     exceptions = {
         message.name

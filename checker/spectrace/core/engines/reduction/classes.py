@@ -1,8 +1,17 @@
-"""Bisimulation classes of local states, and the messages that each class can still use.
+"""Finds the local states of a process that `--reduce` may merge, by partition refinement.
 
-Two local states are in one class if they look the same from outside and allow the same steps, with
-the same messages and with targets in the same classes. A step within a class that sends nothing
-new is a stuttering step and is ignored: it leaves the representative unchanged.
+A *local state* is the values of one process's variables; graph.py lists them with their steps. Two
+are in one bisimulation class if they look the same to properties and other processes, and allow the
+same steps, with the same messages and with targets in the same classes. The first partition is by
+what can be observed, and `split` refines it by the steps.
+
+A step within a class that sends nothing new is a stuttering step and is ignored: it leaves the
+representative unchanged. A sent message is not new if no process can use it, or if it is certainly
+in the network already: it is never removed, and was sent on every path to every state of the class.
+So a handler that only repeats its earlier reply does not count as a use of the request.
+
+The second result is, for each class, the messages that it can still use: those received by a step
+that counts, from it or from a class that it can reach. The search drops the others.
 """
 
 from __future__ import annotations
@@ -16,7 +25,8 @@ from spectrace.core.spec.typed.traversal import reads
 from spectrace.core.spec.typed.values import Rec, Value
 
 Messages = int  # a set of messages of one graph: bit i stands for message i
-# index of its label, messages received and sent, next state (-1: a spec fault)
+# A step: the index of its label, the messages received, the messages sent, and the next state
+# (-1: an evaluation error).
 PackedStep = tuple[int, Messages, Messages, int]
 
 

@@ -1,7 +1,16 @@
-"""What a step does to the rest of the system, beyond the set of messages that it sends.
+"""Summarises what a step does to the rest of the system, beyond the set of messages that it sends.
 
-Two local states may be merged only if their steps have equal effects. Effects do not depend on the
-order in which a `for` visits its elements: the language refuses loops in which that order matters.
+`--reduce` may merge two states of a process only if their steps have equal effects, so graph.py
+makes this summary part of the label of each edge. It has two parts:
+
+- The number or order of the sends, where the network keeps it. In a set network, sending A twice is
+  the same as sending it once; in a bag it is not; in a fifo network, A then B to one receiver
+  differs from B then A.
+- The assignments to ghosts, the auxiliary variables that properties read. local.py turns each into
+  a *note*: a pseudo-message with the local values that the assignment reads.
+
+Effects do not depend on the order in which a `for` visits its elements: the language refuses loops
+in which that order matters.
 """
 
 from __future__ import annotations
@@ -39,6 +48,7 @@ def order_by_channel(messages: Sequence[Rec]) -> Hashable:
     """The sequence of messages for each receiver in a fifo network."""
     channels: dict[Value, tuple[Rec, ...]] = {}
     for message in messages:
+        # The last two fields of a message in a fifo network are its receiver and its sender.
         receiver = message.values[-2]
         channels[receiver] = (*channels.get(receiver, ()), message)
     return frozenset(channels.items())

@@ -1,4 +1,10 @@
-"""Exploration with `--reduce`, which gives the same answers as a full exploration."""
+"""Runs the search of `spectrace check --reduce`, and estimates for other searches what it would
+save.
+
+The reduction (see __init__.py) merges equivalent states of each process and drops messages that
+nobody can use. It gives the same answers as a full exploration, with fewer states. An `Exploration`
+gets it as `forgetting`.
+"""
 
 from __future__ import annotations
 
@@ -24,6 +30,7 @@ from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.system.clocks import perf_counter
 
+# The limits for `estimate_gain`.
 ADVICE_SECONDS = 3.0
 ADVICE_SHARE = 0.1  # of the duration of the search, at most: the analysis has only one thread
 SAMPLE = 100_000  # states merged to estimate the gain
@@ -31,7 +38,10 @@ SAMPLE_BYTES = 8 << 20  # at most: it is copied several times, while the search 
 
 
 def estimate_gain(exploration: Exploration) -> str:
-    """What `reduce` would save; empty if that is little."""
+    """Returns the advice to use `--reduce`, or "" if that would not halve the number of states.
+
+    The gain is measured by reducing the first states that the search has stored.
+    """
     instance = exploration.instance
     search = exploration.search
     if search is None or instance.temporal or instance.refinements:

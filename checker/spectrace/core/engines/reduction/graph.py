@@ -1,8 +1,16 @@
-"""The local states that each process can reach, and the steps between them.
+"""Builds the graph of local states of each process, which `--reduce` then minimises (classes.py).
+
+A *local state* is the values of one process's own variables. Its steps are listed by running the
+process's actions, as local.py has isolated them, in a global state whose other variables keep their
+initial values. Of the processes of a symmetric sort only the first, `me`, is explored; the others
+are its *copies*, and send its messages with the identities exchanged.
 
 The processes are explored together: each may receive any message that some process can send, in any
-order and any number of times. This over-approximates the protocol, but leaves out messages that
-are never sent.
+order and any number of times. This over-approximates the protocol, but leaves out messages that are
+never sent. So each process has an inbox that only grows, and every local state is tried with every
+message in it, until no new state or message appears.
+
+A *fault* of a step is an evaluation error. Such a step is an edge without a target.
 """
 
 from __future__ import annotations
@@ -120,7 +128,7 @@ def explore_processes(
 
 
 def _without_faults(instance: Instance, state: State) -> State:
-    """The state without faulty processes."""
+    """Returns the state with the sets of faulty processes, such as the Byzantine ones, emptied."""
     fault_sets = [
         v.name
         for v in instance.vars.values()
@@ -301,6 +309,8 @@ class _ProcessExplorer:
             state[name] = state[name].set(graph.me, value) if self.own else value
             if name in self.growing:
                 size += _longest_collection(value)
+        # Steps on long collections count as several, so that a collection that grows without bound
+        # reaches MAX_STEPS early.
         self.weight = 1 + size * size // 4
 
         for message in messages:

@@ -1,9 +1,23 @@
-"""One process in isolation: its variables, its actions, and what can be observed of them.
+"""Isolates one process from a spec, so that `--reduce` can list its local states and merge them.
 
 A process reads only its own variables, its parameters and the received message, so its steps can be
-enumerated without the other processes, for every message that may arrive. An assignment to a ghost
-becomes a pseudo-message (a "note") with the values that it reads, which keeps those values
-observable.
+enumerated without the other processes, for every message that may arrive. This module rewrites its
+actions for that, and finds out what properties and other processes observe of its variables, since
+states that differ there must not be merged.
+
+The rewriting removes whatever touches the rest of the state:
+
+- Updates of the network are dropped; each `send` remains.
+- An assignment to a ghost (an auxiliary variable for properties) becomes a *note*: the `send` of a
+  pseudo-message with the local values that it reads. So a ghost that records `ballot` keeps states
+  with different ballots apart, although the ghost itself is not computed.
+- An `if` that reads something outside the process may take either branch.
+
+Where that is not enough, `NotIsolated` is raised, and the process stays unreduced.
+
+A variable is *keyed* if its process has several instances: it is then a map, and the process reads
+`x[self]`. A *hidden* variable is one that the checker adds, for the "network", for a "fault" such
+as a crash, or for a "bound". A statement *faults* if it has an evaluation error.
 """
 
 from __future__ import annotations
@@ -27,6 +41,7 @@ from spectrace.core.spec.typed.traversal import (
 )
 from spectrace.core.spec.typed.types import BOOL
 
+# The kinds of actions that are steps of a process's local graph.
 OWN_KINDS = ("action", "handler", "crash")
 
 
@@ -165,7 +180,7 @@ def bind_discard_condition(instance: Instance, action: Transition) -> ir.Expr | 
 
 
 def isolate_process(instance: Instance, name: str, observed: Surroundings) -> IsolatedProcess:
-    """A process of an instance. Raises NotIsolated."""
+    """Returns a process with its actions rewritten to run alone. Raises NotIsolated."""
     reader = ReadClassifier(instance, name)
     notes = dict[str, MessageType]()
     own_variables = [
@@ -291,7 +306,7 @@ class _Body:
             )
 
     def _note(self, s: ir.Stmt) -> ir.Send:
-        """A note with the local values that the statement reads, not counting nested statements."""
+        """Returns a note with the local values that a statement reads, not counting nested ones."""
         if any(self.total.uncertain(e) for e in expressions_of(s)) or self._may_index_sequence(s):
             self.may_have_faulted = "an assignment to a ghost that may fault"
         parts_read = dict.fromkeys(

@@ -1,4 +1,9 @@
-"""Permutes the identities in values."""
+"""Permutes the identities in values, so that `--reduce` can respect symmetry.
+
+An identity (`Id`) is a member of a symmetric sort, such as one acceptor. The reduction analyses one
+process of a sort, and gets the results for the others with `exchange`. It chooses representatives
+with the permutations that leave that process `fixed`.
+"""
 
 from __future__ import annotations
 

@@ -1,8 +1,13 @@
-"""Chooses a representative for each class of local states.
+"""Chooses the state by which `--reduce` replaces each class of equivalent states of a process.
 
-Every permutation of identities that maps the class to itself must fix the representative. Then
-choosing representatives commutes with renaming, so symmetric states stay symmetric. A class
-without such a state cannot be merged.
+The choice must not spoil symmetry reduction, which merges global states that differ by a
+permutation of identities. So every permutation that maps the class to itself must fix the
+representative. Then choosing representatives commutes with renaming, and symmetric states stay
+symmetric.
+
+For example, if the class has the sets of votes {}, {a1} and {a2}, only {} can represent it:
+exchanging a1 and a2 keeps the class, but changes {a1}. A class of just {a1} and {a2} has no such
+state, and cannot be merged.
 """
 
 from __future__ import annotations
@@ -44,6 +49,7 @@ def choose_representatives(
         if representative is None:
             continue
         chosen[c] = representative
+        # A class that is a renaming of this one gets the same renaming of its representative.
         for rename in renamings:
             image = rename(representative)
             if image in class_of:

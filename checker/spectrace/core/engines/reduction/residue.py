@@ -1,9 +1,21 @@
-"""Partial evaluation of a property for the local state of one process.
+"""Partially evaluates a property for the local state of one process.
 
-If two local states leave the same residue, the property cannot distinguish them, whatever the other
-processes do. A quantifier over processes gives a process a role: in `forall s: Server. …` each
-server has the role `s`. Roles are evaluated separately. This also covers a process with several
-roles at once, because the residues for one role are equal whoever has the others.
+`--reduce` may merge two local states only if no property tells them apart. The *residue* is the
+expression that remains when the process's values are put into the property and constants are
+folded. If two local states leave the same residue, the property cannot distinguish them, whatever
+the other processes do.
+
+A quantifier over processes gives a process a *role*. In
+
+    not exists a, b: RM. rm_state[a] == aborted and rm_state[b] == committed
+
+each RM has the roles `a` and `b`. In the role `a`, the states `working` and `prepared` both leave
+`false and rm_state[b] == committed`, and likewise in the role `b`. So this property allows merging
+them, although it reads `rm_state`.
+
+Roles are evaluated separately. This also covers a process with several roles at once, because the
+residues for one role are equal whoever has the others. A variable that is read in another way than
+`variable[role]` is *wholly read*, and its value must be the same in merged states.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Adds faults to an instance, and the spec's source to the errors from binding it."""
+"""Two aids for binding an instance, which fixes the sizes, parameters and faults of a spec.
+
+`with_faults` implements `--faults`. `locating_errors` lets an error of binding quote the spec.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Loads a TLA+ model, and checks its assumptions."""
+"""Loads a TLA+ module with its configuration, and checks its `ASSUME`s.
+
+Commands that run a TLA+ model begin with an `OpenModel`: the parsed model, changed as the command's
+options say, with the reference evaluator for it. An assumption that is false or has no value
+becomes an error that points at its source and, if possible, names the part that fails.
+"""
 
 from __future__ import annotations
 
@@ -158,7 +163,10 @@ def _check_assumption(model: Model, evaluator: Evaluator, assumption: Formula) -
 def _describe_false(
     model: Model, evaluator: Evaluator, assumption: Formula, meter: Meter | None = None
 ) -> BindError:
-    """The meter limits the search for the reason."""
+    """Returns the error for a false assumption, with the part that is false as its hint.
+
+    meter: limits the work of finding that part.
+    """
     from spectrace.core.report.explanations.reasons import format_pairs
     from spectrace.core.report.tla.explain import Scope, TlaExplainer
 

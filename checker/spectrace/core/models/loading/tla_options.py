@@ -1,6 +1,8 @@
-"""Which model is meant, and what a TLA+ model may do.
+"""Turns the arguments of a command or library function into the options for loading a TLA+ model.
 
-This module imports no part of the TLA+ input.
+`find_tla_options` decides whether the spec is TLA+ at all, finds the module and its configuration,
+and rejects the flags that belong to the other language. Since `.spec` files pass through it too,
+this module imports no part of the TLA+ front end.
 """
 
 from __future__ import annotations
@@ -66,7 +68,7 @@ class TlaOptions:
     invariants: tuple[str, ...] = ()
     """Expressions that are checked besides those of the configuration."""
     postconditions: tuple[str, ...] = ()
-    """Likewise, each as `Module!Operator`."""
+    """Postconditions besides those of the configuration, each as `Module!Operator`."""
     allow_writes: bool = False
     on_print: Callable[[str], None] | None = None
     """Gets each line of `Print` and `PrintT`."""

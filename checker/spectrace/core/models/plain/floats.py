@@ -1,7 +1,8 @@
 """Decimal numbers that keep all their digits.
 
 As floats, 1.000000000000000001 and 1.000000000000000002 are equal, and so are two Unix times that
-differ by nanoseconds. A `WrittenFloat` can be used as a float, but compares by its digits.
+differ by nanoseconds. In a log, that would confuse two keys or the order of two events. So such a
+number is read as a `WrittenFloat`, which can be used as a float, but compares by its digits.
 """
 
 from __future__ import annotations

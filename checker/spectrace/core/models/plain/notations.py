@@ -1,4 +1,9 @@
-"""How programs write values into logs, beyond JSON: in TLA+ syntax, and sets as objects."""
+"""Reads two notations that programs use in logs for values that JSON lacks.
+
+One is a string in TLA+ syntax, as TLC prints it, such as `"<<1, 2>>"` or `"{a}"`. The other is an
+object that stands for a set, such as `{"a": true}`. Both become *plain* values, made of Python's
+lists, tuples, dicts and scalars, which `spectrace validate` then reads like any other field.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +34,10 @@ def read_tla_text(text: str) -> Any:
 
 
 def find_tla_value(given: Any) -> Any:
-    """Like `read_tla_text`; None for a word, a number, and whatever is no such text."""
+    """Returns the plain form of a string in TLA+ syntax.
+
+    Returns None for a lone word or number, and for whatever is no such string.
+    """
     try:
         return read_tla_text(given) if type(given) is str and TLA_START.match(given) else None
     except ValueError:
@@ -37,6 +45,7 @@ def find_tla_value(given: Any) -> Any:
 
 
 def _from_itf(value: Any, depth: int) -> Any:
+    """Converts a value from ITF, the JSON encoding that the parser returns, to its plain form."""
     if not depth:
         raise RecursionError
     match value:

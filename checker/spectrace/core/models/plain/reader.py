@@ -1,5 +1,9 @@
-"""Reads plain values as values of a spec, by the expected type.
+"""Converts plain values into the values of a `.spec` model, guided by the expected type.
 
+A *plain* value is the JSON of a log or a Python object of the code under test. It must be converted
+before it can be compared with the spec's state: for the type `set[RM]`, `["RM1", "RM2"]` becomes a
+frozenset of two identities. A converter is built once for each type, from those of its parts.
+docs/reference/values.md lists the accepted forms.
 A value may have any usual form: a list for a set, a dataclass for a record, a member of an `Enum`
 for a name. What could hide a bug is refused, such as 1 for `true` or a partial map. Ranges and
 capacities are not checked, as a value outside them is a wrong step and no unreadable one.
@@ -58,7 +62,7 @@ class PlainReader:
     """
 
     is_strict = False
-    """Refuse 7.0 and "7" for 7, and duplicates in a set: they come from code, not through a log."""
+    """Refuse 7.0 and "7" for 7, and duplicates in a set. Straight from code, these are bugs."""
 
     def __init__(self, display: Display) -> None:
         self.display = display
@@ -103,6 +107,7 @@ class PlainReader:
         return self.of(t)
 
     def of(self, t: types.Type) -> Converter:
+        """Builds the converter for a type."""
         match t:
             case types.Bool():
                 return partial(_convert_bool, t)
@@ -181,7 +186,10 @@ def _convert_part(convert: Converter, given: Any, part: str) -> Value:
 
 
 def split_tagged(given: Any, names: Collection[str]) -> tuple[Any, Any]:
-    """The name of a message or variant, perhaps none of `names`, and the value with its fields."""
+    """Splits a message or a variant of a union into its name and the value that has its fields.
+
+    The name is under "type", first in a list, or that of the class. It may be none of `names`.
+    """
     if type(given) is dict and type(name := given.get(TYPE)) is str:  # the usual case
         return name, given
     if isinstance(given, Rec):
@@ -202,7 +210,8 @@ def split_tagged(given: Any, names: Collection[str]) -> tuple[Any, Any]:
 
 
 def convert_fields(name: str, converters: Mapping[str, Converter], given: Any) -> tuple[Value, ...]:
-    """The fields of a record, from a dict, a tuple or an object. It may have further ones."""
+    """Converts the fields of a record from a dict, a tuple or an object. Further ones are
+    ignored."""
     parts = given if type(given) is list else _list_fields(converters, given)
     if parts is None or len(parts) != len(converters):
         fields = ", ".join(f"`{field}`" for field in converters)
@@ -290,6 +299,13 @@ def _convert_bag(t: types.Type, convert: Converter, convert_count: Converter, gi
 
 
 class _MapConverter:
+    """Converts a dict, a list of pairs, or a list that is indexed from 0, into a map.
+
+    Every key must be given, except in a *sparse* map, one over a huge range, where the key `REST`
+    has the value of all others. The same keys tend to come again and again, so they are remembered
+    in `usual_keys`, each with its plain form, and then only the values are converted.
+    """
+
     def __init__(self, t: types.MapOf, reader: PlainReader) -> None:
         self.type = t
         self.reader = reader

@@ -1,7 +1,10 @@
-"""Which plain values are the same number, truth value, name or key.
+"""Decides which plain values are the same number, truth value, name or key.
 
-Python takes True, 1 and 1.0 for equal, also in dicts and sets. So plain values are never compared
-or cached as they are, but by what these functions return.
+A *plain* value comes from a log, a history or the code under test, where one thing has many forms:
+the key 7 may be written as 7, 7.0, "7" or a NumPy integer. Python's equality does not fit. It
+separates 7 from "7", and takes True, 1 and 1.0 for equal, also in dicts and sets. So plain values
+are never compared or cached as they are, but by what these functions return.
+docs/reference/values.md has the rules.
 """
 
 from __future__ import annotations
@@ -97,7 +100,11 @@ def read_whole_number(given: Any) -> int | None:
 
 
 def find_name(given: Any, names: Collection[str]) -> str | None:
-    """The one of these names that a value stands for, if any. Raises ConversionError."""
+    """Returns the one of `names` that a value stands for, or None.
+
+    A member of an `Enum` may match by its name, in any case, or by its value. Raises
+    ConversionError if that leaves several names.
+    """
     if not isinstance(given, enum.Enum):
         # A name may be declared as the log writes it: 1.0.
         spellings = [_spell(given), str(given)] if isinstance(given, float) else [_spell(given)]
@@ -124,6 +131,7 @@ def name_of(given: Any) -> str:
 
 
 def _spell(given: Any) -> str | None:
+    """Returns the text of a value as a key; None for None, NaN and an object without a text."""
     kind: Any = type(given)
     if _is_named_by_text(kind):
         return str(given)

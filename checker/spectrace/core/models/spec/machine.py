@@ -1,4 +1,9 @@
-"""An instance of a `.spec` file as a `StateMachine`, run by the reference interpreter."""
+"""An instance of a `.spec` file as a `StateMachine`, run by the reference interpreter.
+
+`StateMachine` (../machine.py) is the interface through which the explorer, state graphs and the
+checks of code step a model of either language. This adapter wraps the instance's actions and
+properties, keeps the originals as their `origin`, and turns evaluation errors into `ModelError`.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +49,10 @@ UNITS_PER_ACTION = 3  # the work of trying an action, beside that of its stateme
 
 
 class SpecMachine(StateMachine):
-    """compiled: compute the steps with generated Python, and not with the interpreter."""
+    """The steps and properties of one instance.
+
+    compiled: compute the steps with generated Python, and not with the interpreter.
+    """
 
     def __init__(self, instance: Instance, compiled: bool = False) -> None:
         self.instance = instance
@@ -101,9 +109,10 @@ class SpecMachine(StateMachine):
         return all(arguments.get(name, value) == value for name, value in values)
 
     def is_within_bound(self, before: State | None, state: State, level: int = 1) -> bool:
-        """Is a state within the bound?
+        """Returns whether a state satisfies the instance's bound, its state constraint.
 
-        It is where the bound has no value, so that the trace of that error can be followed.
+        An evaluation error in the bound counts as true, so that the trace to that error can be
+        followed.
         """
         return is_within_bound(self.instance, state)
 
@@ -182,7 +191,11 @@ def _make_action(instance: Instance, action: Transition) -> Action:
 
 
 def _name_actions(actions: Sequence[Action]) -> dict[str, list[Action]]:
-    """A handler has the names `on Vote`, `Vote`, `Node.on Vote` and `Node.Vote`."""
+    """Returns the actions by each name that a user may give them.
+
+    A handler has the names `on Vote`, `Vote`, `Node.on Vote` and `Node.Vote`. An action's exact
+    name wins over another's short form.
+    """
     named: dict[str, list[Action]] = {}
     for action in actions:
         name = ir.base_name(action.name)

@@ -1,8 +1,16 @@
-"""The step table of a `.spec` instance, filled by machine code and without symmetry.
+"""Lists the steps of a `.spec` instance with machine code, for drivers and `spectrace.state_space`.
 
-The native engine expands the states that fit the current capacities. The Python engine has none,
-and expands the others, so that no state has to be converted to a wider layout. The key of a state
-is its packed words if it fits them, else the tuple of its values.
+This is a faster `StepTable` (../step_table.py): it knows a state by a hashable *key*, and a step by
+the number of its *label*, the step without its two states. Symmetry is not used.
+
+The native engine packs a state into words, so each collection needs a *capacity*, which is a guess
+unless the spec declares it. That engine expands the states that fit the current capacities. The
+Python engine has none, and expands the others, so that no state has to be converted to a wider
+layout. The key of a state is its packed words (`bytes`) if it fits them, else the tuple of its
+values.
+
+Both engines must give a step the same label. They run separately bound instances, in which the
+unique names of parameters and choices may differ, so the native engine's names are translated.
 """
 
 from __future__ import annotations
@@ -38,13 +46,18 @@ class SpecFaultError(Error):
 
 
 class NativeStepTable(StepTable):
-    """bound: the instance of the machine, with the capacities that are to be packed."""
+    """A step table that uses the native engine where it can.
+
+    bound: the instance of the machine, with the capacities that are to be packed.
+    """
 
     has_fixed_texts = True
 
     def __init__(self, machine: SpecMachine, bound: Instance) -> None:
         super().__init__(machine, SpecFaultError)
         self.instance = machine.instance
+        # For each action, the machine's name for each of the native engine's parameters and
+        # choices.
         self._renamed: list[dict[str, str]] = []
         self._native = self._compile(with_finite_capacities(bound))
         if self._native:
@@ -58,6 +71,8 @@ class NativeStepTable(StepTable):
         }
 
     def _compile(self, finite: Instance) -> NativeSuccessors | None:
+        """Compiles the native engine; returns None if the Python engine has to expand all
+        states."""
         from spectrace.core.engines.native.successors import NativeSuccessors
 
         if _outline(finite) != _outline(self.instance):
@@ -118,6 +133,8 @@ class NativeStepTable(StepTable):
         return super()._intern(label)
 
     def _name_message(self, number: int, source: Key) -> int:
+        """Returns the number of a label, with the message added if a fifo channel loses or copies
+        one."""
         label = self.labels[number]
         if label.action not in self._channels:
             return number

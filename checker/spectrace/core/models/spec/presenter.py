@@ -1,4 +1,13 @@
-"""The `Presenter` for an instance of a `.spec` file."""
+"""Shows and explains the states, steps and traces of a `.spec` instance.
+
+It implements `Presenter` (../presenter.py, which documents the methods), through which tools such
+as the explorer and the state graph work for both languages. Most methods delegate to the report
+package.
+
+Two versions of the instance are kept. The native engine packs states, so it needs a capacity for
+each collection, which is a guess unless the spec declares it. The machine runs in Python, where no
+guess should disable a step.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +49,7 @@ if TYPE_CHECKING:
     from spectrace.core.report.diagrams.diagram import Diagram
 
 MAX_RUNS = 2_500  # of a disabled action that are looked at
-MAX_OBSTACLES = 50
+MAX_OBSTACLES = 50  # reasons that are given for a disabled action
 MAX_COPIES = 100_000  # named values that are kept for reuse
 
 
@@ -50,7 +59,10 @@ def present_instance(bound: Instance, compiled: bool = False) -> SpecPresenter:
 
 
 class SpecPresenter(Presenter):
-    """bound: the instance for the native engine, which needs the guessed capacities."""
+    """The presenter of a `SpecMachine`.
+
+    bound: the instance for the native engine, which needs the guessed capacities.
+    """
 
     machine: SpecMachine
 
@@ -230,7 +242,7 @@ class SpecPresenter(Presenter):
 
 @dataclass(frozen=True)
 class SpecTrace:
-    """Implements `ShownTrace`."""
+    """A trace of a `.spec` instance in the forms in which it is shown: a `ShownTrace`."""
 
     presenter: SpecPresenter
     plain: Trace

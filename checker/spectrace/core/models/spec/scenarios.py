@@ -1,7 +1,16 @@
-"""Searches for a trace that follows a scenario.
+"""Searches for a trace of a `.spec` instance that follows a scenario.
 
-The scenario is compiled into the instance as a line counter, and an ordinary search explores this
-product. If the last line is never reached, the guard that blocks the scenario is reported.
+A scenario is a list of lines, each a step or an `expect CONDITION`; a *loose* line may come after
+any other steps. A spec declares scenarios as possible or impossible, which `spectrace check`
+verifies, and users type them for `spectrace scenario` and the explorer.
+
+The scenario is compiled into the instance as a line counter (the variable `LINES`), and an ordinary
+search explores this *product*. Passing the last line violates an invariant of the product, so the
+counterexample is the wanted trace. If that never happens, the guard that blocks the scenario is
+reported.
+
+Collections without a declared capacity get a guessed one. A step that exceeds it must not count as
+impossible, so the search is then repeated with larger capacities.
 """
 
 from __future__ import annotations

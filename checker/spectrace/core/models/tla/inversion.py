@@ -1,6 +1,23 @@
-"""Solves a term for a name: if `[f EXCEPT ![k] = @ + n]` is logged, what may `n` be?
+r"""Infers the value of a bound name from a logged value, by solving a TLA+ term for the name.
 
-The answer only narrows a set, so it may be too wide or unknown, but never too narrow.
+    \E n \in Nat : f' = [f EXCEPT ![k] = @ + n]
+
+To check a log against this action, solver.py cannot try every `n`. But if `f[k]` is 3 and the log
+has 5 for `f'[k]`, then `n` is 2. `Inverter.invert` finds that by descending from the term to the
+name, and undoing one operator at a time: tuples, records, function application, EXCEPT, Append,
+`:>`, `@@`, `+`, `-` and set union.
+
+What is known about a term's value is a *pattern* (plain.py):
+
+    a plain value   as the log has it, such as a list that may be a set or a sequence
+    ...             anything
+    Exactly(v)      the TLA+ value v
+    Entries         a function with at least these entries
+    Alternatives    one of several patterns
+
+The answer is a list of patterns for the name: empty if no value is possible, and None if nothing
+is known. It only narrows a set, whose remaining elements are still tried. So it may be too wide or
+unknown, but never too narrow.
 """
 
 from __future__ import annotations
@@ -17,7 +34,7 @@ from spectrace.core.tla.semantics.terms import Kind, Term
 from spectrace.core.tla.semantics.values import Function, Value
 
 Patterns = list[Any] | None
-"""A value matches one of them; None if nothing is known."""
+"""Patterns of which every possible value matches one; None if nothing is known."""
 
 
 class Alternatives(list[Any]):
@@ -32,6 +49,11 @@ class Inverter:
     def invert_all(
         self, known: Iterable[tuple[Term, Any]], name: Term, env: Environment
     ) -> Patterns:
+        """Returns patterns for a name, given several terms that must each match their pattern.
+
+        Any one of the terms gives a valid answer, so the first definite one is taken. Answers that
+        only know some entries of a function are merged instead.
+        """
         entries = Entries()
         for term, pattern in known:
             match self.invert(term, pattern, name, env):
@@ -42,7 +64,7 @@ class Inverter:
         return [entries] if entries else None
 
     def invert(self, term: Term, pattern: Any, name: Term, env: Environment) -> Patterns:
-        """The values of a name with which a term may match a pattern."""
+        """Returns patterns for the values of a name with which a term may match a pattern."""
         if pattern is ... or name not in term.free:
             return None
         if type(pattern) is Alternatives:
@@ -51,6 +73,9 @@ class Inverter:
             return [pattern]
         reader = self._reader
         operands = term.operands
+        # In the cases below, None marks an operand whose value is unknown, as it is if it contains
+        # the name. `known` gets the operands to descend into, each with the pattern that it must
+        # match.
         values: list[Value] = [self._evaluate(x, name, env) for x in operands]
         known: list[tuple[Term, Any]] = []
         match term.data if term.kind is Kind.BUILTIN else term.kind, values:
@@ -92,6 +117,8 @@ class Inverter:
         return self.invert_all(known, name, env)
 
     def _invert_updates(self, term: Term, pattern: Any, name: Term, env: Environment) -> Patterns:
+        """Inverts `[f EXCEPT ![a] = x, ![b] = y]`: each new value must match the entry for its
+        key."""
         updates: dict[Value, Term] = {}
         while term.kind is Kind.EXCEPT and name in term.free:
             term, key, new = term.operands
@@ -106,6 +133,7 @@ class Inverter:
             return None  # it may be a list of pairs
         elif (entries := self._reader.align(pattern, keys)) is None:
             return []
+        # A logged list may be the sequence itself, or the pairs [index, value] of one.
         readings = [entries]
         pairs = dict(enumerate(self._reader.read_numbered(pattern), 1))
         if pairs and all(self._reader.matches(pairs[k], keys[k]) for k in keys if k not in updates):
@@ -118,8 +146,10 @@ class Inverter:
         return bool(meanings) and SCALARS.issuperset(map(type, meanings))
 
     def _evaluate(self, term: Term, name: Term, env: Environment) -> Value:
+        """Returns the value of a term; None if it contains the name, or has no value."""
         return None if name in term.free else self._evaluator.read_argument(term, env)
 
 
 def unite(alternatives: list[Patterns]) -> Patterns:
+    """Returns the patterns of all alternatives; None if nothing is known about one of them."""
     return None if None in alternatives else [x for each in alternatives for x in each or ()]

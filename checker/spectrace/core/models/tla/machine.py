@@ -1,4 +1,10 @@
-"""A TLA+ module with its configuration as a `StateMachine`, run by the reference evaluator."""
+"""A TLA+ module with its configuration as a `StateMachine`, run by the reference evaluator.
+
+`StateMachine` (../machine.py) is the interface through which the explorer, state graphs and the
+checks of code step a model of either language. Its actions are here the *leaves* of `Next`: the
+named parts into which it is split at disjunctions and quantifiers. This class always computes all
+successors of a state; named.py adds solving a single action.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +38,10 @@ NEXT = Action("Next", (), {})  # has the errors that belong to no single action
 
 
 class TlaMachine(StateMachine):
-    """The key of a state is the state as the evaluator has it."""
+    """The steps and properties of one model.
+
+    The evaluator has a state as the tuple of its values, which is what `key` returns.
+    """
 
     checks_beyond_bound = True  # as in TLC
 
@@ -47,6 +56,7 @@ class TlaMachine(StateMachine):
             leaves.setdefault(leaf.name, Action(leaf.name, leaf.parameters, types, origin=leaf))
         self.actions = list(leaves.values())
         self.named_actions = {action.name: [action] for action in self.actions}
+        # By name: the action, and its bit in `Step.covered`.
         self._leaves = {action.name: (action, 1 << n) for n, action in enumerate(self.actions)}
         self._parameters = {leaf.term: leaf.parameters for leaf in model.actions}
         self.properties = self._make_properties(
@@ -63,7 +73,10 @@ class TlaMachine(StateMachine):
         self._listed: list[State] = []
 
     def initial_states(self, random: Random | None = None) -> Iterator[State]:
-        """A random one is among those that were listed last, as there may be no end of them."""
+        """Yields the initial states, or with `random` one of them.
+
+        The random one is among those that the last call has listed, as there may be no end of them.
+        """
         if random:
             listed = self._listed or list(self.initial_states())
             yield from random.sample(listed, min(1, len(listed)))

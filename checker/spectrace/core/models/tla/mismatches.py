@@ -1,4 +1,13 @@
-"""Says briefly how a value of a log differs from one of a TLA+ model, however large they are."""
+"""Says briefly how a value of a log differs from one of a TLA+ model, however large they are.
+
+The sentences explain why a step of a log or of the code under test is rejected. Two large values
+side by side would hide the difference, so they are compared part by part:
+
+    `term[n1]` is 2 in the spec, but 3 in the log
+
+Throughout, `given` is the logged value, a *pattern* (plain.py) that may stand for several TLA+
+values, and `value` is the spec's. With `may_omit`, the log may leave out fields of records.
+"""
 
 from __future__ import annotations
 
@@ -24,6 +33,11 @@ class MismatchWriter:
         self._display = display
 
     def describe(self, mismatch: Mismatch) -> list[str]:
+        """Explains why a parameter or bound name cannot have the value that the log gives it.
+
+        The step has no such name, or has another value for it, or draws it from a set that lacks
+        the logged one.
+        """
         name, given, value, collection = mismatch
         if value is None:
             return [f"the log has {name} = {self.show_given(given)}, but the step has no `{name}`"]
@@ -43,7 +57,10 @@ class MismatchWriter:
     def list_differences(
         self, path: str, given: Any, value: Value, may_omit: bool = False
     ) -> Iterator[str]:
-        """At least one sentence for a pattern that does not match a value."""
+        """Yields at least one sentence on how a logged value differs from the spec's.
+
+        path: the expression that names the value, such as `term[n1]`.
+        """
         parts = list(self._compare_parts(path, given, value, may_omit))
         shown = self._show(value)
         if parts and (len(shown) > MAX_WHOLE_LENGTH or isinstance(given, Mapping)):

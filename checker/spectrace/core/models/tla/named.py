@@ -1,16 +1,25 @@
-r"""A TLA+ machine that follows a log: it solves named actions, and reads plain values.
+r"""A TLA+ machine that follows a log: it solves named actions, and reads the log's values.
 
-A log says which step was taken, such as `Send(n1)`, so listing all successors would be wasteful.
-Only the routes from `Next` to that definition are solved, with the logged arguments.
-
-A logged value stays a `Pattern` until it meets a value of the spec, because without types `7` may
-mean a number or a string.
+`spectrace validate` and the tests of running code need it. A log says which step was taken, such
+as `Send(n1)`, so listing all successors would be wasteful, or impossible if an argument ranges
+over `Nat`. Only the routes from `Next` to that definition are solved (solver.py), with the logged
+arguments.
 
 A *route* is `Next` without the alternatives to one use of a definition
-(../../tla/semantics/routes.py). For `Next == \E n \in Node : Send(n) \/ Drop(n)`, the route to
-`Send` is `\E n \in Node : Send(n)`. Each route implies `Next`, so each step found on it is a step
-of the spec. Only an *added* action, which the caller asks for with `add_action`, lies outside
-`Next`.
+(../../tla/semantics/routes.py). For `Next == \E n \in Node : Send(n) \/
+Drop(n)`, the route to `Send` is `\E n \in Node : Send(n)`. Each route implies `Next`, so each step
+found on it is a step of the spec. Only an *added* action, which the caller asks for with
+`add_action`, lies outside `Next`.
+
+A logged value stays a `Pattern` (plain.py) until it meets a value of the spec, because without
+types `7` may mean a number or a string.
+
+The user relates the log to the state by expressions such as `log[self].term`, which `compile`
+translates. Their *additional names*, here `self`, are no part of the spec, and get their values
+from each line of the log. A *path* is an expression of that form: a variable followed by keys.
+
+An `Environment` is the evaluator's dict from variables, primed variables and bound names to their
+values. For solving it also has TARGETS, the variables to assign, and QUERY, what the log says.
 """
 
 from __future__ import annotations
@@ -76,29 +85,34 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 Names = Mapping[str, Value]
-Condition = tuple[Expression, Names]
+Condition = tuple[Expression, Names]  # with the values of its additional names
+# Expressions, each with the values of its additional names and the value that the log has for it.
 Expectations = Iterable[tuple[Expression, Names, Value]]
 Expected = Expectations | Callable[[], Expectations]
 
-# Caches keep old states alive. They are emptied when the sizes of these add up to a limit.
+# The evaluator's caches keep old states alive, so a long log would fill the memory. They are
+# emptied when the sizes of the states, as estimated from a sample, add up to this limit.
 MAX_CACHED_SIZE = 500_000
 MIN_STATE_SIZE = 100
 STEPS_PER_MEASUREMENT = 32
 
 
 class Compiled(NamedTuple):
-    """The origin of an `Expression`."""
+    """The TLA+ form of an `Expression`, which is kept as its `origin`."""
 
     text: str
     term: Term
     names: dict[str, Term]
     """The BOUND term for each additional name that it uses."""
     functions: dict[Term, Term]
-    """For those that it uses as a key, the function."""
+    """For each name that it uses as a key, as in `f[name]`, the function `f`."""
 
 
 class NamedTlaMachine(TlaMachine):
-    """Every definition on the way from `Next` is a named action, and so is a PlusCal label."""
+    """A `TlaMachine` that can solve one action by its name, for given arguments.
+
+    Every definition on the way from `Next` is a named action, and so is a PlusCal label.
+    """
 
     def __init__(self, opened: OpenModel) -> None:
         super().__init__(opened.evaluator)
@@ -120,9 +134,10 @@ class NamedTlaMachine(TlaMachine):
             return {name: [_describe(name, routes.find(name))] for name in routes.names}
 
     def add_action(self, name: str, names: Iterable[str], definitions: str) -> Action | None:
-        """Lets any action of the module or of `definitions` be a step; None if there is none.
+        """Makes any action of the module or of `definitions` a possible step, even outside `Next`.
 
-        Those of the `names` that it uses are further parameters. Raises SpecErrors.
+        Returns None if there is no action of that name. Those of the `names` that it uses become
+        further parameters. Raises SpecErrors.
         """
         parameters = self.opened.module.list_definitions(definitions).get(name)
         if parameters is None or name in self.added_actions:
@@ -136,6 +151,8 @@ class NamedTlaMachine(TlaMachine):
         used = {x: each for x, each in bound.items() if each in term.free}
         arguments = own | {x: each for x, each in used.items() if x not in own}
         term = substitute(term, {used[x]: own[x] for x in used.keys() & own.keys()})
+        # Wrap the call in the markers that a route from `Next` would have, so that it is solved
+        # alike.
         target = make(Kind.ACTION, term, data=Definition((name,), (), is_target=True))
         leaf = make(Kind.ACTION, target, *arguments.values(), data=name, location=term.location)
         route = Route(make(Kind.ACTION, target, data=leaf), arguments, collect_binders(term))
@@ -144,7 +161,10 @@ class NamedTlaMachine(TlaMachine):
         return action
 
     def _bind_parameters(self, action: Action, arguments: Names, env: Environment) -> Environment:
-        """No quantifier gives values to those of an added action."""
+        """Returns the values of an added action's parameters. Raises TooManyOpenValues.
+
+        All must be given, since no quantifier of `Next` supplies values to try.
+        """
         for name in action.parameters:
             if name not in arguments:
                 raise TooManyOpenValues(f"`{name}` of {action.name} needs a value", name)
@@ -182,12 +202,16 @@ class NamedTlaMachine(TlaMachine):
         expected: Expected = (),
         nearest: NearestMisses | None = None,
     ) -> Iterator[Step]:
-        """See `StateMachine.steps`. A step has the arguments of the action that is asked for.
+        """Returns the steps of a named action with these arguments, or all steps without an action.
+
+        See `StateMachine.steps`. A step has the arguments of the action that is asked for.
 
         where: a condition on the arguments.
-        expected: the values of some expressions after the step. They resolve wide choices, but the
-            caller must still compare them.
-        nearest: gets the misses.
+
+        expected: the values of some expressions after the step. They narrow choices from large
+        sets, but the caller must still compare them.
+
+        nearest: collects the conjuncts at which attempts fail, to explain why there is no step.
         """
         if action is None:
             return super().steps(state, level=level)
@@ -261,7 +285,11 @@ class NamedTlaMachine(TlaMachine):
     def _locate_all(
         self, expected: Expected, env: Environment, variables: list[Term]
     ) -> Iterator[tuple[Term, Any]]:
-        """What the values of paths such as `log[self]` say about their variables."""
+        """Turns the logged values of paths into patterns for whole variables.
+
+        `log[self] = x` says that `log` is a function with at least the entry `x` at that key. An
+        expression that is no path is skipped.
+        """
         for expression, names, value in expected() if callable(expected) else expected:
             root, keys = _split_path(expression.origin.term)
             bound = self._bind(expression.origin, names, env)
@@ -275,6 +303,11 @@ class NamedTlaMachine(TlaMachine):
     def find_violation(
         self, before: State | None, state: State, level: int = 1
     ) -> Violation | None:
+        """Returns the first violated property, as the base class does, but faster if there is none.
+
+        Invariants get the caching tests of `_make_test`. If one fails, the base class checks again,
+        to report it.
+        """
         try:
             self.evaluator.level = level
             for prop in self.properties:
@@ -290,7 +323,11 @@ class NamedTlaMachine(TlaMachine):
         return super().find_violation(before, state, level)
 
     def _make_test(self, invariant: Term) -> Callable[[State], bool]:
-        """Each conjunct remembers the values of its variables with which it was true."""
+        """Returns a test of an invariant that skips the conjuncts that it has already seen to hold.
+
+        A step changes few variables, so each conjunct remembers the values of its own variables
+        with which it was true.
+        """
         expressions = self.evaluator.expressions
         parts = []
         for term in conjuncts(invariant):
@@ -329,7 +366,8 @@ class NamedTlaMachine(TlaMachine):
         return Expression(self._speed_up(term, evaluate), None, frozenset(used), compiled)
 
     def _speed_up(self, term: Term, evaluate: Callable[..., Value]) -> Callable[..., Value]:
-        """Most expressions are a variable, or its entry for a name."""
+        """Returns a direct lookup in place of `evaluate` if the term is `x` or `x[name]`, as most
+        are."""
         root, keys = _split_path(term)
         if root.kind is not Kind.VARIABLE or [key.kind for key in keys] not in ([], [Kind.BOUND]):
             return evaluate
@@ -362,7 +400,11 @@ class NamedTlaMachine(TlaMachine):
         return env
 
     def _bind(self, compiled: Compiled, names: Names, env: Environment) -> Environment:
-        """The values of the names. Where `7` and `"7"` are possible, `f[name]` decides."""
+        """Returns the TLA+ values of an expression's additional names.
+
+        Where a logged value may mean `7` or `"7"`, and the expression has `f[name]`, the keys of
+        `f` decide.
+        """
         bound: Environment = {}
         for name, term in compiled.names.items():
             value = names.get(name)
@@ -385,7 +427,11 @@ class NamedTlaMachine(TlaMachine):
         return self._find_key(state[variable], key) is not None
 
     def as_whole_or_entry(self, function: Value, key: Pattern, logged: Pattern) -> Pattern:
-        """For `expected`: the logged value is the next one of a function, or of one entry."""
+        """Returns a pattern for a function of which the log has either the whole or the entry at
+        `key`.
+
+        It serves as an `expected` value for `steps`.
+        """
         found = self._find_key(function, key)
         entry = Entries({key.convert() if found is None else found: logged.plain})
         return Pattern(Alternatives([logged.plain, entry]), self.reader)
@@ -410,7 +456,10 @@ class NamedTlaMachine(TlaMachine):
     # ── plain values ──
 
     def read(self, type: Type, plain: Any) -> Value:
-        """A pattern; or if the type is an expression for a constant set, its element."""
+        """Returns a logged value as a `Pattern`, or as an element of a set. Raises UnreadableValue.
+
+        type: None for a pattern, or else an `Expression` for a constant set.
+        """
         if type is None:
             is_scalar = plain.__class__ in JSON_SCALARS
             return self.read_scalar(plain) if is_scalar else Pattern(plain, self.reader)
@@ -425,7 +474,10 @@ class NamedTlaMachine(TlaMachine):
         raise UnreadableValue(f"{show_plain(plain)} is not in `{type.origin.text}`")
 
     def translate(self, meanings: Mapping[str, str]) -> None:
-        """Lets scalars of the log stand for constant expressions, or else for other names."""
+        """Lets scalars of the log stand for other values, such as "0" for `Nil`.
+
+        meanings: for the text of each scalar, a constant expression, or else another name.
+        """
         self.read_scalar.cache_clear()
         values = {}
         for written, text in meanings.items():
@@ -439,6 +491,7 @@ class NamedTlaMachine(TlaMachine):
             self.reader.translate(written, value)
 
     def _enter(self, state: State) -> Environment:
+        """Returns an environment in which the unprimed variables have the values of a state."""
         return dict(zip(self.evaluator.unprimed, state.values()))
 
     def _run(self, term: Term | None, function: Callable[[], T]) -> T:
@@ -458,17 +511,19 @@ def _compile_term(text: str, term: Term, names: dict[str, Term]) -> Compiled:
 
 
 def _describe(name: str, routes: list[Route]) -> Action:
+    """Returns the `Action` for a definition. Its `origin` is the list of the routes to it."""
     parameters = dict.fromkeys(parameter for route in routes for parameter in route.arguments)
     choices = dict.fromkeys(choice[0] for route in routes for choice in route.list_choices())
     return Action(name, tuple(parameters), parameters | choices, origin=routes)
 
 
 def make_pattern(value: Value) -> Any:
+    """Returns the solver's form of a value: a `Pattern`'s plain value, or else `Exactly` it."""
     return value.plain if type(value) is Pattern else Exactly(value)
 
 
 def _split_path(term: Term) -> tuple[Term, list[Term]]:
-    """`f` and the keys in `f[a][b]`."""
+    """Splits `f[a][b]` into `f` and the keys `[a, b]`."""
     keys: list[Term] = []
     while term.kind is Kind.APPLY:
         term, key = term.operands

@@ -1,8 +1,22 @@
-"""Reads plain values, from a log or from code, as values of TLA+.
+"""Reads plain values, the JSON of a log or the Python objects of code, as values of TLA+.
 
-There are no types to say whether `["n1"]` is a set or a sequence, of a string or a model value. So
-a plain value is a *pattern*, which is compared with a value of the spec or looked up in a set. In
-a pattern, `...` stands for anything.
+Checking a log or running code against a TLA+ spec means comparing such values with the spec's.
+There are no types to say whether `["n1"]` is a set or a sequence, of a string or a model value, so
+it cannot simply be converted. Instead a plain value is a *pattern*, which stands for every TLA+
+value that could be written so. The *meanings* of a scalar are those values: "7" may be the number 7
+or the string, and null may be a model value such as `Nil`. In a pattern, `...` stands for anything;
+`Exactly` and `Entries` are patterns that the solver makes.
+
+`PlainReader` does three things with a pattern, which is called `given` throughout:
+
+    matches   compares it with a value of the spec, whose form says how to read it
+    select    finds the elements of a set that it stands for. A set such as `Seq(Nat)` is not
+              listed: the elements are built from the pattern
+    convert   guesses one value, where there is nothing to compare it with
+
+A TLA+ set is a `frozenset` or a `LazySet`, a sequence is a `tuple`, and any other function or
+record is a `Function`. None is no TLA+ value, and means "not found". docs/reference/values.md lists
+the notations that are accepted.
 """
 
 from __future__ import annotations
@@ -101,7 +115,10 @@ class Pattern:
 
 
 class PlainReader:
-    """Reads for one model. `is_strict`: by the rules of drivers, for which "7" is no number."""
+    """Compares plain values with the values of one model, and converts them.
+
+    is_strict: use the rules for values that come straight from code, where "7" is no number.
+    """
 
     reads_logs = False
     """Also read null for an empty collection, an object for a set, and texts in TLA+ syntax."""
@@ -122,6 +139,7 @@ class PlainReader:
 
     @cached_property
     def _strings(self) -> frozenset[str]:
+        """The strings and the names of the model values that occur in the model."""
         return self._model_values.union(x.data for x in self._terms if x.kind is Kind.STRING)
 
     @cached_property
@@ -132,7 +150,7 @@ class PlainReader:
     # ── scalars ──
 
     def translate(self, text: str, value: Value) -> None:
-        """Lets the scalar that is written so, or `null`, stand for a value."""
+        """Lets the scalar with this text, which may be `null`, stand for a value of the spec."""
         self._translations[text] = value
         self._read_cached.cache_clear()
 
@@ -149,6 +167,7 @@ class PlainReader:
         return bool(self._read_scalar(None))
 
     def _read_written(self, given: Any) -> tuple[Value, ...]:
+        """Returns the meanings of a JSON scalar, with those that only logs have (`reads_logs`)."""
         meanings = self._read_scalar(given)
         if self.reads_logs and given is None:
             return tuple(dict.fromkeys([*meanings, (), frozenset()]))
@@ -165,6 +184,10 @@ class PlainReader:
         return find_members(given) if self.reads_logs else None
 
     def _read_scalar(self, given: Any) -> tuple[Value, ...]:
+        """Returns the meanings of a scalar as a number, a Boolean, a string or a model value.
+
+        The most likely comes first: for "7" the number, unless the model has that string.
+        """
         if type(given) is Exactly:
             return (given.value,)
         if type(given) is int and not (self._is_strict or self._translations):  # often a new one
@@ -193,13 +216,17 @@ class PlainReader:
         return (*names, *numbers) if is_name else (*numbers, *names)
 
     def find_named(self, names: Collection[str]) -> tuple[Value, ...]:
-        """The strings and model values with such a text or constant, in any case."""
+        """Returns the strings and model values whose text, or whose constant's name, is in `names`.
+
+        `names` are in lower case, and match in any case.
+        """
         constants = [x.term for x in self._evaluator.model.constants if x.name.lower() in names]
         texts = [x.data for x in constants if x.kind in (Kind.STRING, Kind.MODEL_VALUE)]
         texts += sorted(text for text in self._strings if text.lower() in names)
         return tuple(self._name(text)[0] for text in dict.fromkeys(texts))
 
     def _name(self, text: str) -> tuple[Value, ...]:
+        """Returns the meanings of a text: the model value of that name, if any, and the string."""
         return (ModelValue(text), text) if text in self._model_values else (text,)
 
     # ── comparing ──
@@ -268,7 +295,11 @@ class PlainReader:
         return [entries[key] for key in keys] if all(key in entries for key in keys) else []
 
     def align(self, given: Any, keys: Collection[Value]) -> dict[Value, Any] | None:
-        """The entries of a pattern by the keys of a function; None if it has other keys."""
+        """Assigns the entries of a pattern to the keys of a function; None if it has other keys.
+
+        The pattern may be a dict, an object with the keys as attributes, or a list that is indexed
+        from 0 or 1. For the keys 1 and 2, both `{"1": a, "2": b}` and `[a, b]` give `{1: a, 2: b}`.
+        """
         if type(given) is Entries:
             return given if all(key in keys for key in given) else None
         if isinstance(given, Mapping):
@@ -295,7 +326,10 @@ class PlainReader:
         return None
 
     def find_entry(self, given: Any, key: Value) -> Any:
-        """What a pattern for a function says about one key. A list is taken for a sequence."""
+        """Returns the part of a pattern for a function that is at one key; `...` if it has none.
+
+        A list is taken for a sequence.
+        """
         if type(given) is Exactly and type(given.value) in (tuple, Function):
             entries = as_mapping(given.value)
             return Exactly(entries[key]) if key in entries else ...
@@ -354,7 +388,12 @@ class PlainReader:
         return self._evaluator.elements(frozenset(found)) if found[1:] else found
 
     def _build(self, given: Any, collection: LazySet) -> Iterable[Value]:
-        """Some elements, among which are all that a pattern stands for."""
+        """Builds elements of a lazy set from a pattern, including all that it stands for.
+
+        It follows the structure of the set: for `SUBSET S` or `Seq(S)`, each item of a list is
+        selected from `S`; for a set of records, tuples or functions, each entry is selected from
+        `factors`, the set for its key. The caller filters the result.
+        """
         match collection:
             case sets.SequenceSet() if type(given) is Entries and int not in map(type, given):
                 return []
@@ -419,12 +458,15 @@ def _make_value(parsed: Any, model_values: Collection[str]) -> Value:
 
 
 def _is_object(given: Any) -> bool:
-    """Lists have attributes such as `index` and `count`, which are no fields."""
+    """Returns whether the attributes of a value may be read as the fields of a record.
+
+    That excludes collections other than named tuples, whose `index` and `count` are no fields.
+    """
     return hasattr(given, "_fields") or not is_collection(given)
 
 
 def _is_member(value: Value, collection: Value) -> bool:
-    """Unlike `\\in`, it is false for a value of another kind than the elements."""
+    r"""Tests membership like `\in`, but is false, not an error, for a value of another kind."""
     if type(collection) is frozenset:
         return value in collection
     if type(collection) is sets.Union:
@@ -444,9 +486,10 @@ def _is_member(value: Value, collection: Value) -> bool:
 
 @lru_cache(maxsize=1024, typed=True)
 def _find_string(member: enum.Enum, strings: frozenset[str]) -> str | None:
-    """The string of the model that a member stands for.
+    """Returns the string of the model that a member of a Python `Enum` stands for, or None.
 
-    The strings of all purposes are mixed, so `COMMIT = "committed"` is no doubt about "Commit".
+    It may match by its value or by its name. `strings` has all strings of the model, whatever their
+    purpose, so for `COMMIT = "committed"` an unrelated "Commit" must not count as an ambiguity.
     """
     value = member.value
     if not isinstance(value, str) or value not in strings:
@@ -456,7 +499,7 @@ def _find_string(member: enum.Enum, strings: frozenset[str]) -> str | None:
 
 
 def _can_pair(given: Collection[Any], values: Collection[Value], fits: Callable[..., bool]) -> bool:
-    """Does each pattern stand for a value of its own, with none left over?"""
+    """Returns whether patterns and values can be paired one to one, by bipartite matching."""
     if len(given) != len(values):
         return False
     partners: dict[Value, Any] = {}

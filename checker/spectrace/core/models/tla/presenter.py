@@ -1,4 +1,13 @@
-"""The `Presenter` for a TLA+ module with its configuration."""
+"""Shows and explains the states, steps and traces of a TLA+ module with its configuration.
+
+It implements `Presenter` (../presenter.py, which documents the methods), through which tools such
+as the explorer and the state graph work for both languages. It also explains why a step of a log is
+rejected. Most methods delegate to ../../report/tla/.
+
+A *row* is a state as the evaluator has it: the tuple of its TLA+ values. Traces for users have
+Python values instead, which lose the difference between a string and a model value. So an
+*exported* state, a `TlaState`, carries its row along.
+"""
 
 from __future__ import annotations
 
@@ -177,6 +186,8 @@ class TlaPresenter(Presenter):
             return self._explainer.format_misses(nearest)
 
     def explain_difference(self, text: str, logged: Value, value: Value) -> str:
+        """Says in one sentence how the logged value of the expression `text` differs from the
+        spec's."""
         return next(self._mismatches.list_differences(text, make_pattern(logged), value))
 
     def make_coverage(self, counts: Mapping[int, int]) -> ActionCoverage:
@@ -195,7 +206,10 @@ class TlaPresenter(Presenter):
             return follow_labels(self, text, actions, self._parse_condition, limits, start, level)
 
     def _list_action_names(self) -> set[str]:
-        """The names with which a label can begin; see `name_step`."""
+        """Returns the names with which the label of a step can begin.
+
+        If `Next` is not split into named actions, `name_step` may use the definitions inside it.
+        """
         model = self._model
         names = {action.name for action in model.actions}
         whole = model.next and model.next.location and model.next.location.definition

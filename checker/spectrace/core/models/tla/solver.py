@@ -1,12 +1,29 @@
-r"""Solves one route of a TLA+ relation, with the values that a log gives.
+r"""Finds the steps of one TLA+ action that fit a line of a log, without listing large sets.
 
     Next == \E k \in Key, v \in Nat : Put(k, v)
     Put(key, value) == store' = [store EXCEPT ![key] = value]
 
+Suppose the log reports `Put` with its `key`, and the new `store`. named.py gives this module a
+*route*, which is `Next` without the alternatives to one use of the *target* `Put`, and a `Query`
+with the logged values. These are *patterns* (plain.py), which match each TLA+ value that they may
+stand for.
+
 The route is solved like any action, and the arguments are compared where it reaches `Put`. That
 alone decides which steps there are. The rest only avoids listing sets: a given `key` is looked up
-in `Key`, and a logged `store` leaves one candidate for `v`. Such narrowing may keep too many
-elements, but must never drop one that could match.
+in `Key`, and a logged `store` leaves one candidate for `v` (inversion.py). Such narrowing may keep
+too many elements, but must never drop one that could match. If a set cannot be narrowed and is too
+large to list, `TooManyOpenValues` is raised.
+
+`RouteSolver` overrides parts of the reference evaluator's solver for actions
+(../../tla/semantics/actions.py and misses.py). That translates each formula into a closure: a
+`Solver` maps an environment, the values of the variables and bound names, to its extensions that
+satisfy the formula, and a `Test` is the shortcut for a formula with at most one solution. Further
+terms:
+
+    choice   a name bound by `\E`, for which the log may give a value as for a parameter
+    wide     said of a set that is lazy, or has more than SMALL_SET elements
+    miss     the place where an attempt fails. Those that got furthest, the `nearest`, explain
+             to the user why there is no step
 """
 
 from __future__ import annotations
@@ -42,10 +59,12 @@ from spectrace.core.tla.semantics.values import FALSE, Value
 
 T = TypeVar("T")
 
-QUERY = "query"
-ARGUMENTS = "arguments"  # the key of those that a solution has met, by name
-SMALL_SET = 32  # it is listed even if the result is logged, so that a report has both values
-MAX_FAILURES = 20
+# Two further keys of an environment:
+QUERY = "query"  # the `Query`
+ARGUMENTS = "arguments"  # the values of the parameters and choices met so far, by name
+# A set up to this size is listed even if the result is logged, so that a report has both values.
+SMALL_SET = 32
+MAX_FAILURES = 20  # to narrow a finite set, in a row; after that it is simply listed
 TARGET_PROGRESS = 1000  # a miss inside the definition is nearer than any before it
 
 
@@ -63,7 +82,10 @@ class Query(NamedTuple):
 
 
 class RouteSolver(TracedActions):
-    """For one route, and the names of the arguments that queries give."""
+    """Solves one route, for queries that give the arguments with the names in `given`.
+
+    assigned: the kind of variables to solve for: primed ones, or unprimed ones for `Init`.
+    """
 
     def __init__(
         self,
@@ -80,6 +102,7 @@ class RouteSolver(TracedActions):
         self._inverter = Inverter(evaluator, reader)
         self._route = route.require_choices(given)
         self._arguments = {name: x for name, x in route.arguments.items() if name in given}
+        # For each bound name, the given choices to compare at its quantifier, with their terms.
         self._choices: dict[Term, dict[str, Term]] = {}
         for name, binder, value in route.list_choices():
             if name in given:
@@ -89,7 +112,12 @@ class RouteSolver(TracedActions):
         self._entry = None if nearest else self._find_entry(given)
 
     def _find_entry(self, given: Collection[str]) -> tuple[Environment, Solver] | None:
-        """For `\\E a \\in A, b \\in B : Action(a, b)`: the sets by parameter, and the body."""
+        r"""Prepares the shortcut for a route of the form `\E a \in A, b \in B : Action(a, b)`.
+
+        If the sets are constant and exactly the parameters are given, `solve` can look each up in
+        its set and run the body at once. Returns the sets by parameter and the body's solver, or
+        else None.
+        """
         parameters = {argument: name for name, argument in self._route.arguments.items()}
         collections: Environment = {}
         term = self._route.formula
@@ -107,7 +135,8 @@ class RouteSolver(TracedActions):
         return None
 
     def solve(self, env: Environment) -> Iterable[Environment]:
-        """The solutions. `env` has the state, the targets and the query."""
+        """Returns the solutions of the route. `env` has the state, the TARGETS to assign and the
+        QUERY."""
         given, _, condition, _ = env[QUERY]
         if self._entry is None or condition:
             return self._search(env)
@@ -137,6 +166,10 @@ class RouteSolver(TracedActions):
     # ── comparing the arguments ──
 
     def _find_checks(self, term: Term) -> bool:
+        """Returns whether a formula contains a place where arguments are recorded or compared.
+
+        Such a formula must be solved in full, as the base class's shortcuts would skip that place.
+        """
         if term.kind is Kind.ACTION and (not is_definition(term) or term.data.is_target):
             return True
         is_chosen = term.kind is Kind.EXISTS and term.data in self._choices
@@ -170,7 +203,10 @@ class RouteSolver(TracedActions):
         return solve
 
     def _compare(self, term: Term, arguments: Mapping[str, Term], env: Environment) -> bool:
-        """Notes the values of some arguments. Of two choices with one name, the first counts."""
+        """Records the values of some arguments in `env`, and returns whether they match the query.
+
+        Of two choices with one name, the first counts.
+        """
         given = env[QUERY].arguments
         values = env[ARGUMENTS] = env[ARGUMENTS].copy()
         for name, argument in arguments.items():
@@ -184,11 +220,13 @@ class RouteSolver(TracedActions):
         return True
 
     def _note_far(self, miss: Miss) -> None:
+        """Records a miss with wrong arguments, which is reported only if there is no other."""
         if self._nearest:
             self._nearest.add(miss, -1)
 
     def _note(self, miss: Miss) -> None:
-        """An attempt with other arguments is no miss of the step that is asked for."""
+        """Records a miss, unless the attempt has other arguments than the step that is asked
+        for."""
         if self._nearest and self._compare(miss.term, self._arguments, miss.env.copy()):
             super()._note(miss)
 
@@ -202,7 +240,7 @@ class RouteSolver(TracedActions):
     # ── narrowing sets ──
 
     def _solve_exists(self, term: Term) -> Solver:
-        """Of adjacent quantifiers, those over wide sets come last, when the most is known."""
+        r"""Solves adjacent `\E`s with those over wide sets moved last, when the most is known."""
         chain = [term]
         while (body := chain[-1].operands[1]).kind is Kind.EXISTS:
             chain.append(body)
@@ -213,7 +251,8 @@ class RouteSolver(TracedActions):
         return super()._solve_exists(body)
 
     def _solve_compose(self, term: Term) -> Solver:
-        """The logged values say nothing about the state in the middle."""
+        r"""Solves `A \cdot B` without the logged values, which say nothing about the middle
+        state."""
         both = super()._solve_compose(term)
 
         def solve(env: Environment) -> Iterator[Environment]:
@@ -224,6 +263,7 @@ class RouteSolver(TracedActions):
         return solve
 
     def _is_open(self, quantifier: Term) -> bool:
+        """Returns whether a quantifier ranges over a wide set, and no given argument narrows it."""
         collection = self._evaluator.read_argument(quantifier.operands[0], {})
         return collection is not None and _is_wide(collection) and not self._list_given(quantifier)
 
@@ -234,6 +274,12 @@ class RouteSolver(TracedActions):
         return pairs if self._has_checks(quantifier) else []
 
     def _elements(self, term: Term, collection: Term) -> Callable[[Environment], Iterable[Value]]:
+        r"""Returns a function that lists the values to try for `\E x \in S`, or for `x' \in S`.
+
+        The set is narrowed by the given arguments that depend on `x`. If they say nothing and the
+        set is wide, it is narrowed by the equations in the quantifier's body, or for `x'` by its
+        logged value. Otherwise it is listed.
+        """
         list_all = super()._elements(term, collection)
         if term.kind is Kind.FORALL:
             return list_all
@@ -276,6 +322,8 @@ class RouteSolver(TracedActions):
         return elements
 
     def _read_given(self, given: list[tuple[str, Term]], name: Term, env: Environment) -> Patterns:
+        """Returns the patterns for a bound name that follow from the given arguments that use
+        it."""
         known = [(x, env[QUERY].arguments[key]) for key, x in given if key not in env[ARGUMENTS]]
         if known and known[0][0] is name and known[0][1] is not ...:
             return [known[0][1]]
@@ -284,7 +332,11 @@ class RouteSolver(TracedActions):
         return self._inverter.invert_all(known, name, state)
 
     def _infer(self, formula: Term, name: Term, env: Environment) -> Patterns:
-        """The values of a name that the equations of a formula allow."""
+        """Returns patterns for the values of a name that the equations of a formula allow.
+
+        None means any value, and an empty list none, as under a false guard. One conjunct is enough
+        to narrow the name, but of a disjunction every branch must.
+        """
         operands = formula.operands
         if formula.kind is Kind.EXISTS:
             env = {key: value for key, value in env.items() if key is not formula.data}

@@ -1,6 +1,10 @@
 """The content of a sequence diagram: a lane for each actor, the steps, and the messages.
 
-Every output format (HTML, SVG, Mermaid, PlantUML) renders a `Diagram`.
+Every output format (HTML, SVG, Mermaid, PlantUML) renders a `Diagram`. It is built from the trace
+of an instance, or from a trace file in ITF, a JSON format that other tools write too. Where such a
+file does not say who takes a step, that is guessed from its label and its changes.
+
+A *location* is a part of the state that is shown by itself, such as `log[N1].term`.
 """
 
 from __future__ import annotations

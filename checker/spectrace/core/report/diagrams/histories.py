@@ -1,6 +1,8 @@
-"""A history that is not linearizable, drawn as a timeline.
+"""Draws a history of client operations that is not linearizable, as a timeline in HTML or SVG.
 
-Operations are bars. A line joins their linearization points in the longest order that was found.
+Each client has a row, in which an operation is a bar from its invocation to its response. A line
+joins the linearization points in the longest valid order that was found, and the operation that
+cannot come next is marked.
 """
 
 from __future__ import annotations

@@ -1,7 +1,10 @@
-"""The lanes of a sequence diagram as SVG elements.
+"""Draws the lanes of a sequence diagram as SVG elements, for the HTML page and the SVG image.
+
+A lane is the vertical line of one actor. A step is a *mark* on it, a dot or a cross, and a message
+is an arrow between two marks. layout.py has computed the positions.
 
 Each element knows its vertical extent. So a page can draw each row as an image of its own, and
-breaks between steps when it is printed.
+break between steps when it is printed.
 """
 
 from __future__ import annotations

@@ -1,7 +1,15 @@
-"""The layout of a sequence diagram, in pixels.
+"""Computes the layout of a sequence diagram in pixels, for the HTML page and the SVG image.
 
-Each step is a row: its mark and caption in the lanes, and its details in a column to their right.
-All text is monospaced, so its size is known without a browser.
+Each actor has a vertical *lane*, and each step is a *row*; row 0 is the first state. A row has a
+*mark* on its actor's lane with a short *caption*, and its *details* in a column to the right:
+
+        TM        RM1
+    1   |          o Prepare     RM1: Prepare
+        |          |               rm_state[RM1]: working → prepared
+
+The distance between the lanes is chosen first, then the captions are wrapped to it, and the details
+get the width that remains. All text is monospaced, so its size is known without a browser. A `Line`
+is a list of pieces of text, each with its CSS class (text.py).
 """
 
 from __future__ import annotations

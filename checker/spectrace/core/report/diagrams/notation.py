@@ -44,7 +44,7 @@ def initial_lines(diagram: Diagram) -> Iterator[str]:
 
 
 def format_change(change: StateChange) -> str:
-    """`term[N1]: 1 → 2`"""
+    """Formats a change as `term[N1]: 1 → 2`."""
     if change.old and not change.short:
         return f"{change.path}: {change.old} → {change.new}"
     return f"{change.path}: {change.short or change.new}"

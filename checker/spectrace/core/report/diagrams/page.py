@@ -1,4 +1,10 @@
-"""A sequence diagram as an HTML page on which one can step through the trace (see page.js)."""
+"""Renders a sequence diagram as an HTML page on which one can step through the trace.
+
+The page is a table with a row for each step: its number, its slice of the actors' lanes, and its
+details. The footer shows the state after the selected step, which page.js computes from the first
+state and the changes in `script_data`. A *location* is one line of that state, such as
+`log[N1].term`.
+"""
 
 from __future__ import annotations
 

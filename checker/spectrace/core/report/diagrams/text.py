@@ -21,7 +21,9 @@ RIGHT_TO_LEFT = re.compile(
     "[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\U00010800-\U00010fff\U0001e800-\U0001efff]"
 )
 
-Piece = tuple[str, str]  # a CSS class (see colours.css) or "", and text
+# A CSS class or "", and text. The classes (colours.css) are b for bold, d for dim, m for a message,
+# n for a new value, x for a failure, and y for the colour of Byzantine steps and cycles.
+Piece = tuple[str, str]
 Line = list[Piece]
 
 

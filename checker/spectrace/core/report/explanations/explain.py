@@ -1,7 +1,19 @@
-"""Explains why a condition is false: which part of it, for which elements, with which values.
+"""Explains why a condition of a `.spec` is false: which part, for which elements, with which
+values.
 
-The reference interpreter evaluates everything again, in the state that an engine found. A `Reason`
-quotes the source, and says nothing about layout.
+This is the text below a counterexample, and the reason given for a disabled action. The condition
+is taken apart along what decides its value: a false `forall` by its first counterexample, a false
+`and` by its first false operand, a call by the body of its definition. For
+`forall n: Node. term[n] <= 2` that gives the binding `n = Node1`, and the *leaf* `term[n] <= 2`
+with the value `term[n] = 3`.
+
+The reference interpreter evaluates everything again, in the state that an engine found. `env` has
+the values of the bound names, and `world` the state or states. The result is a tree of `Reason`s,
+which quote the source and say nothing about layout.
+
+The expressions are in the intermediate representation (IR), so the source's form has to be
+recognised: a call is a chain of `Let`s, `and`, `or` and `implies` are `If`s, `Fit` is an implicit
+range check, and a node without a span was generated.
 """
 
 from __future__ import annotations

@@ -1,9 +1,16 @@
 """Finds the actions whose fairness would make a violated liveness property hold.
 
-Nearly every counterexample is excluded by the fairness of some action, but often another one takes
-its place. So an action is proposed only if it belongs to a minimal set of actions whose strong
-fairness leaves no counterexample. This is decided on the whole state graph if that is small, and
-otherwise on the states near the counterexample.
+The report of a lasso suggests declarations such as `fair action Prepare` (liveness.py). Nearly
+every counterexample is excluded by the fairness of some action, but often another one takes its
+place. So an action is proposed only if it belongs to a minimal set of actions whose strong fairness
+leaves no counterexample, or suffices alone. This is decided on the whole state graph if that is
+small, and otherwise on the states near the counterexample.
+
+The graph is built once, as if every *optional* action, one that could be made fairer, were strongly
+fair. So each edge lists all fairness conditions that it could meet. To try a set of actions, the
+added conditions of the others are filtered out, and the components that violate the property under
+the declared fairness are searched again for a fair cycle. Starting from all optional actions, one
+after the other is dropped if the property still holds without it.
 """
 
 from __future__ import annotations
@@ -59,7 +66,11 @@ def can_be_fairer(action: Transition) -> bool:
 def helpful_actions(
     instance: Instance, name: str, trace: Trace, candidates: Collection[ActionName]
 ) -> set[ActionName]:
-    """The candidates whose fairness helps the property or refinement that `trace` violates."""
+    """Returns the candidates whose fairness helps the property or refinement that `trace` violates.
+
+    There are none if not even all optional actions together make it hold, or if the explored graph
+    has no counterexample.
+    """
     experiment = _Experiment(instance, name, trace)
     minimal = list(experiment.optional)
     if not experiment.holds_with(minimal):
@@ -114,7 +125,11 @@ class _Experiment:
     def _steps(
         self, graph: ReferenceGraph, state: int, fair: Collection[ActionName]
     ) -> list[tuple[int | None, frozenset[FairnessCondition], bool]]:
-        """The steps of `graph` from a state, under the declared fairness and that of `fair`."""
+        """Returns the edges of `graph` from a state, under the declared fairness and that of
+        `fair`.
+
+        `graph` has the edges of `self.graph` in the same order, but not the added conditions.
+        """
 
         def applies(condition: FairnessCondition) -> bool:
             action = (condition.process, condition.action)
@@ -141,9 +156,11 @@ class _Experiment:
 
 
 def _explore_around(instance: Instance, trace: Trace) -> ReferenceGraph:
-    """Explores breadth first from a trace, as far as the limits allow.
+    """Explores breadth first from the states of a trace, as far as the limits allow.
 
-    Steps to unexplored states count as cut, so every counterexample in the graph is a real one.
+    A step to an unexplored state keeps its conditions but has no target, like one that leaves the
+    bound. Its action thus still counts as enabled, so every counterexample in the graph is a real
+    one.
     """
     initial = [trace.initial]
     with suppress(WorkLimitExceeded), Meter(MAX_WORK).running():

@@ -1,4 +1,11 @@
-"""Describes counterexamples to liveness properties: what repeats forever, and why that is fair."""
+"""Explains a counterexample to a liveness property: why it is fair, and what would exclude it.
+
+Such a counterexample is a *lasso*, a trace that ends in a cycle. For each declared fairness
+condition, the report says where the action is taken or disabled. Then it suggests more fairness:
+`fair` for an action that the cycle enables throughout but never takes, and `strongly fair` if it
+enables it only at times. fairness_hint.py drops the suggestions that would only lead to another
+counterexample.
+"""
 
 from __future__ import annotations
 
@@ -52,7 +59,10 @@ def explain_fairness(instance: Instance, trace: Trace) -> list[str]:
 
 
 def format_fairness(display: Display, condition: FairnessCondition) -> str:
-    """`fair Get(Client1)`, `fair RM2: Prepare`, `strongly fair RM1 receives Commit`"""
+    """Formats a fairness condition.
+
+    Examples: `fair Get(Client1)`, `fair RM2: Prepare`, `strongly fair RM1 receives Commit`.
+    """
     keyword = "strongly fair" if condition.strong else "fair"
     return f"{keyword} {_format_fair_action(display, condition)}"
 
@@ -81,7 +91,8 @@ def _format_declaration(action: Transition) -> str:
 
 
 def _find_excluding_fairness(instance: Instance, trace: Trace) -> dict[ActionName, str]:
-    """The declarations that would exclude a lasso, by actions that its cycle enables but omits."""
+    """Returns, for each action that a lasso's cycle enables but omits, the declaration against
+    that."""
     states = trace.states
     cycle = list(pairwise(states[trace.loop :])) or [(states[-1], states[-1])]
     declarations = {}

@@ -1,4 +1,8 @@
-"""What explanations consist of, in either language."""
+"""The data in which explanations are passed to reports, for `.spec` files and TLA+ alike.
+
+A `Reason` is a tree that says why a condition is false, and a `BlockedAction` says why an action is
+disabled. Both hold only texts, most of them quoted from the source.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +36,7 @@ class Reason:
 
     @property
     def claim(self) -> str:
-        """`x > 0` is false"""
+        """The sentence for this reason, such as "`x > 0` is false"."""
         return f"`{self.text}` is {'true' if self.truth else 'false'}"
 
     def leaves(self) -> Iterator[Reason]:
@@ -51,7 +55,7 @@ class Reason:
 
 
 def format_pairs(pairs: Iterable[Pair]) -> str:
-    """`x = 1, y = 2`"""
+    """Formats expressions with their values, as `x = 1, y = 2`."""
     return ", ".join(f"{text} = {value}" for text, value in pairs)
 
 
@@ -83,5 +87,5 @@ class BlockedAction:
 
     @property
     def label(self) -> str:
-        """`RM1, RM2: Prepare`"""
+        """The processes and the action, such as `RM1, RM2: Prepare`."""
         return f"{', '.join(self.who)}: {self.action}" if self.who else self.action

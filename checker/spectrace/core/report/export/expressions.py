@@ -1,4 +1,13 @@
-"""Expressions in TLA+."""
+"""Translates the expressions of a `.spec` instance into TLA+ text, for `spectrace export --to tla`.
+
+The input is the typed intermediate representation (IR). Most operators have a template, which may
+use the definitions of helpers.py; a *derived* operator without one is first expanded into simpler
+ones. Sequences are indexed from 0 in a spec and from 1 in TLA+, so `log[i]` becomes `log[i + 1]`.
+Compound results are parenthesised, so precedence never matters.
+
+Nothing here checks for evaluation errors, such as an index out of range. steps.py and module.py put
+those checks in front of the expression.
+"""
 
 from __future__ import annotations
 
@@ -62,7 +71,11 @@ DIRECT = TEMPLATES.keys() | {"lt", "gt", "le", "ge", "member", "minset", "maxset
 
 @dataclass
 class VariableNames:
-    """The TLA+ text for the value of each variable, at some point in an action."""
+    """The TLA+ text for the value of each variable, at some point in an action.
+
+    The statements of an action run in sequence, so after an assignment to `x` it is `x'` or the
+    name of an intermediate value. `primed` is for step properties, which read the next state.
+    """
 
     vars: dict[str, str]
     primed: dict[str, str] = field(default_factory=dict)

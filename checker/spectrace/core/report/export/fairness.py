@@ -1,4 +1,4 @@
-r"""Fairness conditions and temporal properties in TLA+.
+r"""Translates fairness conditions and temporal properties, for `spectrace export --to tla`.
 
 In a spec, fairness applies separately to each *way* of an action: each combination of its process,
 its parameters and its message. TLA+ says that by a quantifier around the condition, as in

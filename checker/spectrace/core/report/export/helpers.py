@@ -1,4 +1,9 @@
-"""Definitions in every exported module, for operators that TLA+ lacks."""
+"""The TLA+ definitions that `spectrace export --to tla` puts into every module.
+
+They stand for the operators of the spec language that TLA+ lacks. A bag is a function from its
+elements to their positive counts. TLA+ forbids shadowing, so the parameters end in `__`, and
+names.py keeps the spec's names away from all `NAMES` that occur here.
+"""
 
 from __future__ import annotations
 

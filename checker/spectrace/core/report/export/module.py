@@ -1,7 +1,16 @@
-"""The TLA+ module of an instance, and its configuration for TLC.
+"""Assembles the TLA+ module of a `.spec` instance and its TLC configuration, for `export --to tla`.
 
-A step property is checked as an invariant over the variable `broken`, which names the property that
-the last step violated. `[][P]_vars` would exempt stuttering steps, which spectrace checks too.
+TLC should find the same states and the same verdict. The other files of this package translate
+expressions, actions and fairness; this one adds the declarations, `Next`, `Spec` and the
+properties. Where TLC's rules differ from spectrace's, the module makes up for it:
+
+- An evaluation error is a step that sets the added variable `fault`, which the invariant `NoFault`
+  forbids. That invariant also requires each property to have a value.
+- A step property is checked as an invariant over the added variable `broken`, which names the
+  property that the last step violated. `[][P]_vars` would exempt stuttering steps, which spectrace
+  checks too.
+- A state in which the spec may stop (`terminal`) gets a stuttering step, so that it is no deadlock.
+- TLC also checks invariants in the first state beyond the bound, so they are written `Bound => P`.
 """
 
 from __future__ import annotations

@@ -1,6 +1,8 @@
-"""Names in the TLA+ module: those of the spec, where they are valid for TLC.
+"""Chooses the names in an exported TLA+ module: those of the spec, where they are valid for TLC.
 
-TLA+ forbids shadowing, so every name, even of a bound variable, is unique in the module.
+TLA+ forbids shadowing, so every name, even of a bound variable, is unique in the module. A name
+that is reserved (words.py) gets an underscore, and one that is in use gets a number: `Next` becomes
+`Next_`, and a second `n` becomes `n_2`.
 """
 
 from __future__ import annotations
@@ -26,6 +28,7 @@ def identifier(name: str) -> str:
     text = re.sub(r"[^A-Za-z0-9_]", "_", name)
     if re.fullmatch("[_0-9]+x*", text):  # an identifier needs a letter
         return text + "x"
+    # `WF_` and `SF_` begin a keyword. The `x*` keeps `WF_a` and `xWF_a` different.
     if re.match("x*[WS]F(_|$)", text):
         return "x" + text
     return text + "_" if text.rstrip("_") in KEYWORDS else text

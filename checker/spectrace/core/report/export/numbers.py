@@ -1,4 +1,8 @@
-"""TLC has 32-bit numbers: larger constants are rejected, and possible overflows get a warning."""
+"""Checks the numbers of a spec that is exported to TLA+, since TLC's integers have 32 bits.
+
+A larger constant is rejected. An operation whose type, a range, allows a larger result gets a
+warning in the module's header.
+"""
 
 from __future__ import annotations
 

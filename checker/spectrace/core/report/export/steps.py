@@ -1,7 +1,23 @@
-"""Actions in TLA+: each is one formula over the state before and after.
+r"""Translates the actions of a `.spec` instance into TLA+, for `spectrace export --to tla`.
 
-An intermediate value is bound by `\\E x \\in {value}`, which TLC evaluates once; it would evaluate
-a LET at each use. If nothing can fail afterwards, the primed variable is assigned directly.
+An action is a sequence of statements, and must become one formula over the state before and after:
+
+    require x < 3       /\ x < 3
+    x := x + 1          /\ x' = x + 1
+    y := x              /\ y' = x'
+                        /\ UNCHANGED <<z, fault>>
+
+Each statement becomes a conjunct, with the translation of the remaining ones below or inside it. A
+`scope` says which text stands for the current value of each variable. A choice becomes `\E`, and a
+`for` is unrolled.
+
+The action is *lowered* first (../../spec/lower/lowering.py): sends become assignments, parameters
+and the received message become choices, and a `Check` precedes whatever may have an evaluation
+error. If a check fails, the step sets the added variable `fault` and changes nothing else.
+
+So a primed variable is assigned directly only if no check and no other assignment to it follows.
+Otherwise the intermediate value is bound by `\E x \in {value}`, which TLC evaluates once; it would
+evaluate a LET at each use.
 """
 
 from __future__ import annotations
@@ -115,7 +131,11 @@ class ActionTranslator:
 
     @contextmanager
     def _bind(self, name: str) -> Iterator[str]:
-        """Gives a bound name its TLA+ name, a new one in each iteration, since iterations nest."""
+        """Yields the TLA+ name for a bound name while the rest of its block is translated.
+
+        The iterations of an unrolled loop are nested in each other, and TLA+ forbids shadowing. So
+        a name that is bound again gets a new TLA+ name.
+        """
         outer = self.names.locals.pop(name) if name in self.bound_names else None
         self.bound_names.append(name)
         yield self.names.local(name)
@@ -193,7 +213,11 @@ class ActionTranslator:
         return path
 
     def _if(self, statement: ir.IfStmt, rest: Body, scope: VariableNames) -> str:
-        """Copies `rest` into both branches, or merges their values if they only assign."""
+        """Translates an `if` and the statements after it.
+
+        In general `rest` is copied into both branches. If they only assign, each variable gets one
+        `IF` expression instead, and `rest` appears once.
+        """
         cond = self.expressions.translate(statement.cond, scope)
         inner = (*statement.then, *statement.orelse)
         assignments = [s for s in inner if isinstance(s, ir.Assign)]

@@ -1,4 +1,16 @@
-"""Values and types in TLA+."""
+"""Writes the values and types of a `.spec` instance in TLA+, for `spectrace export --to tla`.
+
+    an identity, `none`    a model value
+    a member of an enum    a string
+    a record               a record; in a union it has its name in the field `shape__`
+    a message              its name and a record: <<"Prepared", [rm |-> RM_1]>>
+    a tuple, a sequence    a tuple
+    a map                  a function
+    a bag                  a function from its elements to their counts
+
+A type becomes the set of its values. TLA+ orders only numbers and has no types, so comparisons of
+other values (`less`) and range checks (`fits`) are spelled out from the spec's types.
+"""
 
 from __future__ import annotations
 
