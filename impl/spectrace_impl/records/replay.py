@@ -407,6 +407,8 @@ class Replay(LineChecks):
         received = self._check_received(data.get("received"), node, data.get("clock"))
         full_message = self._full_message(received) if received else None
         step, messages = self._take(steps, data, node, received, full_message)
+        if isinstance(given := data.get("choices"), list) and len(given) > len(self.chosen):
+            raise LineRejected("behaviour", f"the line has more choices than {step.action.name}")
         may_have_gap = kind == "restart" and self.may_lack_steps
         if may_have_gap and (logged := self._unrecorded_state(data, node)):
             before = self._continue_from(node, logged)
