@@ -17,7 +17,12 @@ from spectrace.experiments.sweeps import pool
 from spectrace.experiments.sweeps.kind import SweepRun
 from spectrace.experiments.sweeps.worker import measure_run
 from spectrace_impl.compare.differences import find_significant, format_ranking
-from spectrace_impl.compare.spec import count_spec_lines, decode_tolerances, measure_spec
+from spectrace_impl.compare.spec import (
+    ToleranceSearch,
+    count_spec_lines,
+    decode_tolerances,
+    measure_spec,
+)
 
 VOTES = """\
 protocol votes
@@ -116,6 +121,28 @@ def test_what_a_spec_tolerates() -> None:
         and not tolerated["Consistent", "crash"].breaks
     )
     assert tolerated["Decided", "stop"].breaks == {"TM": 1, "RM": 1}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("unfinished", ["TM", "RM"])
+def test_an_unfinished_search_shows_no_tolerance(
+    monkeypatch: pytest.MonkeyPatch, unfinished: str
+) -> None:
+    """One stop of either kind breaks `Decided`, so it must not seem to tolerate them."""
+    explore = ToleranceSearch._explore
+
+    def give_up(search: ToleranceSearch, instance: str, fault: str, budgets: dict, names: list):
+        return (
+            None
+            if set(budgets) == {unfinished}
+            else explore(search, instance, fault, budgets, names)
+        )
+
+    monkeypatch.setattr(ToleranceSearch, "_explore", give_up)
+    found = ToleranceSearch(load("two_phase_commit"), float("inf")).run()
+    tolerant = {name for each in found for name in each.properties}
+    assert "Consistent" in tolerant
+    assert "Decided" not in tolerant
 
 
 @pytest.fixture

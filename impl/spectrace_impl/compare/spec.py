@@ -138,18 +138,25 @@ class ToleranceSearch:
             broken = str(result.property)
             unchecked = [n for n in unchecked if n != broken]
             least = {p: self._find_least_faults(name, fault, p, n, broken) for p, n in most.items()}
+            if None in least.values():  # an unfinished search shows no tolerance
+                continue
             breaks = {p: n for p, n in least.items() if n}
             yield Tolerance([broken], name, fault, most, breaks, not breaks, sizes)
 
     def _find_least_faults(
         self, instance: str, fault: str, process: str, most: int, name: str
     ) -> int | None:
-        """The fewest faults of one kind of process that break a property; None if none do."""
+        """Returns the fewest faults of one kind of process that break a property.
+
+        The answer is 0 if `most` faults do not break it, and None after a limit or an error.
+        """
         for n in range(1, most + 1):
             result = self._explore(instance, fault, {process: n}, [name])
-            if result and result.verdict == "violated":
+            if result is None or result.verdict == "spec_fault":
+                return None
+            if result.verdict == "violated":
                 return n
-        return None
+        return 0
 
     def _explore(
         self, instance: str, fault: str, budgets: dict[str, int], names: list[str]
