@@ -1,5 +1,4 @@
-"""The steps of a `StateMachine` as small numbers, for tools that hold a large state graph in
-Python.
+"""The steps of a `StateMachine` as small numbers, for tools that hold a large state graph.
 
 These are `spectrace.state_space` and the drivers, which test code against the steps of a spec. They
 hold millions of steps, and cannot afford a dict for each state or an object for each step. So they

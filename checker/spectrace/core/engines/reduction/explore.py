@@ -1,5 +1,4 @@
-"""Runs the search of `spectrace check --reduce`, and estimates for other searches what it would
-save.
+"""Runs the search of `spectrace check --reduce`, and estimates what that flag would save.
 
 The reduction (see __init__.py) merges equivalent states of each process and drops messages that
 nobody can use. It gives the same answers as a full exploration, with fewer states. An `Exploration`

@@ -1,5 +1,4 @@
-"""Explains why a condition of a `.spec` is false: which part, for which elements, with which
-values.
+"""Explains why a `.spec` condition is false: which part, for which elements, with which values.
 
 This is the text below a counterexample, and the reason given for a disabled action. The condition
 is taken apart along what decides its value: a false `forall` by its first counterexample, a false
