@@ -6,4 +6,8 @@
 api.py chooses the method, and any_size.py does the work of `--unbounded`.
 
 Tests: python -m pytest tests/proofs
+
+A *query* is one proof obligation, such as that an action preserves an invariant. A TLA+ module is
+first translated to a `.spec`. The *audit* searches for a counterexample to a finished proof with
+the reference interpreter, to catch bugs of the prover.
 """

@@ -1,4 +1,9 @@
-"""What a proof of a `.spec` has not checked. tla/account.py has that for TLA+.
+"""Lists what a proof of a `.spec` has not checked, for the report of `spectrace prove`.
+
+`holds` must not be taken for more than it is: a proof skips liveness, and says nothing of an action
+that is never enabled. Each such gap is a `NotChecked` entry with a reason and a remedy, which the
+user can declare as intended. So are gaps of the *audit*, which tests a finished proof with the
+reference interpreter. tla/account.py has the same for TLA+.
 
 What can only make the claim stronger is no entry, such as a view or a bound that a proof ignores.
 """
@@ -46,7 +51,7 @@ def list_unproved(instance: Instance, proved: Collection[str], deadlock: bool) -
 
 
 def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecked]:
-    """For a proof by induction, without its properties."""
+    """Yields the gaps of a proof by induction, other than the properties of `list_unproved`."""
     instance = proof.instance
     for name in proof.impossible:
         warning = f"action {name} {IMPOSSIBLE}"
@@ -66,7 +71,7 @@ def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecke
 
 
 def describe_deadlock(reason: str) -> NotChecked:
-    """For a proof that cannot exclude deadlocks, although the user has not switched that off."""
+    """Returns the entry for a proof that cannot exclude deadlocks, although the user wants that."""
     return replace(NO_DEADLOCK, reason=reason, remedy=USE_CHECK, intended=False)
 
 

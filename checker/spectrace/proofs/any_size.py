@@ -1,11 +1,19 @@
-"""Proofs for all sizes.
+"""Runs `prove --unbounded`: a proof by induction for all sizes of the sorts and parameters.
 
-Unproved queries are asked about finite instances (refutation.py), where the reference interpreter
-can replay a counterexample. That begins at the first undecided query: one false query can keep the
-solver busy for a minute, and a missing lemma often causes dozens.
+The *queries*, one for each action and property, are quantified formulas (smt/unbounded/). The
+solver often proves a true one, but rarely finds a model of a false one. And the encoding
+over-approximates, so a model may be no real step.
 
-Invariant: the final answer "refuted" means that there is a counterexample at the reported sizes.
-If no finite instance confirms a model of the solver, the answer is "unknown".
+So unproved queries are asked about finite instances (refutation.py), where the reference
+interpreter can replay a counterexample to induction (CTI). These are small instances, and the
+*configured size*, that of the user's instance. That begins at the first undecided query: one false
+query can keep the solver busy for a minute, and a missing lemma often causes dozens.
+
+The stages are those of `Attempt` in induction.py: `encode` builds the queries, `solve` asks them,
+`explain` looks for a counterexample, and `settle` corrects the answers by what was confirmed.
+
+Invariant: the final answer "refuted" means that there is a counterexample at the reported sizes. If
+no finite instance confirms a model of the solver, the answer is "unknown".
 """
 
 from __future__ import annotations
@@ -113,6 +121,8 @@ class UnboundedAttempt(Attempt):
 
     def _refute(self, query: Query) -> None:
         """Raises _Refuted if the configured size refutes an undecided query."""
+        # The finite instance would cost too much, or the proof relies on the order in fifo channels
+        # (see `explain`).
         is_unfit = self.encoded.is_large or self.encoded.keeps_order
         if is_unfit or not self.refutes_early or query.kind in (START, POSSIBLE):
             return
@@ -140,6 +150,8 @@ class UnboundedAttempt(Attempt):
         proof.stopped = not proof.confirmed  # `finish` resumes a stopped proof
 
     def _ask_cheapest(self) -> None:
+        """Looks for a CTI in the small instance that is already encoded, then at the configured
+        size."""
         # The small instance that guides the solver may be encoded already, which can take long.
         guide = vars(self.encoded.small).get("induction")
         if guide and self.proof.status("refuted") and not self.proof.confirmed:
@@ -152,7 +164,8 @@ class UnboundedAttempt(Attempt):
         proof = self.proof
         if not self.search.list_open():
             return
-        # With ordered channels, a finite query would start from some that the ghosts do not mirror.
+        # A proof that relies on fifo order has ghost variables that mirror the channels. A finite
+        # query would start from channels that they do not mirror.
         if not self.encoded.keeps_order:
             is_finished = self.search.ask_small(QUERY_SECONDS, 1 / 5)
             if not proof.is_inductive_as_configured:
@@ -180,7 +193,10 @@ def prove_any(instance: Instance, settings: Settings) -> Proof:
 
 
 def search_unencoded(proof: Proof) -> None:
-    """Explores the given instance if an expression that the proof left out can have an error."""
+    """Explores the given instance if an expression that the proof left out can have an error.
+
+    Such an expression, like the instance's bound, could not be encoded for any size.
+    """
 
     def search() -> None:
         faulting = {x.name for x in lower(proof.instance).predicates if x.kind == "fault"}

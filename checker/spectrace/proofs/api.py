@@ -1,5 +1,13 @@
 """The library function `prove`: proofs by induction, and bounded model checking.
 
+It loads the spec, runs the chosen method with Z3, and audits a positive result: the reference
+interpreter searches for a counterexample to the *claim*, to catch bugs of the prover (audit.py). A
+TLA+ module is translated to a spec (tla/), which then takes the same way.
+
+A *capacity* is the room that a state has for a number or a collection whose type gives no limit.
+The solver needs fixed ones, so a short search guesses them (trial_sizes.py). Unless that search or
+the proof shows that they suffice, the verdict is not `holds`.
+
 Modules that create Z3 terms are imported inside functions, where the lock on Z3 is held.
 """
 

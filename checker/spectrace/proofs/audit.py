@@ -1,7 +1,15 @@
 """Audits a proof: the reference interpreter searches for a counterexample to what was claimed.
 
+A bug in the solver's encoding could make `prove` say `holds` wrongly. So each such result is tested
+with the *reference interpreter*, the slow Python code that defines what a spec means. It searches
+breadth first and along random walks. A proof for any size is tested in several small instances, and
+encoding_audit.py also checks that its formulas allow real steps. A finding is an AuditError.
+
+The budget is in *units* of the interpreter's work, which a `Meter` counts, so the result does not
+depend on the speed of the machine.
+
 The claim is built from the request, not from the proof, so the audit also notices if a proof has
-dropped part of the request, such as a fault or a switch.
+dropped part of the request, such as a fault or the value of a Boolean parameter.
 """
 
 from __future__ import annotations
@@ -155,7 +163,10 @@ def audit_claim(
 def _audit_encoding(
     proof: Proof, budget: Budget, units: float, end: float | None, max_memory: int | None
 ) -> tuple[EncodingAudit, StopCause | None]:
-    """The summary, and the limit that ended the audit if one did. Raises AuditError."""
+    """Audits the formulas of a proof for any size. Raises AuditError.
+
+    Returns the summary, and the limit that ended the audit if one did.
+    """
     further_units = units
     if budget.seconds is None:
         units, further_units = FIRST_STEPS_FACTOR * units, FURTHER_STEPS_FACTOR * units

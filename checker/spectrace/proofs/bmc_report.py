@@ -1,4 +1,8 @@
-"""The report of bounded model checking, as text and as JSON."""
+"""The report of bounded model checking (`prove --method bmc`), as text and as JSON.
+
+Finding no counterexample up to the depth is `unknown`. The verdict is `holds` only if no behaviour
+is longer. The *bound* is something else: the instance's constraint on the states to consider.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""`prove --cvc5`: sends the queries of a finished proof to a second solver."""
+"""`prove --cvc5`: sends the queries of a finished proof to a second solver, in case Z3 is wrong.
+
+Each query is the text of an SMT-LIB file, as `export --to smt2` writes it, and `unsat` confirms it.
+Those that cvc5 leaves undecided are tried again with other options, and in the end are listed as
+not checked. If cvc5 finds a model where Z3 has found none, that is an error.
+"""
 
 from __future__ import annotations
 

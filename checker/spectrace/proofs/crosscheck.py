@@ -1,6 +1,10 @@
-"""`check --crosscheck`: compares the solver's terms with the machine code on reachable states.
+"""`check --crosscheck`: tests the solver's encoding of a spec against its compiled machine code.
 
-Each operator has an implementation for both, so a bug in one shows as a disagreement.
+`check` runs a spec as machine code, and `prove` encodes it as Z3 terms. Each operator has an
+implementation for both, so a bug in one shows as a disagreement. On a sample of the reachable
+states, both say which predicates are true (*hits*), which actions are enabled, and whether one has
+an evaluation error. The predicates are the conditions that a search looks for, such as that an
+invariant is violated or has no value.
 """
 
 from __future__ import annotations
@@ -114,7 +118,10 @@ def _encode(instance: Instance, summary: CrossCheck) -> SymbolicEvaluator:
 
 
 def _with_fixed_parameters(instance: Instance, state: State) -> State:
-    """A stored state is canonical, so an identity parameter may have another identity there."""
+    """Renames the identities in a state, so that identity parameters have their usual values.
+
+    A stored state is canonical under symmetry, so such a parameter may have another identity there.
+    """
     if not fixed_identities(instance):
         return state
     names = display_names(instance, state)

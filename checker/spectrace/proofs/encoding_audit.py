@@ -1,8 +1,12 @@
 """Audits the encoding of a proof for any size: it must allow the real steps of small instances.
 
-Contradictory axioms prove everything, also what only a very long trace violates, and no short
-search notices that. So the reference interpreter samples steps, and the solver is asked whether
-the formulas of the proof allow them.
+`prove --unbounded` describes a spec by quantified formulas and axioms. Contradictory axioms prove
+everything, also what only a very long trace violates, and no short search notices that. So the
+reference interpreter samples steps (sampling.py), and the solver is asked whether the formulas of
+the proof allow them. If they exclude one, the prover has a bug.
+
+Each such question is costly. So one initial state and one step of every action come first, and
+further ones only while the budget lasts. That is in *units* of work, which a `Meter` counts.
 """
 
 from __future__ import annotations
@@ -65,7 +69,10 @@ class EncodingAuditor:
     """Checks an initial state and one step of every action, and then further ones."""
 
     def __init__(self, proof: Proof, units: float, further_units: float, end: float | None) -> None:
-        """`further_units`: once this part of the budget is spent, no action is checked again."""
+        """Prepares an audit with a budget of `units`.
+
+        Once `further_units` of these are spent, no action is checked a second time.
+        """
         self.proof = proof
         self.meter = Meter(units)
         self.further_units = further_units
@@ -102,7 +109,10 @@ class EncodingAuditor:
                 return
 
     def _instances(self) -> Iterator[Instance]:
-        """The second smallest comes first: the smallest hides much, and larger ones cost much."""
+        """Yields the small instances to sample from.
+
+        The second smallest comes first: the smallest hides much, and larger ones cost much.
+        """
         given = self.proof.instance
         model = replace(given.model, properties=(), temporal=(), refinements=())
         model = replace(model, capacities=UNLIMITED_CAPACITIES)
@@ -111,6 +121,8 @@ class EncodingAuditor:
         yield from islice(instances, LEVELS - 1)
 
     def _is_first(self, trace: Trace) -> bool:
+        """Does the trace end in an initial state, or an action, of which none has been checked
+        yet?"""
         if not trace.steps:
             return not self.summary.initial_states
         return trace.steps[-1].action in self.summary.unchecked

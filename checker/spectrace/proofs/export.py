@@ -1,4 +1,12 @@
-"""Answers the queries of a proof by induction, in order to export them with their status."""
+"""Builds the SMT-LIB files of a proof by induction, for `export --to smt2` and `prove --cvc5`.
+
+There is a file for each *query*, such as whether an action preserves an invariant, so that another
+solver can confirm the proof. Z3 answers the queries first, because each file records the expected
+answer, and because the answers decide what the files contain: an invariant that the others imply
+needs no queries for the actions, and a query for any size gets only the lemmas that it needs.
+
+smt2.py formats the files.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +36,7 @@ ANSWERS = {"proved": "unsat", "refuted": "sat", "unknown": "unknown"}
 
 
 class Wording(NamedTuple):
-    """For a translation: what the files prove, and the user's names for those in it."""
+    """The title of the files, and the user's names for those in a spec translated from TLA+."""
 
     title: Sequence[str] = ()
     rename: Callable[[str], str] = str
@@ -42,9 +50,11 @@ def build_query_files(
     wording: Wording,
     answered: Sequence[p.Answered] = (),
 ) -> dict[str, str]:
-    """The SMT-LIB scripts by file name. `seconds`: for all answers, if the settings have no end.
+    """Returns the SMT-LIB scripts by file name.
 
-    answered: by an earlier proof of the instance. They save time, but change no query."""
+    seconds: the time for all answers, if the settings have no deadline.
+    answered: the answers of an earlier proof of the instance. They save time, but change no query.
+    """
     if unbounded:
         return _export_any_size(instance, settings, seconds, wording, answered)
     return _export_instance(instance, settings, seconds, wording)

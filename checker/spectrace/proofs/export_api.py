@@ -1,4 +1,8 @@
-"""`export --to smt2`: the queries of a proof by induction."""
+"""The entry points of `export --to smt2`, which writes the proof obligations for other solvers.
+
+They load a `.spec` or a TLA+ module as `prove` does. export.py then builds one SMT-LIB script for
+each query of the proof by induction.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +47,7 @@ def export_tla_smt2(
     seconds: float | None,
     warnings: list[str],
 ) -> dict[str, str]:
-    """Like `export_smt2`. Appends what the module must assume besides to `warnings`."""
+    """Like `export_smt2`, for a TLA+ module. Appends what it must assume besides to `warnings`."""
     options = ProveArguments(
         module.module,
         timeout=QUERY_SECONDS,

@@ -1,7 +1,16 @@
-"""Proofs by induction: answers the queries of a plan, and examines the first refuted one.
+"""Runs a proof by induction for `spectrace prove`: asks its queries, and examines a refuted one.
 
-A counterexample to induction starts in a state that need not be reachable; the native search looks
-for that state. Invariant: a property holds only if all its queries are proved.
+The *plan* lists the *queries*, which each ask the solver whether something bad can happen: an
+invariant is false initially, an action breaks it, or has an evaluation error. The answer is
+"proved", "refuted" or "unknown". A proof has three stages: `encode` builds the formulas (smt/),
+`solve` asks the queries in parallel, and `explain` examines the first refuted one.
+
+That gives a *counterexample to induction* (CTI), which starts in a state that need not be
+reachable. The explicit-state search looks for that state, to tell a bug in the spec from a missing
+lemma (reachability.py).
+
+A time limit or Ctrl-C may end any stage, and the open queries then count as unknown. Invariant: a
+property holds only if all its queries are proved.
 """
 
 from __future__ import annotations
@@ -63,7 +72,7 @@ class Attempt:
     def ask(self, share: float = 1.0) -> bool:
         """Answers the queries, within this share of the time that is left after encoding them.
 
-        False if there was no time to encode them. Raises TooLarge.
+        Returns False if there was no time to encode them. Raises TooLarge.
         """
         started = perf_counter()
         try:
@@ -224,7 +233,9 @@ def ask_all(
     attempts: int = 1,
     on_undecided: Callable[[Query], None] = lambda _: None,
 ) -> None:
-    """Answers every query of the plan that has no answer yet, IMPLIED ones first.
+    """Answers every query of the plan that has no answer yet.
+
+    The IMPLIED ones come first: an invariant that follows from the others needs no further queries.
 
     attempts: how many time-outs a query may take.
     on_undecided: is called at once for each query that a round leaves undecided.

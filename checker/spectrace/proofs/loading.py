@@ -1,4 +1,9 @@
-"""Loads a spec together with the lemmas that fit the proof."""
+"""Loads a spec for `prove`, together with the lemma file beside it if that fits the proof.
+
+A `.lemmas` file strengthens the induction hypothesis. It may be written for another proof than the
+requested one: it may assume sizes that the instance does not have, or use *channel ghosts*,
+variables that record the order of messages and work only with `--unbounded`. Then it is left out.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +24,8 @@ def load_for_proof(
     sizes: Mapping[str, int | bool | str] | None,
     unbounded: bool,
 ) -> tuple[Model, tuple[str, ...]]:
-    """Like `load_with_lemmas`, but a lemma file that is not for this proof gives a warning."""
+    """Returns the model, and a warning if its lemma file does not fit this proof and is left
+    out."""
     model = load_with_lemmas(spec)
     lemmas = model.source.lemmas
     if lemmas is None or not isinstance(spec, str | Path) or str(spec).endswith(".lemmas"):

@@ -1,6 +1,8 @@
-"""Evaluates single states with the machine code: predicates, enabled actions, faults.
+"""Evaluates single states with the machine code that `check` compiles from a spec.
 
-For comparison with another engine.
+crosscheck.py compares the results with those of the solver's encoding: which predicates, such as
+the violation of an invariant, are true, which actions are enabled, and whether one has an
+evaluation error. The machine code takes a state as a *row* of packed words.
 """
 
 from __future__ import annotations

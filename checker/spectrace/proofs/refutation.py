@@ -1,9 +1,12 @@
 """Finds a counterexample to induction (CTI) for a proof for any size, in finite instances.
 
-A solver rarely finds a model of a query with quantifiers, so a missing lemma tends to leave queries
-undecided. In one instance, the same queries are propositional. The smallest instances have the CTIs
-that are easiest to read. But with six parameters there are thousands of them, and an action may
-be disabled in most. So the configured size, at which the user has seen the spec work, is asked too.
+`prove --unbounded` asks a *query* for each action and property: can the action break it? A solver
+rarely finds a model of a query with quantifiers, so a missing lemma tends to leave queries
+undecided, and the user without a hint. In one instance, the same queries are propositional.
+
+The smallest instances have the CTIs that are easiest to read. But with six parameters there are
+thousands of them, and an action may be disabled in most. So the *configured size*, that of the
+user's instance, at which they have seen the spec work, is asked too.
 
 Invariant: nothing here proves a query, and a CTI is stored in the proof as soon as it is found, so
 that no later time limit can lose it.
@@ -64,7 +67,8 @@ class CtiSearch:
 
     @cached_property
     def configured(self) -> Induction:
-        """The configured size, with few values for unbounded numbers and collections."""
+        """The encoding at the configured size, with few values for unbounded numbers and
+        collections."""
         given = self.proof.instance
         narrow = self.proof.settings.narrow
         return _encode(narrow(given) if narrow and capacities_of(given) else given)
@@ -104,9 +108,12 @@ class CtiSearch:
         return False
 
     def ask(self, induction: Induction, queries: list[Query], needs_cti: bool = True) -> bool:
-        """Whether an instance proves all these queries. Call it inside `within`.
+        """Returns whether an instance proves all these queries. Call it inside `within`.
 
-        needs_cti: store the first CTI in the proof, in place of an earlier one."""
+        The refuted ones are added to `proof.confirmed`.
+
+        needs_cti: store the first CTI in the proof, in place of an earlier one.
+        """
         proof = self.proof
         instance = induction.instance
         is_proved = True

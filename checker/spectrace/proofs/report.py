@@ -2,6 +2,11 @@
 
 The text is laid out like that of `check`. Below the verdict and its scope comes a table of the
 properties that are not proved, or with --verbose of all, and then the counterexample.
+
+A *query* asks the solver whether, say, an action can break an invariant. A refuted one gives a
+*counterexample to induction* (CTI), whose first state may be unreachable; then a lemma is missing.
+`proof.scope` is None for a proof of one instance. A proof for any size fixes only the *switches*,
+the Boolean and enum parameters.
 """
 
 from __future__ import annotations
@@ -153,7 +158,10 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
 
 
 def list_undecided_facts(proof: Proof, has_limits: bool = False) -> Iterator[str]:
-    """What is known of an undecided proof. has_limits: a size stands for the end of the numbers."""
+    """Yields what is known of an undecided proof.
+
+    has_limits: a size stands for the end of the numbers.
+    """
     if proof.stopped and not proof.interrupted:
         yield "stopped by the time or memory limit"
     if proof.is_inductive_as_configured:

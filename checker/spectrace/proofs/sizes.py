@@ -1,5 +1,8 @@
 """Chooses small sizes at which a claim about all sizes can be tested.
 
+The audit of `prove --unbounded` searches such instances for a counterexample to the proof. They
+must satisfy the spec's assumptions, and keep its *switches*, the Boolean and enum parameters.
+
 A *size* is the number of identities of a sort, or the value of a numeric parameter. Each has a list
 of candidates: small values, and then those beside the numbers in its assumptions. So with
 `assume len(Node) >= 5`, the list for `Node` begins with 5. A *rank* is a position in such a list.

@@ -1,4 +1,11 @@
-"""Finds capacities by a short search, for the solver, which cannot widen them while it runs."""
+"""Finds the capacities of an instance by a short search, before it is encoded for the solver.
+
+A *capacity* is the room that a state has for a number or a collection whose type gives no limit.
+`check` starts with a guess, and widens it when a value does not fit. The solver cannot do that
+while it runs, and unused room slows it down. So a short explicit-state search measures what the
+spec needs. If that search is complete, the capacities are known to suffice. Otherwise the proof has
+to show it.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +52,8 @@ def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
 
 
 def _find_masks(t: Type) -> Iterator[Capacity]:
-    """The capacities of the sets that can be bitmasks, and so need no capacity."""
+    """Yields the capacities of the sets that the solver can encode as bit masks, which never
+    overflow."""
     if isinstance(t, Set) and isinstance(t.cap, Capacity) and card(t.elem) <= MAX_MASK_BITS:
         yield t.cap
     for part in children(t):

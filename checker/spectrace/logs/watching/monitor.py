@@ -1,8 +1,17 @@
-"""Checks the steps of all keys of a watcher. The caller holds `lock` and delivers the findings.
+"""Judges the steps that running code reports to `spectrace.watch`: accepts, rejects or gives up.
 
-Each key is at a node of an automaton, which stands for its candidate states. A reported step
-advances it, or is rejected. Overlapping spans have no known order, so they wait in the key's
-timeline until the others have ended. Steps beyond a limit are counted as unchecked.
+A *key* is an identity that is checked by itself, such as an order; without `per` there is only one.
+Each key is at a *node* of an automaton (stepper.py), which stands for the states of the spec that
+fit its reports so far. A reported step advances it, or is rejected. Steps beyond a limit are
+counted as *unchecked*, and never rejected.
+
+A step may come from an OpenTelemetry *span*, and then took effect at some moment between its start
+and its end. Overlapping spans have no known order, so they wait in the key's timeline (timeline.py)
+until the others have ended. Then they are *settled*: tried in all possible orders.
+
+Nothing here raises a rejection or calls the user. The caller (watcher.py) holds `lock`, and
+afterwards delivers the `findings`. The counts go to the *tallies*: one in total, and one for each
+open `watching` block of a test.
 """
 
 from __future__ import annotations
@@ -43,10 +52,10 @@ class SpanSource(Protocol):
     """The spans that have started and not ended."""
 
     def has_started(self, key: str, moment: float) -> bool:
-        """Has one that may be of this key started by then?"""
+        """Has an open span that may be of this key started by then?"""
 
     def count_as_unchecked(self) -> None:
-        """Counts each as unchecked until it ends."""
+        """Counts each open span as unchecked until it ends."""
 
 
 class Monitor:
@@ -117,7 +126,10 @@ class Monitor:
         self.keys.store(key, record, self._is_finished(record.node))
 
     def refuse(self, key: str | None, name: str, error: Exception, span: Interval | None) -> None:
-        """Reports what cannot be read. The code has done something, so the key can be anywhere."""
+        """Rejects a report that cannot be read.
+
+        If the code goes on, it has done something unknown, so the key can then be in any state.
+        """
         reason = describe_error(error)
         if key is None:
             text = f"{self.model.machine.name} cannot read the step {name}\n  {reason}"
@@ -135,7 +147,8 @@ class Monitor:
         self.keys.store(key, record, is_finished=False)
 
     def _fail_at_limit(self, key: str, why: str) -> None:
-        """A test must not pass because its steps are no longer checked."""
+        """Adds an error to the findings, since a test must not pass when its steps are not
+        checked."""
         subject = f"{self.options.per} {key}" if self.options.per else "the spec"
         self.findings.append(UnsupportedError(f"cannot go on checking {subject}: {why}"))
 
@@ -237,7 +250,10 @@ class Monitor:
         self.keys.store(key, record, at_end)
 
     def _settle_first(self, key: str, record: KeyRecord, first: Interval, is_blocked: bool) -> str:
-        """Returns why the key cannot be checked any longer, or ""."""
+        """Judges the span that ends first. Returns why the key cannot be checked any longer, or "".
+
+        `is_blocked`: a span that overlaps it is still open, and might yet explain it.
+        """
         timeline = record.timeline
         assert timeline is not None and isinstance(first.event, ReportedStep)
         try:

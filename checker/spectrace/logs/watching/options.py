@@ -1,4 +1,7 @@
-"""What `watch` is asked to do."""
+"""The options of `spectrace.watch`, which checks the steps of running code against a spec.
+
+A *key* is an identity that is checked by itself, such as each order with `per="Order"`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""What a watcher raises, or passes to `on_reject`."""
+"""The errors for a step of running code that the spec does not allow, or that cannot be read.
+
+A watcher (`spectrace.watch`) raises them, or passes them to its callback `on_reject`.
+"""
 
 from __future__ import annotations
 

@@ -102,6 +102,9 @@ class ReportReader:
     def _make_form(self, name: str, count: int, keywords: list[str], key_first: bool) -> Form:
         signature = self.signature(name)
         keys = [n for n, t in signature.arguments.items() if self.model.is_key(t)]
+        # `slots` names the positional values in order. The key's slot is moved to where the call
+        # has it: first for an adapter or if no parameter is the key, and last if the call leaves
+        # out parameters, as `did("Claim", job)` does for `Claim(worker, job)`.
         slots = [n for n in signature.positional if n not in keywords]
         named_keys = [n for n in keywords if n in keys]
         key_position = None

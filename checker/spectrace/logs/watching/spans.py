@@ -1,8 +1,15 @@
-"""Reports OpenTelemetry spans as steps that took effect somewhere between their start and end.
+"""Lets `spectrace.watch` check OpenTelemetry spans, as steps of a spec with an uncertain time.
 
-A span is reported when it ends, but judged only after every span that may overlap it has ended.
-The processor sees spans start, so it knows which these are, unless the code gives spans other
-times than the present. Such a span waits a while for others.
+A span's name gives the step, and its attributes give the arguments and the *key*, the identity that
+is checked by itself, such as an order. The step took effect somewhere between the span's start and
+end, so overlapping spans of a key may count in either order (timeline.py).
+
+A span is therefore reported when it ends, but judged only after every span that may overlap it has
+ended. The processor sees spans start, so it knows which these are (`OpenSpans`), unless the code
+gives spans other times than the present. Such a span waits a while for others.
+
+A span that never ends, or that OpenTelemetry has truncated, is counted as *unchecked* in the
+watcher's statistics (*tallies*), which makes its verdict inconclusive.
 """
 
 from __future__ import annotations
@@ -53,7 +60,10 @@ class OpenSpan:
 
 
 class OpenSpans:
-    """The spans of steps that have started and not ended. One that is dropped never ends."""
+    """The spans of steps that have started and not ended.
+
+    They are held weakly. One that is garbage collected is *dropped*, and will never end.
+    """
 
     def __init__(self, monitor: Monitor, find_key: Callable[[Any], str | None]) -> None:
         self._monitor = monitor

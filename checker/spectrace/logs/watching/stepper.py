@@ -1,9 +1,11 @@
-"""Runs reported steps on the candidate states of a key, and checks the properties.
+"""Runs the steps that code reports to `spectrace.watch` on the spec, and checks the properties.
 
-A report such as `Take(w1)` does not always determine the next state. So a key has *candidates*: all
-states that its reports so far allow. A *node* is a set of candidates, and an edge leads to the set
-after one more report. This is the subset construction, done on demand: most keys repeat the same
-few steps, which then cost only a lookup. A step that leaves no candidate is rejected.
+A *key* is an identity that is checked by itself, such as a job. A report such as `Take(w1)` does
+not always determine the next state. So a key has *candidates*: all states that its reports so far
+allow, with any *silent* steps, which the code does not report. A *node* is a set of candidates, and
+an edge leads to the set after one more report. This is the subset construction, done on demand:
+most keys repeat the same few steps, which then cost only a lookup. A step that leaves no candidate
+is rejected.
 
 After a rejection the key is still checked. Its node becomes the union of "the step had no effect"
 and "it had the effect that it has in some reachable state", so that one bug is not reported again
@@ -34,7 +36,7 @@ from spectrace.logs.watching.reports import ReportReader
 MAX_EXPLORED_STATES = 1_000
 MAX_EXPLORED_STEPS = 10_000
 
-Candidate = tuple[State, int]  # with what the silent steps to it cover
+Candidate = tuple[State, int]  # with a bit mask of the actions and branches of silent steps to it
 
 ANY_STEPS = ReportedStep("")  # stands for an event that could not be read
 LOST_TRACK = "the state of a key is unknown, as it was forgotten or a step of it was rejected"

@@ -1,4 +1,9 @@
-"""What a watcher has seen: in all, or during one `watching` block."""
+"""The result of `spectrace.watch`: its verdict, counts, coverage, and what was not checked.
+
+A watcher checks the steps that running code reports against a spec. It keeps one `Seen` for its
+whole life, and one for each open `watching` block of a test. A service may run for ever, so the
+rejections and the names in the counters are limited in number.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +43,7 @@ class Seen(CommandResult):
         self.ignored = Counter[str]()  # events that look like a step but are none, by name
         self.unread = Counter[str]()  # fields of the events that are steps, by name
         self.open: set[str] = set()  # parameters that a report has left out, as `Step.name`
-        self.edges = Counter[int]()  # by what they cover
+        self.edges = Counter[int]()  # steps, by the bit mask of actions and branches covered
         self._model = model
         self._options = options
         self._reasons: set[str] = set()
@@ -49,14 +54,14 @@ class Seen(CommandResult):
             self.rejections.append(rejection)
 
     def add_unchecked(self, why: str, steps: int) -> bool:
-        """Returns whether the reason is new."""
+        """Counts steps as unchecked, and returns whether the reason is new."""
         why = _add_bounded(self.unchecked, why, steps)
         is_new = why not in self._reasons
         self._reasons.add(why)
         return is_new
 
     def remove_unchecked(self, why: str) -> None:
-        """A step is checked after all."""
+        """Takes back one unchecked step, which has been checked after all."""
         self.unchecked -= Counter([why if why in self.unchecked else OTHERS])
 
     def add_ignored(self, name: str) -> None:
@@ -148,7 +153,7 @@ class Seen(CommandResult):
 
 
 def _add_bounded(counts: Counter[str], name: str, count: int) -> str:
-    """Returns the name under which it is counted."""
+    """Adds to the count of a name, or of OTHERS if there are too many. Returns the name used."""
     if name not in counts and len(counts) >= MAX_REASONS:
         name = OTHERS
     counts[name] += count

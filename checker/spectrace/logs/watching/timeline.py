@@ -1,8 +1,19 @@
-"""The events of one key if each took effect at an unknown moment between its start and its end.
+"""Tries the possible orders of events that each took effect at an unknown moment in an interval.
 
-Intervals are settled in the order of their ends. By then an interval must have taken effect, maybe
-after some of those that overlap it (just-in-time linearization: Lowe, *Testing for
-linearizability*, 2017). Intervals that touch count as overlapping.
+`watch` and `validate --per` use this for tracing spans, with one timeline for each *key*, such as
+an order. It is a check of linearizability, done as the spans arrive. A `Node` is the set of states
+of the spec after some events, and `advance` gives the node after one more.
+
+Intervals are *settled* in the order of their ends. By then an interval must have taken effect,
+maybe after some of those that overlap it (just-in-time linearization: Lowe, *Testing for
+linearizability*, 2017). Intervals that touch count as overlapping. For example:
+
+    Ship    |--------|
+    Pay         |---------|
+
+To settle Ship, both "Ship" and "Pay, Ship" are tried. If the spec allows only the second, the one
+*order* that remains is ({Pay}, the node after both): Pay is unsettled, but has taken effect. If no
+order remains, the event is rejected.
 
 The caller settles an interval once it knows all that start before its end. If one arrives after
 all, the last few are undone and settled again.

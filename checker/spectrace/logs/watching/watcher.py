@@ -1,13 +1,16 @@
-"""The object that `watch` returns.
+"""`Watcher`, the object that `spectrace.watch` returns, to which running code reports its steps.
 
-It reads reports, and lets the monitor (monitor.py) check them under one lock. The resulting
-*findings*, which are rejections and warnings, are delivered only after the lock is released. So a
-callback may block, or report a step itself.
+It reads reports, and lets the monitor (monitor.py) check them against the spec under one lock. The
+resulting *findings*, which are rejections and warnings, are delivered only after the lock is
+released. So a callback may block, or report a step itself. A *key* is an identity that is checked
+by itself, such as each order with `per="Order"`.
 
 A watcher with `on_reject` runs inside a service, which it must not break. Outside a `watching`
 block, a report that cannot be read, or an error of the callback or the watcher, is therefore
-counted or logged, but not raised. A thread, the *sweeper*, judges waiting spans if no further
-report comes.
+counted or logged, but not raised.
+
+OpenTelemetry spans wait to be judged until those that overlap them have ended. A thread, the
+*sweeper*, judges them if no further report comes.
 """
 
 from __future__ import annotations

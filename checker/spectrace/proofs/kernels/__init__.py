@@ -1,1 +1,4 @@
-"""Kernels that evaluate candidate lemmas in sampled states, for `prove`."""
+"""Numba kernels for the inner loops of `prove --find-lemmas` (../lemmas/).
+
+circuits.py samples reachable states by random walks, and covers.py finds clauses that hold in them.
+"""

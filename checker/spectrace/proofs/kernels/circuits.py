@@ -1,7 +1,15 @@
-"""Evaluates Boolean circuits in many states at once, and takes random steps with them.
+"""Numba kernels that evaluate Boolean circuits in many states at once, and take random steps.
 
-Values are bit-sliced: a node has a row of words, and each bit position (a lane) is one state. An
-operand is 2 * node, plus 1 if it is negated. All gates are conjunctions.
+The search for lemmas needs many reachable states, against which it tests candidates. It samples
+them by random walks (../lemmas/walks.py) on the spec as a circuit over the bits of a state. A
+*rule* is an action with fixed arguments: a guard, and a new value for each bit that it writes. A
+step of all walks is `evaluate_gates`, then `choose_rules`, then `apply_rules`.
+
+Values are bit-sliced: a node of the circuit has a row of words, and each bit position (a *lane*) is
+one state. All gates are conjunctions. An operand is 2 * node, plus 1 if it is negated. So the gate
+"node 3 and not node 5" is stored as 2, 6, 11: the number of operands, and then these.
+
+`load` and `store` access a word at a raw address and an index.
 """
 
 import numpy as np
@@ -17,7 +25,7 @@ RULE_SPREAD = 3
 
 @inlined
 def mix(seed, number):
-    """A random number that is not negative."""
+    """Hashes a seed and a number to a pseudo-random number that is not negative."""
     return np.int64(mix_bits(np.uint64(seed + number * 0x632BE59BD9B4E019)) >> np.uint64(1))
 
 
@@ -61,6 +69,7 @@ def choose_rules(guards, actions, seeds, step, totals, chosen):
                 of_action = mix(seeds[lane], -1 - actions[rule])
                 weight = 1 << (of_action & ACTION_SPREAD) + (of_rule & RULE_SPREAD)
                 totals[lane] += weight
+                # Weighted reservoir sampling: one pass picks each rule in proportion to its weight.
                 if mix(of_rule, step) % totals[lane] < weight:
                     chosen[lane] = rule
     return 0

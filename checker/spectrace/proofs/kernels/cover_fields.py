@@ -1,4 +1,16 @@
-"""The layout of the arrays of covers.py, for callers that do not import Numba."""
+"""The layout of the integer arrays that ../lemmas/pool.py passes to the Numba kernels of covers.py.
+
+It is a module of its own so that callers need not import Numba.
+
+The kernels search for a lemma: a universally quantified *clause*, such as
+`not inside[a] or not inside[b] or a == b`, that holds in all sampled states and is false in a bad
+one. An *atom* is a condition with *slots* for variables, such as `inside[_]`. A *column* is an atom
+with variables in its slots, and a *literal* is a column or its negation. A *row of sampled states*
+has the truth of all columns, in one state and for one choice of values. A *cover* is a set of
+columns in which every sampled row differs from the bad one, and so gives such a clause.
+
+Most constants below are indices into an array of 64-bit words.
+"""
 
 MAX_SLOTS = 6  # the most variables in one atom
 MAX_VARIABLES = 8  # in one clause

@@ -1,13 +1,31 @@
-"""Evaluates quantified clauses in sampled states, and finds clauses that exclude a bad state.
+"""Numba kernels that evaluate quantified clauses in sampled states, and find one to exclude a
+state.
 
-For some typed variables, a *column* is an atom applied to them, and a *row* has the truth of all
-columns for one state and one choice of values. A set of columns is a *cover* of a bad row if every
-sampled row differs from it in one of them. The clause that says so then holds in the samples and
-is false in the bad state.
+This is the inner loop of `prove --find-lemmas`. A *bad state* breaks the induction, and
+../lemmas/pool.py wants a clause that is false there but holds in all sampled reachable states.
+
+For some typed variables, a *column* is an atomic condition applied to them, and a *row* has the
+truth of all columns for one state and one choice of values. A set of columns is a *cover* of a bad
+row if every sampled row differs from it in one of them. The clause that says so then holds in the
+samples and is false in the bad state:
+
+                  inside[a]   inside[b]   a == b
+    bad row       1           1           0
+    sampled rows  1           1           1
+                  1           0           0
+                  0           1           0
+
+The only cover has all three columns, and gives `not inside[a] or not inside[b] or a == b`.
+
+This is a hitting-set problem, solved depth first by adding one column at each level. A row *agrees*
+if it equals the bad row in all columns chosen so far. One of the columns in which it differs must
+then be added, so the search branches on an agreeing row that differs in few.
 
 There are far too many sampled rows to store. The search covers the stored ones, evaluates the
-clause in all samples, and stores a row in which it fails. It branches on a row that differs from
-the bad one in few columns.
+clause in all samples, and stores a row in which it fails.
+
+Sets of rows, columns and states are bit sets. The helpers take raw addresses: `load(p, i)` is word
+i at p, and `p + 8 * n` is n words further. cover_fields.py has the layouts.
 """
 
 import numpy as np
@@ -92,6 +110,7 @@ def first_violation(clause, literals, types, variables, states, scratch, marks):
             load(scratch, fields.STEPS) + (load(states, fields.WORDS) + 4) * literals,
         )
 
+        # Go on to the next values of the variables, like an odometer.
         variable = 0
         while variable < variables:
             value = load(scratch, fields.VALUES + variable) + 1
@@ -151,7 +170,10 @@ def fill_rows(columns, types, states, values, rows):
 
 @called
 def narrow_to_nearest(choices, bad, rows, width, agreeing, words, scratch):
-    """Keeps the `choices` in which one agreeing row differs from the bad one: as few as it can."""
+    """Restricts `choices` to the columns in which one agreeing row differs from the bad one.
+
+    It picks the row that leaves the fewest, among the first COMPARED_ROWS.
+    """
     nearest = 0
     fewest = 1 << 30
     compared = 0
@@ -174,7 +196,10 @@ def narrow_to_nearest(choices, bad, rows, width, agreeing, words, scratch):
 
 @called
 def narrow_to_common(choices, bad, rows, width, agreeing, words, scratch):
-    """Keeps the `choices` in which all agreeing rows differ from the bad one."""
+    """Restricts `choices` to the columns in which all agreeing rows differ from the bad one.
+
+    This is for the last column of a cover, which has to cover all that remain.
+    """
     for word in range(words):
         remaining = load(agreeing, word)
         while remaining:
@@ -245,6 +270,7 @@ def find_covers(
     untried = allowed + 8 * width * (max_depth + 1)
     affordable = untried + 8 * width * (max_depth + 1)
 
+    # At first all columns are allowed, and all stored rows agree.
     for i in range(width * (budget + 1)):
         store(affordable, i, 0)
     for column in range(count):
@@ -264,6 +290,8 @@ def find_covers(
     while depth >= 0:
         agreeing = address(agree) + 8 * agree.shape[1] * depth
         choices = untried + 8 * width * depth
+        # The chosen columns cover the stored rows. Either they cover all samples, and are a result,
+        # or a new row is stored, which agrees at every depth so far.
         if is_new and is_covered:
             number = search[fields.ROWS]
             if number == rows.shape[0]:
@@ -297,6 +325,7 @@ def find_covers(
                     earlier = agree[i, number >> 6] if number & 63 else 0
                     agree[i, number >> 6] = earlier | 1 << (number & 63)
 
+        # On entering a level, backtrack or compute the columns to branch on.
         words = (search[fields.ROWS] + 63) >> 6
         if is_new:
             is_new = False
@@ -326,6 +355,7 @@ def find_covers(
         store(allowed, at, load(allowed, at) & ~(1 << (column & 63)))
         for i in range(width):
             store(allowed, width * (depth + 1) + i, load(allowed, width * depth + i))
+        # The rows that still agree at the next depth. `value - 1` is all ones if the bit is 0.
         value = bit_at(bad, column)
         truth = address(by_column) + 8 * by_column.shape[1] * column
         uncovered = 0

@@ -244,6 +244,8 @@ class Classifier:
         if not scope.has_key:
             self.plain(e.body, scope.open_key(e.name))
             return combined
+        # Inside the scope of one key, a quantifier over all keys must first filter for that key, as
+        # in `exists l in leases. l.job == j and ...`. An implication is an `If` whose else is true.
         guard = e.body
         if e.kind == "forall":
             guard = e.body.cond if isinstance(e.body, ir.If) and e.body.orelse == TRUE else TRUE
