@@ -1,5 +1,4 @@
-"""`prove --unbounded --show epr`: prints the quantifier alternation graph of a spec, and its
-cycles.
+"""`prove --unbounded --show epr`: prints a spec's quantifier alternation graph and its cycles.
 
 It tells the user why a proof for any size may not terminate. The nodes are sorts, and an edge A → B
 stands for "for every A there is a B". Without cycles and arithmetic, the queries are in effectively

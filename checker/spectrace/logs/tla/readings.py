@@ -1,5 +1,4 @@
-"""Decides whether a logged field is a whole TLA+ variable, or its entry for the node that logged
-it.
+"""Decides whether a logged field is a whole TLA+ variable, or its entry for the line's node.
 
 Without a binding, the line `{"ev": "Vote", "node": "a", "term": 3}` says that after the step either
 `term` or `term[a]` is 3. These are the two *readings* of the field.

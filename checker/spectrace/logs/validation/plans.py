@@ -1,5 +1,4 @@
-"""Parses the steps that a line of a log may stand for, such as `Propose(v = value)` or
-`receive; Apply*`.
+"""Parses the steps that a log line stands for, such as `Propose(v = value)` or `receive; Apply*`.
 
 Such a text is a *plan*. The user writes it as `do` in the binding, the TOML file that maps lines to
 steps, and plan_runner.py runs it. `v = value` takes the parameter `v` from the field `value`, and

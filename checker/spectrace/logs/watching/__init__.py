@@ -1,5 +1,4 @@
-"""Checks the steps of running code as they happen, against a `.spec` or TLA+ model:
-`spectrace.watch`.
+"""`spectrace.watch`: checks the steps of running code as they happen, against `.spec` or TLA+.
 
 The code *reports* each step, as in `watcher.did("Pay", order, status="paid")`, or through its
 logging or tracing. The watcher keeps the *candidates*, all states of the spec that fit the reports

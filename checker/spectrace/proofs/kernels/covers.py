@@ -1,5 +1,4 @@
-"""Numba kernels that evaluate quantified clauses in sampled states, and find one to exclude a
-state.
+"""Numba kernels that find quantified clauses which hold in sampled states and exclude a bad one.
 
 This is the inner loop of `prove --find-lemmas`. A *bad state* breaks the induction, and
 ../lemmas/pool.py wants a clause that is false there but holds in all sampled reachable states.

@@ -12,7 +12,7 @@ related. With a set of orders `paid`:
     3                 FREE     no key matters
     o in paid         OWN      only `o` matters, the key *in scope*, as in an action `Pay(o)`
     paid              SLICED   it is the union of its values for the single keys
-    paid == {}        EVERY    it is the conjunction of these values
+    paid == {}        EVERY    it is the conjunction of these values; only with no key in scope
     paid != {}        SOME     it is their disjunction
     len(paid)         refused with CouplingError
 
