@@ -1,4 +1,9 @@
-"""A native search that keeps its states for the caller, and widens the instance as needed."""
+"""Runs a search with the native (compiled) engine, for callers that go on to read its states.
+
+That engine packs states into a fixed number of bits, so each number and collection needs a
+*capacity*. Where the spec gives none and the guess overflows, the search is repeated with larger
+capacities (widening.py). Only the states of the last attempt are kept.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +58,7 @@ def explore_with(
         with reporting_unsupported():
             if grows:
                 _, result = widening.explore_with_widening(instance, limits, explore)
-                # it is meant for the caller's whole work
+                # Ctrl-C is meant to stop the caller's whole work, and not only this search.
                 if result.stopped_by == StopCause.INTERRUPT:
                     raise KeyboardInterrupt
             else:

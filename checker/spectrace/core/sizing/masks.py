@@ -2,6 +2,11 @@
 
 A list is smaller, but each test of membership reads all of it. Under quantifiers, that makes a
 search up to ten times slower.
+
+A set in the first form is called a *mask*. The form follows from the set's *capacity*, the number
+of elements that it has room for, which the checker chooses where the spec gives no size. So this
+module asks for a mask by giving a set room for all its possible elements. It does so for the
+variables that the spec tests with `in` or `sent`, if they have at most MAX_BITS possible elements.
 """
 
 from __future__ import annotations
@@ -16,7 +21,8 @@ MAX_BITS = 1024  # of such a set
 
 
 def choose_masks(instance: Instance) -> dict[str, int]:
-    """The capacities with which the sets in which the spec looks up elements are masks."""
+    """Returns, by name, the capacities that turn the sets that are tested for members into
+    masks."""
     sets = {
         name: (t.cap.name, types.card(t.elem))
         for name, variable in instance.vars.items()

@@ -1,7 +1,14 @@
-"""Measures how much of each capacity (spec/typed/capacities.py) the stored states use.
+"""Measures how large the numbers and collections in the stored states of a search have become.
 
-Reads the packed rows of a search (spec/lower/layout.py) with vectorized operations on columns. It
-descends into a part of a value only for the rows in which that part is present.
+Where a spec leaves out a size, as in `log: seq[Entry]`, the checker guesses a *capacity* for it
+(spec/typed/capacities.py). widening.py uses these measurements to choose better capacities, and the
+report shows them as the sizes that were needed.
+
+Decoding millions of states would be slow, so they are read in their packed form
+(spec/lower/layout.py) with vectorized operations on columns. A *row* is one state as 64-bit words,
+and a `Slot` is the word and the bit at which a value begins. The scan follows the type of each
+variable. It descends into a part of a value only for the rows in which that part is present: for
+the third element of a sequence, those whose length is at least 3.
 """
 
 from __future__ import annotations
@@ -22,12 +29,15 @@ if TYPE_CHECKING:
 
 Rows = NDArray[np.uint64]
 MAX_ROWS = 1 << 22  # with more rows, only the last ones and a sample of the others are read
-CHUNK = 1 << 15
+CHUNK = 1 << 15  # rows that are read at once
 MIN_CHUNKS = 16  # for a thread; more threads would take memory, and wait for the GIL
 
 
 def measure_sizes(state_layout: StateLayout, stored: Partition, count: int) -> dict[str, int]:
-    """The largest value for each capacity (the smallest for a lower bound) in the first rows."""
+    """Returns, by the name of each capacity, the largest size in the first `count` stored states.
+
+    For the lower bound of a number, it is the smallest value.
+    """
     share = MAX_ROWS // 2
     step = max(1, (count - share) // share)
     samples = range(count)[:-share:step], range(count)[-share:]
@@ -47,7 +57,7 @@ def measure_sizes(state_layout: StateLayout, stored: Partition, count: int) -> d
 
 
 class SizeCollector:
-    """Collects sizes.
+    """Accumulates the sizes in the rows that one thread scans.
 
     sizes: by name of the capacity, the largest value seen (the smallest for a lower bound).
     """
@@ -85,6 +95,7 @@ class SizeCollector:
         match t:
             case types.Int(int(lo), hi) if type_layout.bits <= WORD:
                 self._record((lo, hi), _bits(rows, slot, type_layout.bits), lo)
+            # An optional number is stored as 0 for none, and else as its distance from `lo` plus 1.
             case types.Option(types.Int(int(lo), hi)) if is_number(t):
                 number = _bits(rows, slot, type_layout.bits)
                 self._record((lo, hi), number[number > 0], lo - 1)
@@ -122,6 +133,8 @@ class SizeCollector:
             self.scan(own, t, Slot(0, slot.shift))
 
     def _record(self, ends: Iterable[types.Bound], values: Rows, offset: int) -> None:
+        """Notes the extremes of `values + offset` for each of the bounds `ends` that is a
+        capacity."""
         for end in ends:
             if isinstance(end, Capacity) and len(values):
                 end.note(self.sizes, int(values.min()) + offset)

@@ -1,16 +1,23 @@
 """Widening: repeats a search with larger capacities until nothing overflows.
 
+The native engine packs states into a fixed number of bits, but a spec may leave sizes out, as in
+`log: seq[Entry]` or `count: int`. Each such size gets a guessed limit, its *capacity*, which is
+named by its place in the source. A value that does not fit ends the search with an overflow. That
+is no error of the spec, so the model is *bound* again, which means instantiated with larger
+capacities (spec/instantiate/bind.py), and searched again.
+
 Breadth-first search finds most overflows early, in small levels, where a restart is cheap. After a
 later overflow, the finished levels are carried over (engines/native/carry.py). The final capacities
 are cached, so the next check of the instance starts with them.
 
-The first capacities are generous, since wide states cost nothing in a small search. After TRIAL,
-the search restarts with 1.5 times what it has needed. The trial uses one thread, so the capacities
-do not depend on the machine. If one overflows later, all that are near their limit grow with it.
+The first search is a *trial* with generous capacities, since wide states cost nothing in a small
+search. If it reaches the limits in TRIAL, the search restarts with 1.5 times what it has needed.
+The trial uses one thread, so the capacities do not depend on the machine. If one overflows later,
+all that are near their limit grow with it.
 
-Nothing is carried over if the old and new states do not fit in memory together; on several
-machines or with `--reduce`; if a set overflows that had no capacity; or when capacities shrink
-after the trial, as they may be too small for intermediate values of earlier steps.
+Nothing is carried over if the old and new states do not fit in memory together; on several machines
+or with `--reduce`; if a set overflows that had no capacity; or when capacities shrink after the
+trial, as they may be too small for intermediate values of earlier steps.
 """
 
 from __future__ import annotations
@@ -84,6 +91,8 @@ def needed_capacities(instance: Instance, result: Result) -> dict[str, int]:
     if result.growing:  # in an abstract spec, or in an initial value
         return result.growing
     needed: dict[str, int] = {}
+    # The reference evaluator repeats the steps from the last state, and its errors tell the sizes.
+    # If that finds none, all capacities are doubled.
     if result.trace is not None:  # else not even the initial states fit
         for error in _find_errors(instance, result.trace.states[-1]):
             for name, size in (error.needs or {}).items():
@@ -137,7 +146,11 @@ class BindArguments:
         return f"capacities {code_version()} {self.instance!r} {sizes!r} {code}"
 
     def encode(self, capacities: Capacities) -> str:
-        """JSON that does not change with the comments, though capacities are named by line."""
+        """Returns capacities as JSON that stays the same when comments in the spec change.
+
+        The name of a capacity contains its line, which is replaced by its rank among the lines of
+        code.
+        """
         ranks = model_cache.rank_lines(self.source)
         return json.dumps(move_capacities(capacities, self.source.name, ranks), sort_keys=True)
 
@@ -190,7 +203,10 @@ def _with_larger_capacities(
 
 
 def cache_capacities(instance: Instance) -> None:
-    """Lets later runs start with the capacities of a search. Those of walks would be too large."""
+    """Stores the capacities of a search, so that later runs of the instance start with them.
+
+    It is not for the capacities of random walks, which would be too large.
+    """
     arguments: BindArguments | None = vars(instance).get("_bind_arguments")
     capacities = instance.model.capacities
     # With a view, results may depend on the capacities, so every run must start afresh.
@@ -312,6 +328,8 @@ def explore_with_widening(
             )
         if end is not None:
             limits = replace(limits, time_limit=max(end - perf_counter(), 0.0))
+        # After an overflow, search again with more room. After a trial that was too large, search
+        # again with tighter capacities. Any other result is final.
         if needed := needed_capacities(instance, result):
             unbounded = {name: size for name, size in needed.items() if _is_unbounded(name, size)}
             if unbounded:

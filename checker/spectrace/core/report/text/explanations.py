@@ -1,4 +1,9 @@
-"""Formats the explanation that follows a counterexample."""
+"""Formats the explanation that a report prints after a counterexample.
+
+It says why a property is false in the last state, why each action is disabled in a deadlock, why a
+step violates a refinement, or which values cause an evaluation error. The explanations arrive here
+as data, such as a tree of `Reason`s, and are only laid out as lines.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +40,7 @@ def format_source_span(source: Source, span: Span) -> Lines:
 
 
 def format_reason(reason: Reason) -> Lines:
-    """Why a property is false: the parts that decide it, with their values."""
+    """Formats why a property is false: the subformulas that decide it, with their values."""
     return list(_format_reason(reason, "", None))
 
 
@@ -61,7 +66,7 @@ def _format_reason(reason: Reason, indent: str, outer_line: int | None) -> Itera
 
 
 def format_blocked(actions: list[BlockedAction]) -> Lines:
-    """Why each action is disabled in a deadlock."""
+    """Formats why each action is disabled in a deadlock."""
     lines = [Text("why each action is disabled:", BOLD)]
     return lines + [_format_action(action.label, action.why) for action in actions]
 
@@ -69,7 +74,7 @@ def format_blocked(actions: list[BlockedAction]) -> Lines:
 def format_refinement_mismatch(
     instance: Instance, mismatch: RefinementMismatch, step_number: int
 ) -> Lines:
-    """A step that the abstract spec does not allow, and why none of its actions matches."""
+    """Formats a step that the abstract spec does not allow, and why none of its actions matches."""
     from spectrace.core.report.display import Display
 
     abstract = next(r.abstract for r in instance.refinements if r.name == mismatch.name)
@@ -91,7 +96,7 @@ def _format_action(label: str, why: str) -> Text:
 
 
 def format_fault(instance: Instance, report: FaultReport, message: str) -> Lines:
-    """The location of an evaluation error, and the values that cause it."""
+    """Formats the location of an evaluation error, and the values that cause it."""
     lines = [Text.assemble((report.where, BOLD), f" causes an evaluation error: {message}")]
     if report.span:
         lines += format_source_span(instance.model.source, report.span)

@@ -1,4 +1,9 @@
-"""Describes an instance: its sizes, faults, bound and view."""
+"""Describes an instance in the title and the conditions of a report.
+
+An instance is a `.spec` with concrete sizes. A verdict applies only to those sizes, and under the
+instance's faults (such as crashes), its bound (a state constraint) and its view (as TLC's VIEW), so
+reports state them all.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,7 @@ if TYPE_CHECKING:
 
 
 def format_title(instance: Instance) -> Text:
-    """`two_phase_commit · small (RM = 3)`"""
+    """Returns the title of a report, such as `two_phase_commit · small (RM = 3)`."""
     return make_title(instance.model.name, instance.name, format_sizes(instance, defaults=False))
 
 
@@ -23,7 +28,10 @@ def make_title(spec: str, instance: str, sizes: str) -> Text:
 
 
 def format_sizes(instance: Instance, defaults: bool = True) -> str:
-    """`RM = 3, max_ballot = 2`. defaults: also the parameters that have their default."""
+    """Returns the sizes of the sorts and the parameters, such as `RM = 3, max_ballot = 2`.
+
+    defaults: include the parameters that have their default value.
+    """
     from spectrace.core.report.display import Display
 
     display = Display(instance)
@@ -69,7 +77,11 @@ def format_view(instance: Instance) -> str | None:
 
 
 def format_conditions(instance: Instance) -> str:
-    """`under crash(Shop) <= 1, within the bound x <= 3`; empty if there are none."""
+    """Returns the faults, bound and hidden variables of an instance as a phrase, which may be
+    empty.
+
+    An example is `under crash(Shop) <= 1, within the bound x <= 3`.
+    """
     parts = []
     if faults := format_faults(instance):
         parts.append(f"under {', '.join(faults)}")

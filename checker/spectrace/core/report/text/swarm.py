@@ -1,4 +1,10 @@
-"""Describes what swarm walks have covered, and how they found a counterexample."""
+"""Describes what swarm walks have covered, and how they found a counterexample.
+
+Swarm walks are random walks that vary the weights of actions and restart from states that look new
+(engines/native/swarm/). `simulate --swarm` runs them alone, and `check` runs them in addition to
+its search. Unlike a breadth-first search, they do not guarantee a shortest counterexample, so a
+report says where its counterexample comes from.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +21,7 @@ RAREST_ACTIONS = 3
 
 
 def describe_coverage(result: Result) -> Iterator[str]:
-    """Lines about the walks of `simulate --swarm`."""
+    """Yields the lines that say what the walks of `simulate --swarm` have covered."""
     swarm = result.swarm
     if swarm is None:
         return
@@ -37,9 +43,9 @@ def describe_coverage(result: Result) -> Iterator[str]:
 
 
 def describe_origin(result: Result, cause: str) -> Iterator[str]:
-    """Lines about a counterexample of `check` that walks have found.
+    """Yields the lines that say why a counterexample of `check` comes from walks, if it does.
 
-    cause: what has stopped the search, if it was a limit.
+    cause: the name of the limit that has stopped the search, if one has.
     """
     swarm = result.swarm
     if swarm is None:
@@ -59,7 +65,10 @@ def describe_origin(result: Result, cause: str) -> Iterator[str]:
 
 
 def name_counterexample(result: Result, steps: int) -> str:
-    """`shortest counterexample: 3 steps`"""
+    """Returns a phrase such as `shortest counterexample: 3 steps`.
+
+    It says "shortest" only for a breadth-first search without a view.
+    """
     length = format_count(steps, "step")
     if result.swarm or result.depth_first:
         return f"counterexample: {length}, not known to be shortest"

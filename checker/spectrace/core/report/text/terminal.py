@@ -30,11 +30,13 @@ if TYPE_CHECKING:
 TERMINAL_OVERRIDES = {"FORCE_COLOR", "TTY_COMPATIBLE"}
 WRAP_INDENT = 4  # the extra indentation of continuation lines
 MIN_COLUMNS = 24  # lines are not wrapped to fewer columns
-# Quoted source and locations, and the steps of a trace, which `spectrace scenario` reads back.
+# Lines that are never wrapped: quoted source and locations, and the steps of a trace, which
+# `spectrace scenario` reads back.
 UNBROKEN = compile_on_use(
     r" *\d* \|| *--> |\S+:\d+: | *\d+  \w"
     r"| *(--|\\\* |instance default: )?not[-_]checked"  # a declaration to paste
 )
+# A pair such as `x = 3` counts as one word, so that no line breaks within it.
 WORD = compile_on_use(r"\S+(?: = \S+)?")
 CLEAR_LINE = "\r\x1b[2K"
 
@@ -71,7 +73,7 @@ class Printer:
 
 
 def _escape_line(line: Text | str) -> Text | str:
-    """A line with control characters, such as a line break in a name, loses its colours."""
+    """Escapes control characters, such as a line break in a name. Such a line loses its colours."""
     escaped = one_line(str(line))
     return line if escaped == str(line) else escaped
 
@@ -127,7 +129,10 @@ class ProgressLine:
             self.shown = True
 
     def _measure_rate(self, progress: Progress) -> float:
-        """States a second since the first report, since a resumed search starts with many."""
+        """Returns the states per second since the first progress report.
+
+        The total would mislead, since a resumed search starts with many states.
+        """
         if self._first is None or progress.seconds < self._last_seconds:  # it has started again
             self._first = progress
         self._last_seconds = progress.seconds
@@ -151,7 +156,7 @@ class ProgressLine:
 
 
 def _format_progress(progress: Progress, width: int, states_per_second: float = 0.0) -> str:
-    """The line, without its least useful figures if it would be too wide."""
+    """Returns the progress line, without its least useful figures if it would be too wide."""
     rate = progress.distinct / progress.seconds if progress.seconds else 0.0
     memory = format_bytes(progress.memory)
     if progress.disk:

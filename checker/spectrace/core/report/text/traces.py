@@ -1,4 +1,9 @@
-"""Formats traces: the first state, then each step with what it sends and changes."""
+"""Formats traces: the first state, then each step with what it sends and changes.
+
+A step is a numbered heading with its *effects* indented below it: the messages that it sends, and a
+line such as `phase[a]: waiting → holding` for each location that changes. `lay_out_trace` is shared
+with the reports for TLA+.
+"""
 
 from __future__ import annotations
 
@@ -106,12 +111,12 @@ def format_watched_changes(changes: Iterable[StateChange]) -> Lines:
 
 
 def format_state(display: Display, state: State) -> Lines:
-    """A line for each variable."""
+    """Returns a line for each variable of a state."""
     return format_values(display.state(state))
 
 
 def format_values(values: Iterable[tuple[str, str]]) -> Lines:
-    """A line for each name with its value."""
+    """Returns a line `name: value` for each pair."""
     lines = [Text.assemble(INDENT, name, (": ", DIM), value) for name, value in values]
     return lines or [Text(f"{INDENT}(no variables)", DIM)]
 
@@ -128,7 +133,10 @@ def format_changes(changes: Iterable[StateChange], indent: str = "") -> Lines:
 
 
 def format_frames(frames: list[Frame], loop: object) -> Lines:
-    """Formats a trace from a file, whose spec is not known. `loop`: the file's entry, if any."""
+    """Formats a trace from an ITF file, whose spec is not known.
+
+    loop: the file's `loop` entry, which is the index of the state at which a cycle begins, or None.
+    """
     lines = []
     digits = len(str(max(0, len(frames) - 1)))
     indent = " " * digits + INDENT

@@ -2,6 +2,16 @@
 
 A verdict always comes with its scope: the number of states, whether these are all, and the
 symmetry, bound and limits that applied.
+
+The *headline* of a report is the verdict followed by a *claim*, which states that scope or names
+the failure:
+
+    holds: all 80 reachable states up to symmetry of RM, exhaustive
+    violated: Safe (shortest counterexample: 3 steps)
+
+The lines below it give the conditions and the cost. A *bound* is the instance's state constraint, a
+*view* merges states as TLC's VIEW does, and a *witness* is a state that satisfies a `reachable`
+property.
 """
 
 from __future__ import annotations
@@ -61,7 +71,7 @@ def _verdict_word(result: Result) -> str:
 
 
 def format_claim(instance: Instance, result: Result) -> str:
-    """The headline without its first word."""
+    """Returns the part of the headline that follows the verdict."""
     match result.verdict:
         case Verdict.HOLDS:
             return _format_coverage(instance, result)
@@ -84,7 +94,10 @@ def describe_stop(result: Result) -> str:
 
 
 def format_unknown(result: Result, states: str) -> str:
-    """Like `describe_stop`, with what the search has covered. `states`: see `format_states`."""
+    """Says why a search ended without a verdict, and what it has covered until then.
+
+    states: the number of states, as `format_states` words it.
+    """
     if result.stopped_by is None:
         return describe_stop(result)
     remark = f" ({result.message})" if result.message else ""
@@ -92,7 +105,7 @@ def format_unknown(result: Result, states: str) -> str:
 
 
 def format_properties(instance: Instance, deadlock: bool, verbose: bool = True) -> str:
-    """Everything that was checked: `Safe, 2 lemmas; Done reachable; no deadlock`."""
+    """Lists everything that was checked, as in `Safe, 2 lemmas; Done reachable; no deadlock`."""
     names = [p.name for p in instance.properties if p.kind not in ("reachable", "lemma")]
     names += [refinement.name for refinement in instance.refinements]
     names += temporal_property_names(instance)
@@ -111,7 +124,7 @@ def format_properties(instance: Instance, deadlock: bool, verbose: bool = True) 
 
 
 def join_properties(names: list[str], verbose: bool) -> str:
-    """`Safe, Live`. Unless `verbose`, a very long list ends in `and 9 more`."""
+    """Joins names with commas. Unless `verbose`, a very long list ends like `and 9 more`."""
     if verbose or len(names) <= MAX_PROPERTIES:
         return ", ".join(names)
     return f"{', '.join(names[:MAX_PROPERTIES])} and {len(names) - MAX_PROPERTIES:,} more"
@@ -124,7 +137,10 @@ def claim_failure(result: Result) -> str:
 
 
 def name_failure(result: Result, located: bool = True) -> str:
-    """The violated property, the deadlock, or the evaluation error, `located` with its place."""
+    """Names the violated property, the deadlock or the evaluation error.
+
+    located: add the place of an evaluation error.
+    """
     if result.verdict is Verdict.DEADLOCK:
         return DEADLOCK
     if result.verdict is Verdict.SPEC_FAULT:
@@ -143,7 +159,7 @@ def _summarise_counterexample(instance: Instance, result: Result) -> str:
 
 
 def format_states(instance: Instance, result: Result, noun: str = "state") -> str:
-    """`80 states up to symmetry of RM`"""
+    """Counts the states and says what has merged them, as in `80 states up to symmetry of RM`."""
     equivalences = []
     if result.symmetry:
         equivalences.append(f"symmetry of {' and '.join(symmetric_sorts(instance))}")
@@ -167,7 +183,7 @@ def _format_coverage(instance: Instance, result: Result) -> str:
 
 
 def format_cut(result: Result) -> str:
-    """What the bound excluded."""
+    """Counts the initial states and the transitions that the bound has excluded."""
     parts = []
     if result.excluded:
         parts.append(format_count(result.excluded, "initial state"))

@@ -1,4 +1,11 @@
-"""What a search or random walks have not checked of a TLA+ configuration."""
+"""Lists what a search or random walks have not checked of a TLA+ configuration.
+
+A pass should not claim too much. So its report has a `NotChecked` entry (base/not_checked.py), with
+a reason and a remedy, for each formula of the configuration that was not used, for the states that
+a constraint or a VIEW left out, and for each action that was never taken. With `--strict`, an entry
+makes the pass fail unless it is *intended*: the user has asked for the omission, or it is harmless.
+`intend` makes such an entry.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +33,7 @@ UNTESTED_SYMMETRY = intend(
 
 
 def list_omitted_formulas(model: Model, used: Collection[Formula | None]) -> Iterator[NotChecked]:
-    """The formulas that the configuration names, minus those that were used."""
+    """Yields an entry for each formula that the configuration names and that is not in `used`."""
     reason, remedy = NOT_IN_WALKS, USE_CHECK
     if model.init is None:
         reason, remedy = "the configuration names no behaviour", "add a SPECIFICATION"
@@ -54,7 +61,11 @@ def list_cut_states(model: Model, result: Result) -> Iterator[NotChecked]:
 
 
 def list_narrowed_properties(model: Model, result: Result) -> Iterator[NotChecked]:
-    """A constraint is meant to bound a search, not to leave it without fair behaviours."""
+    """Yields entries for the temporal properties that a constraint or a VIEW has weakened.
+
+    A constraint is meant to bound a search, not to leave it without fair behaviours. So its entry
+    is intended only if the spec has no fairness conditions.
+    """
     for formula in model.temporal_properties:
         entry = partial(NotChecked, Unchecked.PROPERTY, formula.name, place=formula.location.place)
         if result.cut or result.excluded:
@@ -77,7 +88,14 @@ def format_never_enabled(result: Result) -> str:
 def list_untaken(
     model: Model, evaluator: Evaluator, result: Result, walked: bool
 ) -> Iterator[NotChecked]:
-    """The whole actions without steps. After a search that passes, vacuity.py finds more."""
+    r"""Yields an entry for each action that has taken no step.
+
+    The entry is intended if a constant disables the action, as `Lossy = FALSE` does for
+    `Lossy /\ Drop`. After a search that passes, vacuity.py also finds the unused branches within
+    actions.
+
+    walked: the result is that of random walks.
+    """
     untaken: dict[str, list[Action]] = {}
     for action in model.actions:
         if not result.fired.get(action.name):
@@ -97,7 +115,7 @@ def list_untaken(
 
 
 def checks_nothing(model: Model) -> bool:
-    """An `Assert` counts as a property."""
+    """Is there no property and no deadlock check? An `Assert` counts as a property."""
     if model.properties or model.check_deadlock:
         return False
     return not any(term.data in ASSERTIONS for term in walk(model.list_searched_terms()))

@@ -1,7 +1,12 @@
-"""Names the steps of a TLA+ model.
+r"""Names the steps of a TLA+ counterexample, as in `Prepare(r1)`, for reports and diagrams.
 
-Where the next-state relation is no plain disjunction, as in `Next == (A \\/ B) /\\ h' = ...`, all
-steps belong to one action. Then the definition that a step satisfies is a better name.
+Usually the search has recorded a step's action and arguments. But where the next-state relation is
+no plain disjunction, as in `Next == (A \/ B) /\ h' = ...`, all steps belong to the one action
+`Next`. Then the relation is evaluated again on the step's two states, following the true disjunct
+and the witness of each `\E`, and the step is named after the definition where that ends: `A` or
+`B`.
+
+For the translation of a PlusCal algorithm, a step also gets the label at which it begins.
 """
 
 from __future__ import annotations
@@ -44,13 +49,17 @@ class Call:
 
 
 def name_step(display: TlaDisplay, evaluator: Evaluator, before: State, step: Step) -> Call:
-    """The step's action and arguments, and its origin."""
+    """Returns a step's action and arguments and, for PlusCal, the label at which it begins."""
     call, term = _find_call(display, evaluator, before, step)
     return replace(call, origin=_find_origin(display.model, term)) if term else call
 
 
 def _find_origin(model: Model, action: Term) -> Origin | None:
-    """By its location, since an instance or the user may have given the action another name."""
+    """Returns the PlusCal label of which an action is the translation, if there is one.
+
+    The label is found by the action's location, since an INSTANCE or the user may have given the
+    action another name.
+    """
     location = action.location
     label = model.find_label(location)
     return Origin(location.source.name, label) if location and label else None
@@ -59,7 +68,11 @@ def _find_origin(model: Model, action: Term) -> Origin | None:
 def _find_call(
     display: TlaDisplay, evaluator: Evaluator, before: State, step: Step
 ) -> tuple[Call, Term | None]:
-    """The step's action; if that is the whole relation, the definition that the step satisfies."""
+    """Returns the call that names a step, and the term of its action.
+
+    If the recorded action is the whole next-state relation, the call names the definition that the
+    step satisfies.
+    """
     call = Call(str(step.action), display.name_arguments(step), display.label(step))
     relation = display.model.next
     if step.term is None or relation is None or step.arguments:
@@ -89,7 +102,11 @@ class _Descent:
         self.action = step.action
 
     def follow(self, term: Term, bound: Bindings) -> tuple[Term, Bindings]:
-        """The innermost part of a true action that is more than a choice among actions."""
+        """Returns the innermost part of a true action that is more than a choice among actions.
+
+        The bindings that are returned include the witnesses of the quantifiers on the way. An IF or
+        a conjunction is entered only within the definition of the step's recorded action.
+        """
         operands = term.operands
         is_own = _name_definition(term) == self.action
         match term.kind:

@@ -1,4 +1,16 @@
-"""The report of a check of a TLA+ model."""
+"""The report that `spectrace check` prints for a TLA+ model, as text, JSON or a diagram.
+
+The base class `SearchReport` lays a report out in the same way for `.spec` files and for TLA+.
+`TlaReport` supplies the pieces that depend on the language: the headline, the counts, what was not
+checked, the counterexample (traces.py), and its explanation. Random walks use it too, with `walked`
+set.
+
+The search records only the failure and its behaviour. The explanation is computed here on demand,
+by evaluating formulas again (explain.py), within a time limit so that it cannot hold up the
+verdict. A *trace spec* is a module that reads a log and checks that the spec can follow it. For one
+of these, the report explains the *dead end*: the entry of the log at which no step is possible
+(trace_specs.py).
+"""
 
 from __future__ import annotations
 
@@ -61,21 +73,23 @@ class TlaReport(SearchReport):
 
     model: Model
     evaluator: Evaluator
-    """It must be silent."""
+    """Evaluates formulas again for the report. It must not repeat the output of `Print`."""
     result: Result
     failure: Failure | None = None
     threads: int = 1
     limits: Limits = field(default_factory=Limits)
     watched: Mapping[str, Term] = field(default_factory=dict)
+    """Expressions whose values a counterexample shows beside the variables, by their texts."""
     caveats: tuple[str, ...] = ()
     """What limits the verdict on temporal properties."""
     fairness: tuple[str, ...] = ()
     """Why a lasso meets each fairness condition."""
     deepest: Deepest = ()
+    """The deepest states of the search, from which the dead end of a trace spec is explained."""
     untaken: Sequence[NotChecked] | None = None
     """The parts of `Next` that never happen, if they have been looked for."""
     symmetric_sets: Sequence[str] = ()
-    """Those that `--reduce` has permuted."""
+    """The names of the sets whose elements `--reduce` has permuted."""
 
     @property
     def verdict_exit(self) -> int:
@@ -90,7 +104,7 @@ class TlaReport(SearchReport):
 
     @cached_property
     def shown(self) -> ShownBehaviour | None:
-        """The counterexample."""
+        """The counterexample, ready to be formatted, or None if there is none."""
         if self.failure is None or self.failure.behaviour is None:
             return None
         from spectrace.core.report.tla.traces import ShownBehaviour
@@ -99,7 +113,8 @@ class TlaReport(SearchReport):
 
     @cached_property
     def constants(self) -> dict[str, Value]:
-        """The constants whose values cost little."""
+        """The values of the constants, by name, except those that are costly or fail to
+        evaluate."""
         values = {}
         for constant in self.model.constants:
             if not constant.term.has_effects:
@@ -111,7 +126,10 @@ class TlaReport(SearchReport):
 
     @contextmanager
     def _explaining(self) -> Iterator[None]:
-        """The verdict stands if the block fails or takes too long."""
+        """Runs a block that computes an explanation, and abandons it if it fails or takes too long.
+
+        The verdict is then reported without the explanation.
+        """
         with (
             recording_bugs(self.result.internal_errors, "explanation"),
             suppress(TimeLimitExceeded, KeyboardInterrupt),
@@ -140,6 +158,7 @@ class TlaReport(SearchReport):
 
         explainer = TlaExplainer(self.model, self.evaluator)
         states = failure.behaviour.states if failure.behaviour else []
+        # The level is what `TLCGet("level")` returns: the number of the state in the behaviour.
         self.evaluator.level = len(states)
         if failure.kind == "deadlock":
             return explainer.list_blocked(states[-1])
@@ -204,7 +223,7 @@ class TlaReport(SearchReport):
     # ── text ──
 
     def format_sizes(self, defaults: bool = True) -> str:
-        """`N = 3, RM = {r1, r2}`, without the model values that stand for themselves."""
+        """Lists the constants, as in `N = 3, RM = {r1, r2}`, except for those like `r1 = r1`."""
         pairs = [(name, self.display.value(value)) for name, value in self.constants.items()]
         listed = ", ".join(f"{name} = {value}" for name, value in pairs if value != name)
         return truncate(listed, MAX_TITLE_CONSTANTS)
@@ -285,7 +304,7 @@ class TlaReport(SearchReport):
         if model.init is None:
             return []
         used = [*model.invariants, *model.initial_properties, *model.action_properties]
-        if self.caveats or not self.walked:  # they say how far walks have checked these
+        if self.caveats or not self.walked:  # the caveats say how far walks have checked these
             used += model.temporal_properties
         of_search = () if self.walked else (*model.postconditions, model.view, model.symmetry)
         return [*used, *of_search, *model.bounds, model.alias]
@@ -417,7 +436,11 @@ class TlaReport(SearchReport):
         return {name: to_json(value, order) for name, value in self.constants.items()}
 
     def model_data(self) -> dict[str, Any]:
-        """The keys are those for any other spec, and `config`, `generated_states` and `printed`."""
+        """Returns the entries of the JSON report that depend on the language.
+
+        They have the same keys as for a `.spec`, and also `config`, `generated_states` and
+        `printed`.
+        """
         result = self.result
         error = self.failure and self.failure.error
         return {

@@ -1,4 +1,9 @@
-"""Which actions of a TLA+ model were exercised, by a driver, a watcher or a log."""
+"""Reports which actions of a TLA+ model an implementation has exercised.
+
+When code or its log is checked against a model, a pass says little about the actions that never
+occurred. The caller counts the steps of each action in `ActionCoverage.steps`, and the report lists
+those with none, as text, JSON or an HTML page. Branches within an action are not counted.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Formats the values, steps and changes of a TLA+ model: `Prepare(r1)`, `log[n1][2].term`."""
+"""Formats the values, steps and changes of a TLA+ model: `Prepare(r1)`, `log[n1][2].term`.
+
+A *location* is a variable or a part of one. A counterexample shows each step by the innermost
+locations that change, such as `log[n1][2].term`, since the whole of `log` would hide the
+difference. Sets and functions are printed in the evaluator's `Order` of values.
+"""
 
 from __future__ import annotations
 
@@ -18,8 +23,6 @@ ADDED = "(none)"  # the old value of a location that did not exist
 
 
 class TlaDisplay:
-    """Formats for one model."""
-
     def __init__(self, model: Model, order: Order) -> None:
         self.model = model
         self.order = order
@@ -43,13 +46,13 @@ class TlaDisplay:
         return {variable.name: state[variable.index] for variable in self.model.variables}
 
     def name_arguments(self, step: Step) -> dict[str, Value]:
-        """The arguments that have a value."""
+        """Returns the arguments of a step by parameter name, except those without a value."""
         names = self._parameters.get(step.term, ()) if step.term else ()
         pairs = zip(names, step.arguments, strict=False)
         return {name: value for name, value in pairs if value is not None}
 
     def arguments(self, values: Iterable[Value]) -> str:
-        """`(r1, 2)`, or nothing if there are none."""
+        """Formats arguments like `(r1, 2)`, with `_` for an unknown one. No arguments give ""."""
         texts = ", ".join("_" if value is None else self.value(value) for value in values)
         return f"({texts})" if texts else ""
 
@@ -67,7 +70,7 @@ class TlaDisplay:
     # ── locations and their changes ──
 
     def path(self, function: str, key: Value) -> str:
-        """`f.name` or `f[key]`"""
+        """Returns the text of a function's entry: `f.name` or `f[key]`."""
         if isinstance(key, str) and key.isidentifier():
             return f"{function}.{key}"
         return f"{function}[{self.value(key)}]"
@@ -120,7 +123,10 @@ class TlaDisplay:
         return ", ".join(texts) or None
 
     def cells(self, values: Values, split: Iterable[str]) -> dict[str, str]:
-        """The text of each location. The variables in `split` have one for each key."""
+        """Returns the text of each variable, for a diagram.
+
+        A variable in `split` is a function, and gets one entry for each of its keys.
+        """
         cells = {}
         for name, value in values.items():
             if name in split:

@@ -1,8 +1,19 @@
-"""Explains why a TLA+ formula is false, and why an action is disabled.
+r"""Explains why a TLA+ formula is false, and why an action is disabled.
 
-An explanation descends to the parts that decide the value: the first false conjunct, or the element
-that refutes a universal quantifier. At a comparison such as `x < limit`, it shows the operands. The
-search records none of this, so the parts are evaluated again.
+An explanation descends to the parts that decide the value: the first false conjunct, or the
+element that refutes a universal quantifier. At a comparison such as `x < limit`, it shows the
+operands. The search records none of this, so the parts are evaluated again.
+
+The result is a tree of `Reason`s, which a report prints after the counterexample. Each has the
+text of a subformula and its truth value, with the `bindings` of its quantifiers, the `values` of
+its operands, or further `parts`. For `\A n \in Node : up[n] => x[n] < limit`, it binds `n` to the
+node that fails, and has two parts: `up[n]` is true, and `x[n] < limit` is false, with the value of
+`x[n]`.
+
+A disabled action, as in a deadlock, has many false conjuncts. The one that is shown is its
+*nearest miss*: the conjunct that ends the attempt that has passed the most conditions
+(tla/semantics/misses.py). Nearest misses also explain why a model cannot follow a log. An
+*instance* of an action is the action with values for the `\E` around it, such as `Take(n1)`.
 """
 
 from __future__ import annotations
@@ -39,10 +50,11 @@ MAX_PARTS = 12  # of a disjunction, of which all are false
 MAX_BRANCHINGS = 2  # nested disjunctions whose parts are all explained
 MAX_INSTANCES = 200  # of one action, among which the guards are compared
 MAX_NAMED_INSTANCES = 4
-MAX_MISSES = 3
-MAX_MISS_VALUES = 4
+MAX_MISSES = 3  # nearest misses that are listed
+MAX_MISS_VALUES = 4  # values that are shown for each of them
 MAX_CALL = 70  # characters
 TRANSLATED = compile_on_use(r"[\s']|\[self\]")  # what the translator of PlusCal changes
+# Matches a comment, or in group 1 a string literal, within which nothing is a comment.
 COMMENT = compile_on_use(r'("(?:[^"\\\n]|\\.)*")|\\\*[^\n]*|\(\*.*?\*\)', re.S)
 CONNECTIVES = (Kind.AND, Kind.OR, Kind.IMPLIES, Kind.FORALL, Kind.EXISTS, Kind.IF, Kind.NOT)
 
@@ -60,7 +72,7 @@ def quote(location: Location) -> str:
 
 @dataclass(frozen=True)
 class Scope:
-    """Where a term is evaluated."""
+    """The states and the values of bound names with which a term is evaluated."""
 
     state: State | None = None
     next_state: State | None = None
@@ -124,7 +136,8 @@ class TlaExplainer:
         return replace(outer, parts=[reason])
 
     def _explain_body(self, term: Term, truth: bool, scope: Scope) -> Reason:
-        """Of a false conjunction, only the conjunct is quoted."""
+        """Explains a term like `_explain`, but reduces a false conjunction to its false
+        conjunct."""
         reason = self._explain(term, truth, scope, None)
         return reason.parts[0] if term.kind is Kind.AND and reason.parts else reason
 
@@ -133,6 +146,7 @@ class TlaExplainer:
         truth = reason.truth
         operands = term.operands
         match term.kind:
+            # One operand decides a false conjunction or a true disjunction.
             case Kind.AND | Kind.OR if truth == (term.kind is Kind.OR):
                 deciding = (i for i, x in enumerate(operands) if self._holds(x, scope) == truth)
                 reason.parts = [
@@ -147,6 +161,7 @@ class TlaExplainer:
                 if operands[0].kind not in CONNECTIVES:
                     self._fill(premise, operands[0], scope)
                 reason.parts = [premise, self._explain_body(operands[1], False, scope)]
+            # One element decides a false `\A` or a true `\E`.
             case Kind.FORALL | Kind.EXISTS if truth == (term.kind is Kind.EXISTS):
                 self._fill_witness(reason, term, scope)
             case Kind.IF:
@@ -207,14 +222,20 @@ class TlaExplainer:
                     yield self._name_in(term, operand), self._show(self._evaluate(operand, scope))
 
     def _name_in(self, term: Term, operand: Term) -> str:
-        """In `UNCHANGED e`, the primed expression has the text of the other."""
+        """Returns the text of an operand, with a prime if it is the primed copy of another operand.
+
+        `UNCHANGED e` compares `e'` with `e`, and both have the location of `e`.
+        """
         name = self._name(operand)
         twins = [other for other in term.operands if other.location == operand.location]
         is_primed = operand.location and any(other.level < operand.level for other in twins)
         return f"({name})'" if is_primed else name
 
     def _find_difference(self, equation: Term, scope: Scope) -> list[Pair]:
-        """Of two values that are too long to show, the first parts that differ."""
+        """Returns the first parts in which the sides of an equation differ, with their names.
+
+        The list is empty if the values are equal, or short enough to be shown whole.
+        """
         left, right = (self._evaluate(side, scope) for side in equation.operands)
         if left == right or len(self.display.value(left)) <= MAX_VALUE_LENGTH:
             return []
@@ -234,14 +255,19 @@ class TlaExplainer:
         return list(zip(names, map(self._show, (left, right))))
 
     def _list_constants(self, term: Term) -> Iterator[Pair]:
-        """The numbers of the configuration that the text of a term names."""
+        """Yields the numeric constants that the text of a term mentions, with their values."""
         words = re.findall(r"\w+", quote(term.location)) if term.location else []
         for constant in self.model.constants:
             if constant.name in words and constant.term.kind is Kind.NUMBER:
                 yield constant.name, str(constant.term.data)
 
     def _find_outsider(self, membership: Term, scope: Scope) -> Pair | None:
-        """The innermost part of a function or record that is not in its set."""
+        r"""Returns the innermost entry that makes `f \in [S -> T]` or `r \in [a : T]` false, if
+        any.
+
+        So a violated type invariant shows a path such as `f[n1].term` with its value, and not all
+        of `f`.
+        """
         element, container = membership.operands
         path = self._name(element)
         value = whole = self._evaluate(element, scope)
@@ -341,7 +367,12 @@ class TlaExplainer:
     def format_misses(
         self, nearest: NearestMisses, describe: Callable[[Mismatch], list[str]] | None = None
     ) -> list[str]:
-        """`Take(n1): Lock.tla:9: `free` is false`, with the values on the lines below."""
+        """Returns a line for each nearest miss, with the values on the lines below it.
+
+        An example is "Take(n1): Lock.tla:9: `free` is false".
+
+        describe: words a miss that has a `mismatch`, as a claim followed by lines of details.
+        """
         lines = []
         for miss in islice(nearest.misses.values(), MAX_MISSES):
             if miss.mismatch and describe:
@@ -357,6 +388,10 @@ class TlaExplainer:
         return lines
 
     def _explain_miss(self, miss: Miss, with_names: bool = False) -> Reason:
+        """Returns a reason without parts for the false conjunct of a miss.
+
+        with_names: also give the values of the bound names and constants that its text mentions.
+        """
         term, truth = _strip_negation(miss.term)
         scope = Scope((None,) * len(self.model.variables), None, miss.env)
         self.evaluator.level = miss.env[LEVEL]
@@ -389,7 +424,11 @@ class TlaExplainer:
         return call, f"{PurePath(location.source.name).name}:{self._find_line(location)}"
 
     def _find_line(self, location: Location) -> int:
-        """For a translation of PlusCal, the line of the algorithm with that text, or the label."""
+        """Returns the line to report for a location.
+
+        Within a translation of PlusCal, that is the line of the algorithm with the same text, or
+        else the line of the label.
+        """
         label = self.model.find_label(location)
         if label is None or location.generated:
             return location.span.line
@@ -402,7 +441,10 @@ class TlaExplainer:
 
 
 def _strip_negation(term: Term) -> tuple[Term, bool]:
-    """A false term as written, and its truth: the route to an ELSE negates the condition."""
+    """Returns a false term as the user has written it, and the truth value of that.
+
+    The condition for an ELSE is a generated `~c`, which is reported as "`c` is true".
+    """
     is_added = term.kind is Kind.NOT and term.location is None
     return (term.operands[0], True) if is_added else (term, False)
 

@@ -3,6 +3,13 @@
 Such a module reports a mismatch only indirectly: by a deadlock, by a POSTCONDITION or a liveness
 property that says that the end is reached, or by an invariant that says that it is not. The cause
 is always that no step leaves the states that have come furthest.
+
+So the report of `check` adds that *dead end*: the entry of the log that comes next in those states,
+and the conjuncts at which `Next` comes nearest to a step (tla/semantics/misses.py).
+
+Nothing declares a module to be a trace spec, so it is recognized by its form: its steps look up
+`Log[line]`, where the index depends on the state, and `Log` is a constant that is read from a file
+or written out. The *level* of a state is its number in a behaviour, counted from 1, as in TLC.
 """
 
 from __future__ import annotations
@@ -54,7 +61,7 @@ def _is_log(term: Term) -> bool:
 
 
 class DeadEnd:
-    """Explains the end of one search. The evaluator must be silent."""
+    """Explains the end of one search. The evaluator must not repeat the output of `Print`."""
 
     def __init__(self, evaluator: Evaluator) -> None:
         self._evaluator = evaluator
@@ -63,7 +70,10 @@ class DeadEnd:
         self._logs = {entry.operands[0] for entry in self._entries}
 
     def explain(self, failure: Failure | None, deepest: Deepest) -> list[str]:
-        """Nothing if the verdict is not about a log, or if its end was reached."""
+        """Returns the lines that say at which entry of the log the search is stuck, and why.
+
+        There are none if the verdict is not about a log, or if the end of the log was reached.
+        """
         states = self._select_states(failure, deepest)
         if not states:
             return []
@@ -90,6 +100,12 @@ class DeadEnd:
         return lines + [f"    {line}" for line in reasons]
 
     def _select_states(self, failure: Failure | None, deepest: Deepest) -> Deepest:
+        """Returns the states that may be stuck, or none if the verdict does not suggest a mismatch.
+
+        A pass suggests one if an invariant tests for the end of the log, since the search was meant
+        to violate it. So does a failed POSTCONDITION about a log or the diameter and, in a module
+        with a log, a temporal property, a deadlock, or an invariant with ENABLED.
+        """
         if failure is None:
             terms = walk(formula.term for formula in self._model.invariants)
             return deepest if deepest and any(map(self._tests_for_end, terms)) else ()
@@ -107,7 +123,10 @@ class DeadEnd:
         return last if is_stuck or failure.kind == "deadlock" else ()
 
     def _find_position(self, state: State, level: int) -> tuple[int, Value]:
-        """The last entry that a step may read, and the log; or else the level and None."""
+        """Returns the index of the last entry that a step from a state may read, and the log.
+
+        If no lookup can be evaluated, it returns the level and None.
+        """
         self._evaluator.level = level
         found = []
         for log, index in dict.fromkeys(entry.operands for entry in self._entries):
@@ -115,16 +134,21 @@ class DeadEnd:
                 position = self._evaluator.evaluate(index, state, state)
                 entries = self._evaluator.evaluate(log)
                 if type(position) is int and type(entries) is tuple:
+                    # A primed index was evaluated in the same state, so take the next entry.
                     found.append((position + (index.kind is Kind.NEXT), entries))
         return max(found, key=lambda pair: pair[0], default=(level, None))
 
     def _tests_for_end(self, term: Term) -> bool:
-        """Is it a comparison like `line <= Len(Log)`?"""
+        """Does a term mention a log but none of its entries, as `line <= Len(Log)` does?"""
         parts = set(walk([term]))
         return bool(term.level and parts & self._logs) and parts.isdisjoint(self._entries)
 
     def _search(self, nearest: NearestMisses, state: State, level: int) -> None:
-        """A module may compare the log in its action, or in constraints."""
+        """Adds the conjuncts that prevent a step from a state to `nearest`.
+
+        A module may compare its steps with the log in constraints or in its action. So the
+        constraints are examined for each successor, and the action only if that finds nothing.
+        """
         evaluator = self._evaluator
         model = self._model
         evaluator.level = level

@@ -1,4 +1,12 @@
-"""A behaviour of a TLA+ model as text, JSON, ITF, a diagram, and a `Trace` for the library."""
+"""Presents a behaviour of a TLA+ model, such as a counterexample, in each form that a user gets.
+
+The forms are text, JSON, ITF (the trace format of Apalache), a sequence diagram, and a `Trace` for
+users of the library. All of them name the steps in the same way (calls.py). If the configuration
+has an ALIAS, the text and the diagram show its record in place of the variables, as TLC does.
+
+TLA+ has no processes, so the lanes of a diagram are guessed: the *actor* of a step such as
+`Prepare(r1)` is its first argument, if that looks like the name of a process.
+"""
 
 from __future__ import annotations
 
@@ -98,7 +106,10 @@ class ShownBehaviour:
     # ── text and data ──
 
     def lines(self, head: str | None = None) -> Lines:
-        """head: describes a first state that is not initial. Even `--brief` then shows it."""
+        """Returns the behaviour as lines of text.
+
+        head: the heading of a first state that is not initial. Even `--brief` then shows it.
+        """
         display = self.display
         watched = [self._watch(number) for number in range(len(self._shown))]
         first = [
@@ -115,7 +126,8 @@ class ShownBehaviour:
         return text.lay_out_trace(first, steps, self.behaviour.loop, has_details=not head)
 
     def _format_origin(self, call: Call) -> Lines:
-        """`process Worker = 2, label take, line 14`"""
+        """Returns a line such as `process Worker = 2, label take, line 14` for a step of
+        PlusCal."""
         if call.origin is None:
             return []
         file, label = call.origin
@@ -227,7 +239,11 @@ class ShownBehaviour:
         )
 
     def _find_actor(self, call: Call) -> Value | None:
-        """The first argument, if it is `self`, a model value, or a key of a variable's function."""
+        """Returns the actor of a step, or None.
+
+        That is its first argument, if it is `self`, a model value, or a key of a function in the
+        initial state.
+        """
         if not call.arguments:
             return None
         name, first = next(iter(call.arguments.items()))

@@ -1,12 +1,19 @@
-r"""The entries for the branches of `Next` and the premises that a search has not used.
+r"""Words the warnings about branches of `Next` and premises of properties that a search never used.
 
 A property holds *vacuously* if the case that it is about never occurs, as `P => Q` does when P is
-always false. tla/vacuity/ finds such unused *parts* of a model, each with a *route*: the formula
-that would be true if it were used. This module words them as entries of `not_checked`.
+always false. After a TLA+ check has passed, tla/vacuity/ looks for such unused pieces of text.
+This module turns each into an *entry* of the result's `not_checked` (base/not_checked.py): a
+subject, a reason and a remedy, which the report prints and which makes `--strict` fail.
 
-A branch that is never taken is reported by the name of its action. If it has none of its own, it is
-reported by its line, which for PlusCal is the line of the algorithm. An entry is *intended*, and so
-only summed up (base/not_checked.py), if:
+Each piece is a `Part`. For the branch `B` in `up /\ (A \/ B)`, it has:
+
+    parent   the operator around it, here the disjunction
+    uses     the term that it stands for, once for each use of its definition
+    route    the formula that would be true if it were used, here `up /\ B`
+
+A branch that is never taken is reported by the name of its action. If it has none of its own, it
+is reported by its line, which for PlusCal is the line of the algorithm. An entry is *intended*,
+and so passes `--strict` and is only summed up, if:
 
 - a constant *switches off* the part, as `Lossy = FALSE` does for `Lossy /\ Drop`;
 - the user has declared it;
@@ -51,7 +58,9 @@ if TYPE_CHECKING:
     from spectrace.core.tla.vacuity.switches import Switches
 
 MAX_QUOTE = 60  # characters
+# What an entry calls the unused condition of a quantifier.
 _NOUNS = {Kind.FORALL: "set of", Kind.EXISTS: "premise under"}
+# The tokens after which a branch begins.
 _BRANCH = r"\bTHEN\b|\bELSE\b|\\/"
 
 
@@ -72,6 +81,8 @@ class VacuityReport:
         self._model = model = evaluator.model
         viewed = model.view is not None
         draws = DRAWS.intersection(map(name_effect, list_effects(model.list_searched_terms())))
+        # If states were cut off or merged, or values were drawn at random, an entry must not claim
+        # that the search was exhaustive.
         is_partial = result.cut or result.excluded or viewed or draws or model.constant_draws
         self._result = result.with_(viewed=viewed, exhaustive=not is_partial)
         self._branches = branches
@@ -120,6 +131,7 @@ class VacuityReport:
         return list(entries.values())
 
     def _find_switches(self) -> dict[Part, str]:
+        """Maps each untaken branch that a constant switches off to the text of that condition."""
         found: dict[Part, str] = {}
         known = -1
         while known < len(found):  # one branch may wait for another
@@ -169,7 +181,10 @@ class VacuityReport:
         return replace(entry, reason=branch + verb + entry.reason), name
 
     def _find_name(self, part: Part) -> tuple[str, Location] | None:
-        """The action that a branch consists of, unless that happens somewhere else."""
+        """Returns the name and place of the action that a branch consists of.
+
+        Returns None if there is no such action, or if it is taken somewhere else.
+        """
         terms = self._branches.list_unconditional(part.uses[:1])
         actions = {action.data for action in list_actions(part.uses[0])} - self._taken_names
         has_guards = False  # outside of the definition, so that the branch is the place to look at
@@ -185,6 +200,11 @@ class VacuityReport:
     def list_vacuous(
         self, name: str, premises: Premises, is_used: Mapping[Part, bool]
     ) -> Iterator[NotChecked]:
+        r"""Yields an entry for each unused premise of the property `name`.
+
+        That includes the set of a `\A` that is always empty, and the goal of a `<>` that never has
+        to be waited for.
+        """
         for part in (part for part in is_used if not is_used[part]):
             location = part.location
             kind = part.parent.kind
@@ -219,6 +239,7 @@ class VacuityReport:
             yield entry
 
     def list_unchanging(self, name: str, is_used: Mapping[Part, bool]) -> Iterator[NotChecked]:
+        """Yields an entry for each `[A]_v` in the property `name` whose subscript never changes."""
         for part in (part for part in is_used if not is_used[part]):
             finding = f"the subscript of `{_quote(part.location)}` never changes"
             finding = f"{finding} {describe_scope(self._result)}".strip()
@@ -233,6 +254,8 @@ class VacuityReport:
     def list_misspelt(
         self, name: str, spellings: Spellings, is_used: Mapping[Part, bool]
     ) -> Iterator[NotChecked]:
+        """Yields an entry for each string that the property `name` looks for, but no action
+        mentions."""
         # `Kind[n] = "x"`, with a constant Kind, says what the configuration has chosen.
         unused = [x for x in is_used if not is_used[x] and x.route.level is not Level.CONSTANT]
         places = {
@@ -294,9 +317,11 @@ def _name_definitions(terms: list[Term]) -> set[str]:
 
 
 def _find_algorithm_line(label: ActionLabel, branch: Location) -> int:
-    """The line of the algorithm for a branch of its translation.
+    """Returns the line of the PlusCal algorithm for a branch of its translation.
 
-    A translation in the file may have any layout, but it has the same branches as a new one.
+    A translation in the file may have any layout, but it has the same branches as a new one. So the
+    branches before this one in its definition are counted, and the branch with that number is
+    looked up in `label.lines`, the lines of the new translation with their origins.
     """
     if branch.generated:
         return branch.span.line

@@ -1,4 +1,12 @@
-"""TLA+ values as plain Python objects, as JSON and as ITF."""
+"""Converts TLA+ values to plain Python objects, to JSON, and to and from ITF.
+
+The library's results have the first form, `--json` the second, and trace files the third: ITF is
+the JSON format for traces of Apalache and Quint, which marks types by keys such as `#set`.
+
+The evaluator represents a sequence as a tuple, a set as a frozenset, and any other function or
+record as a `Function`. A *lazy* set or function is one whose elements it has not listed, perhaps
+because they are infinitely many. `Order` sorts elements and keys for output.
+"""
 
 from __future__ import annotations
 
@@ -50,7 +58,10 @@ def to_python(value: Value) -> Any:
 
 
 def to_json(value: Value, order: Order) -> Any:
-    """Sets and sequences are arrays, and functions are objects whose keys are TLA+ text."""
+    """Converts a value to JSON, with arrays for sets and sequences, and objects for functions.
+
+    The keys of an object are the fields of a record, or else TLA+ text.
+    """
     match value := expand(value):
         case tuple():
             return [to_json(item, order) for item in value]

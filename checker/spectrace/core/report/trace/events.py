@@ -1,4 +1,9 @@
-"""The events of a trace: who takes each step, and which step sent each message that it takes."""
+"""The events of a trace: who takes each step, and which step sent each message that it takes.
+
+A sequence diagram needs both, to put a step in a lane and to draw the arrow of its message. A trace
+only says which messages each step sends and receives. So the steps are read in order, and
+`in_transit` keeps for each message the numbers of the steps that sent its remaining copies.
+"""
 
 from __future__ import annotations
 

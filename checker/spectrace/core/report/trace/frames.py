@@ -1,4 +1,9 @@
-"""Reads the states of ITF files without knowing their spec, for `spectrace show`."""
+"""Reads the states of ITF files without knowing their spec, for `spectrace show`.
+
+ITF is the JSON format for traces of Apalache and Quint. Each state becomes a *frame*, in which maps
+and records are flattened to paths such as `log[N1].term`, so that two frames can be compared to
+show only what a step changes.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Values, steps and traces as plain JSON."""
+"""Converts the values, steps and traces of a `.spec` to plain JSON, as `--json` prints them.
+
+The form is meant to be easy to read: a set is a sorted array, a map is an object, and a message is
+an object with its type under the key `message`. An *identity*, which is a member of a sort, is
+given by its name, such as `RM1`. In a running cluster, an identity may stand for a JSON value, its
+*data*, which is then given instead.
+"""
 
 from __future__ import annotations
 
@@ -65,6 +71,8 @@ class JsonEncoder:
         return data
 
     def state(self, state: State) -> dict[str, Any]:
+        """Converts a state, without the internal variables that say whether it is within the
+        bound."""
         return {name: self.value(v) for name, v in state.items() if not describes_cut(name)}
 
     def step(self, number: int, step: Step, before: State) -> dict[str, Any]:

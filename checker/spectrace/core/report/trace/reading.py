@@ -1,4 +1,9 @@
-"""Reads traces of Apalache, Quint, TLC and spectrace as ITF objects."""
+"""Reads traces of Apalache, Quint, TLC and spectrace as ITF objects.
+
+ITF is the JSON format for traces of Apalache and Quint, and TLC's notations are converted to it
+(tlc.py). The format is recognized from the content. A *trace*, which is a list of states, must also
+be told from a *log*, which has one JSON object for each event on a line of its own.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,9 @@
 """Parses TLA+ values as TLC prints them, and returns them as ITF.
 
 Examples are `(a :> 1 @@ b :> {2})`, `[n |-> <<TRUE>>]` and `1..3`.
+
+tlc.py uses it to read TLC's counterexamples. ITF is the JSON format for traces of Apalache, in
+which `{2}` is `{"#set": [{"#bigint": "2"}]}`. Only literal values are accepted, not expressions.
 """
 
 from __future__ import annotations

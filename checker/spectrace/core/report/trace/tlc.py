@@ -1,4 +1,7 @@
-"""Reads the traces of TLC as ITF: its terminal output, and `-dumpTrace` files (JSON and TLA+).
+"""Converts TLC's counterexamples to ITF, the JSON trace format that the rest of spectrace reads.
+
+It accepts TLC's terminal output, the files of `-dumpTrace` (JSON and TLA+), and the error traces of
+the Toolbox. tla.py parses the values in them.
 
 The names of actions only become labels. The module that TLC checked may divide its steps
 differently, so a step need not belong to the action of that name in the spec.
@@ -14,6 +17,12 @@ from spectrace.core.base.nesting import NestingError, limit_nesting
 from spectrace.core.report.trace.tla import TlaReader
 from spectrace.core.report.trace.values import DECODING_ERRORS, TlcList, decode_integer
 
+# The line that begins a state or ends a lasso. The groups match these forms:
+#     shown     State 2: <Inc line 5, …>
+#     tool      2: <Inc line 5, …>
+#     defined   STATE_2 ==    or    State2 ==
+#     back      Back to state 2
+#     initial   … violated by the initial state:
 STATE_HEADER = re.compile(
     r"^[ \t]*(?:State (?P<shown>\d+):|(?P<tool>\d+):(?= <| ?Stuttering| ?Back to state)"
     r"|(?:STATE_|State)(?P<defined>\d+) ==)"
@@ -21,6 +30,7 @@ STATE_HEADER = re.compile(
     r"|^[ \t]*Back to state:? (?P<back>\d+)|^[^\n]* violated by the (?P<initial>initial) state:",
     re.M,
 )
+# For the limit on nesting. Strings are matched too, so that the brackets in them do not count.
 BRACKET = r'"(?:[^"\\\n]|\\.)*"|(?P<opening>[(\[{]|<<)|(?P<closing>[)\]}]|>>)'
 DUMP_HEADER = re.compile(r"^CounterExample ==\s", re.M)
 TOOLBOX = re.compile(r"<<\s*\[")  # an error trace of the Toolbox: a sequence of records

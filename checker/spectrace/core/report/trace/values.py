@@ -1,8 +1,16 @@
-"""Converts values to and from ITF.
+"""Converts the values of a `.spec` to and from ITF, the JSON trace format of Apalache and Quint.
+
+    7          {"#bigint": "7"}
+    a set      {"#set": [...]}, and likewise "#tup" for a tuple
+    a map      {"#map": [[key, value], ...]}
+    an option  a *variant*, such as {"tag": "Some", "value": ...}; so is a message
 
 Each value is written in one form, but other tools use several. So reading depends on the expected
 type: a tuple may be a list, a record may be a map from strings, and an option may be a variant of
 any name.
+
+An *identity* is a member of a sort, and is written as its name. A *sparse* map lists only the keys
+whose values differ from a default.
 """
 
 from __future__ import annotations
@@ -180,7 +188,8 @@ class ItfCodec:
     def _decode_option(self, t: types.Option, data: Any) -> Value:
         """Accepts the plain value, the variants `None` and `Some`, or two variants of other names.
 
-        Those must be the same two throughout a variable.
+        A variable must use the same two names throughout, or different values would be decoded as
+        the same.
         """
         means_none = isinstance(data, str) and data.lower() in NONE_NAMES
         if data is None or (means_none and not self._is_member(t.elem, data)):

@@ -1,4 +1,9 @@
-"""Writes traces as ITF (https://apalache-mc.org/docs/adr/015adr-trace.html)."""
+"""Writes traces as ITF (https://apalache-mc.org/docs/adr/015adr-trace.html).
+
+ITF is the JSON format for traces of Apalache and Quint: a header `#meta`, the names of the
+variables, and a list of states. This module builds that document, and values.py encodes the values
+in it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""Binds the actions of an instance, adding the statements that depend on the acting process."""
+"""Turns the actions and message handlers of a spec into the transitions of an instance.
+
+An instance is a spec with concrete sizes and faults, and to *bind* a piece of the spec is to
+specialize it for these (binder.py). An action that is declared in a process also gets the parameter
+`self`, unless there is a single such process, and first a guard that the instance's faults allow
+the process to run. The instance may override an action's fairness.
+
+The module also builds the statements that initialize a process or restart it after a crash, and the
+rules by which a handler's `discard` removes useless messages from the network.
+"""
 
 from __future__ import annotations
 
@@ -111,7 +120,10 @@ class ActionBinder:
 
 
 def _overrides(specific: Fairness | None, general: Fairness) -> bool:
-    """Would the specific item have no effect beside the general one? None is `unfair`."""
+    """Does a more specific item of fairness replace a general one, rather than add to it?
+
+    It does if it is `unfair`, given as None, or if it would have no effect beside the general one.
+    """
     if specific is None:
         return True
     return general.strong >= specific.strong and general.joint <= specific.joint

@@ -1,8 +1,14 @@
-"""Builds an Instance from a Model and sizes.
+"""Builds an Instance, the finite transition system that engines search, from a Model and sizes.
 
-With `Node = 3`, `set[Node]` becomes a finite type. The network and the faults become further
-variables and actions. All variables are declared before actions are bound, since these need their
-types. If a constant exceeds an inferred capacity, binding starts again with a larger one.
+A Model is a type-checked `.spec` whose sorts and parameters have no values yet. To *bind* it is to
+give them values: with `Node = 3`, the sort has three members, its *identities*, and `set[Node]`
+becomes a finite type. The network and the faults become further variables and actions, and the
+abstract spec of a refinement becomes an instance of its own. This module puts the pieces together;
+binder.py translates each expression.
+
+All variables are declared before actions are bound, since these need their types. Where the spec
+leaves out a size, as in `seq[Entry]`, a guessed *capacity* is used. If a constant exceeds one,
+binding starts again with a larger one.
 """
 
 from __future__ import annotations
@@ -104,9 +110,9 @@ def bind(
 
 
 def bind_expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
-    """An expression of the model, typed for an instance of it.
+    """Binds a further expression of the model for an instance that is already built.
 
-    `env`: the types of its free names.
+    env: the types of its free names.
     """
     binder = Binder(instance.model, instance.sizes)
     binder.vars = {v.name: v.type for v in instance.vars.values()}
@@ -133,7 +139,7 @@ class InstanceBuilder:
         self.faults = FaultBuilder(self.actions, decl.faults)
 
     def instance(self) -> Instance:
-        """The instance. Raises BindError."""
+        """Builds the instance. Raises BindError."""
         model = self.model
         binder = self.binder
         for v in model.vars.values():
@@ -176,7 +182,7 @@ class InstanceBuilder:
         name = self.decl.name
         return tuple(s for s in self.model.scenarios if not s.instances or name in s.instances)
 
-    # hooks that LocalInstanceBuilder overrides
+    # networks, faults and properties
 
     def network(self) -> NetworkBuilder:
         return NetworkBuilder(self.binder, self.variables)
@@ -186,7 +192,7 @@ class InstanceBuilder:
         return list(self.faults.transitions())
 
     def discards(self) -> list[DiscardRule]:
-        """The messages that are removed from the network."""
+        """Returns the rules by which useless messages are removed from the network."""
         return self.actions.discards()
 
     def refinements(self, fair: bool) -> Iterator[BoundRefinement]:
@@ -275,6 +281,12 @@ class InstanceBuilder:
         )
 
     def _initial(self, var: Var, decl: VarDecl) -> Var:
+        """Returns a variable with its initial value bound and checked.
+
+        If `var.choice` is set, `init` is the set of possible initial values. If `var.keyed` is set,
+        the variable belongs to a process and is a map from its identities; `init` is then for one
+        `cell` of that map, and may mention `self`.
+        """
         env = {"self": var.type.key} if var.keyed and isinstance(var.type, types.MapOf) else {}
         cell = self.binder.type(decl.cell)
         if decl.constant and not self.abstract:  # any identity will do; see symmetry.py
@@ -306,7 +318,10 @@ class InstanceBuilder:
         )
 
     def _check_initial(self, e: ir.Expr, env: dict[str, types.Type], decl: VarDecl) -> None:
-        """Raises BindError if an initial value fails: no state exists to report it in."""
+        """Raises BindError if the evaluation of an initial value fails.
+
+        A search could not report that error, since there is no state in which it occurs.
+        """
         if is_all(e) or isinstance(e, ir.Const) or reads(e) or self._is_too_costly_to_build(e):
             return  # a value that reads other variables is checked when the initial states are made
         for me in types.values(env["self"]) if env else (None,):
@@ -330,7 +345,7 @@ class InstanceBuilder:
 
 
 def _without_capacity(e: ir.Expr) -> ir.Expr:
-    """`{x for x in S if P}` without the capacity that S was given, as it is never stored."""
+    """Removes the capacity of S from `{x for x in S if P}`, since S is never stored in a state."""
     if not isinstance(e, ir.SetOf):
         return e
     domain = e.domain

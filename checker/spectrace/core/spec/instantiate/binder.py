@@ -1,8 +1,20 @@
-"""Expressions and statements of a Model, typed for one choice of sizes.
+"""Specializes the types, expressions and statements of a spec for one choice of sizes.
+
+The input is from a Model, in which sorts and parameters have no values yet. The output is for an
+Instance (bind.py), in which every type is finite, as the engines need. This translation is called
+*binding*.
 
 Parameters become constants and calls are inlined. Every expression is typed again, bottom up, with
-the exact interval of each number; constant parts are evaluated once. Where an operator needs its
-arguments to have a common type, Fit converts them.
+the exact interval of each number; constant parts are evaluated once. With `n = 3`, a variable
+`x: 0..n` has the type `0..3`, and `x + 1` has `1..4`. Where an operator or an assignment needs
+another type, an `ir.Fit` converts the value, and fails at run time if it does not fit. The
+*capacity* of a collection is the most elements that it can hold.
+
+Binding must not lose an evaluation error. So where an operand is dropped, as the domain of a
+quantifier that is known to be empty, `keep_errors(result, operand)` still evaluates it.
+
+An empty literal such as `[]` has elements of the type Unknown. Code that uses such an element can
+never run with a value, so it is not typed, but replaced by a constant.
 """
 
 from __future__ import annotations
@@ -62,7 +74,10 @@ class Binder:
     def __init__(
         self, model: Model, sizes: dict[str, Value], sorts: dict[str, types.Type] | None = None
     ) -> None:
-        """`sorts`: types to substitute for sorts, in the abstract spec of a refinement."""
+        """Starts without variables and messages: the caller fills in `vars` and `messages`.
+
+        sorts: types to substitute for sorts, in the abstract spec of a refinement.
+        """
         self.model = model
         self.sizes = sizes
         self.abstract_params: dict[str, Value] = {}  # by `abstract_name`
@@ -144,7 +159,7 @@ class Binder:
             raise BindError(f"this has no value here: {error.text}", e.span) from None
 
     def expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
-        """The expression, typed for this instance; `env` types the locals."""
+        """Returns an expression typed for this instance. `env` has the types of the local names."""
         out = self._expr(count_quorums(self, e) if self.model.quorums else e, env)
         if getattr(e, "primed", False):  # prime the reads of the inlined expression, too
             out = rewrite(
@@ -369,9 +384,9 @@ class Binder:
         return map_parts(e if message.to else replace(e, to=None), lambda a: self.expr(a, env))
 
     def _byzantine(self, e: ir.Byzantine) -> ir.Expr:
-        """The set of Byzantine processes, empty if the instance has no such fault.
+        """Returns the set of Byzantine processes, which is empty if the instance has no such fault.
 
-        For a single process: is it Byzantine?
+        For a `single process`, it returns the condition that this process is Byzantine.
         """
         process = self.model.processes[e.process]
         name = f"byzantine {e.process}"
@@ -403,7 +418,10 @@ class Binder:
     # statements
 
     def process_identity(self, process: str) -> tuple[tuple[tuple[str, types.Type], ...], ir.Expr]:
-        """The parameter `self` of a process (none without identities), and its value."""
+        """Returns the parameters that name the acting process, and the expression for that process.
+
+        These are `self` and its value. A `single process` has no parameter, and a constant.
+        """
         declared = self.model.processes[process]
         t = self.type(declared.identities)
         if declared.ident is None:
@@ -417,7 +435,7 @@ class Binder:
         return [ir.Require(apply("not", apply("in_set", me, members))) for members in faulty]
 
     def block(self, body: tuple[ir.Stmt, ...], env: dict[str, types.Type]) -> tuple[ir.Stmt, ...]:
-        """Statements, typed for this instance."""
+        """Returns statements typed for this instance."""
         out: list[ir.Stmt] = []
         env = dict(env)
         for s in body:
@@ -502,7 +520,7 @@ STAND_INS: dict[type, ir.Expr] = {
 
 
 def _is_untyped_empty(d: ir.Expr) -> bool:
-    """Is it an empty collection whose elements have no type?"""
+    """Is an expression an empty collection whose elements have no type?"""
     return isinstance(elem(d), types.Unknown)
 
 
@@ -520,6 +538,7 @@ def _is_variant_test(t: types.Type, shape: types.Type) -> bool:
 
 
 def _height(e: ir.Expr) -> int:
+    """Returns the depth of an expression, but stops counting just above MAX_SHARED_HEIGHT."""
     level = [e]
     height = 0
     while level and height <= MAX_SHARED_HEIGHT:

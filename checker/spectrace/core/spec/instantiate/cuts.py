@@ -1,14 +1,29 @@
-"""Adds the bound to an instance, so that engines need only one test for a cut step (bounds.py).
+"""Rewrites the actions of an instance so that its `bound` becomes a test on one state.
 
-Two kinds of step set the variable BEYOND:
+A bound is like TLC's CONSTRAINT: a step to a state in which it is false is *cut*, and that state is
+not explored. Engines know only this test (bounds.py). Two other kinds of step must be cut too. They
+are made to set the hidden Boolean variable BEYOND, and the bound is extended by `not BEYOND`:
 
-- A step that a bound with primes excludes, such as `bound x' >= x`.
-- A step that assigns a value which does not fit its variable, if the bound excludes that value:
-  `bound len(log) <= 2` with `var log: seq[Entry, 2]`. The variable keeps its old value, so the
-  step ends before a statement could use it. Step properties get the value from a hidden variable.
+- A step that a bound with primes excludes, such as `bound x' >= x` (`InstanceDecl.steps`). The
+  action saves the old values at its start, and tests the condition at its end.
+- A step that assigns a value which does not fit its variable, if the bound excludes that value.
+  Otherwise it would be an evaluation error before the bound is ever tested.
+
+With `var x: 0..2` and `bound x <= 2`, the assignment `x := x + 1` becomes, in effect:
+
+    if x + 1 fits 0..2, or the bound is true for it:   x := x + 1    (an error if it does not fit)
+    else:                                              BEYOND := true
+
+The variable then keeps its old value, which is wrong. So the step ends before a later statement
+could use it.
+
+Step properties are also checked on steps that are cut, and must not see the old value as `x'`. They
+get the value that did not fit from the hidden variable OVERSIZED + "x", a sequence of at most one
+element. If the step has ended early, its next state is unknown: it sets UNFINISHED, and step
+properties are taken to be true of it.
 
 Exceeding a size that the spec leaves out never cuts a step: the reachable states must not depend on
-the current capacities (capacities.py).
+the capacities that the checker has guessed for such sizes (capacities.py).
 """
 
 from __future__ import annotations
@@ -51,7 +66,8 @@ CUT = ir.Assign(BEYOND, (), TRUE)
 
 
 def add_cuts(instance: Instance, binder: Binder, decl: InstanceDecl) -> Instance:
-    """The instance in which all steps that `decl` bounds lead outside of `Instance.bound`."""
+    """Returns the instance in which every step that `decl` excludes leads outside
+    `Instance.bound`."""
     if decl.bound is None and decl.steps is None:
         return instance
     overflows = _Overflows(instance, binder, decl)
@@ -89,11 +105,17 @@ class _StateBefore:
         self.saved: dict[str, ir.LetStmt] = {}
 
     def resolve(self, condition: ir.Expr) -> ir.Expr:
-        """The condition with primed variables read from the current state, and others as saved."""
+        """Rewrites a condition on a step so that the action's body can evaluate it.
+
+        `x'` becomes the current value of x, and `x` becomes a local with the saved value.
+        """
         return rewrite(rewrite(condition, self._expand_sent), self._resolve_read)
 
     def save_in(self, body: Block) -> Transition:
-        """The action with this body, after the statements that save the variables."""
+        """Returns the action with this body, preceded by the statements that save the variables.
+
+        The choices of its quorum parameters, of which there are `drawn`, must stay first.
+        """
         first = self.action.drawn
         return replace(self.action, body=(*body[:first], *self.saved.values(), *body[first:]))
 
@@ -114,7 +136,11 @@ class _StateBefore:
         return ir.Local(e.type, self.saved[e.var].name, span=e.span)
 
     def _value_before(self, variable: ir.Read) -> ir.Expr:
-        """When the body of a handler begins, a bag or channel has already lost the message."""
+        """Returns an expression for the value that a variable had before the step.
+
+        When the body of a handler begins, a bag or channel has already lost the received message,
+        so that is put back.
+        """
         receive = self.action.receive
         if receive is None or self.instance.network == "set":
             return variable
@@ -157,7 +183,10 @@ def _prepend_to_channel(network: ir.Read, message: ir.Expr) -> ir.Expr:
 
 
 class _Overflows:
-    """Rewrites the assignments that may overflow a variable which the bound reads."""
+    """Rewrites the assignments that may overflow a variable which the bound reads.
+
+    bounded: the variables that the bound reads. observed: those that step properties read primed.
+    """
 
     def __init__(self, instance: Instance, binder: Binder, decl: InstanceDecl) -> None:
         self.instance = instance
@@ -180,6 +209,12 @@ class _Overflows:
         return self._block(body, before, _Path(), KnownFacts())
 
     def _block(self, body: Block, before: _StateBefore, path: _Path, known: KnownFacts) -> Block:
+        """Rewrites a block, and updates `path` with what may happen in it.
+
+        From the first statement that must not run after a cut, the rest of the block is put under
+        `if not BEYOND`. `known` has the facts from earlier guards, which may show that a value
+        fits.
+        """
         rewritten: list[ir.Stmt] = []
         for i, statement in enumerate(body):
             if path.may_be_cut and (path.may_have_ended or self._uses(statement, path.assigned)):
@@ -195,7 +230,8 @@ class _Overflows:
         return tuple(rewritten)
 
     def _assuming(self, known: KnownFacts, condition: ir.Expr, truth: bool) -> KnownFacts:
-        """The facts with one more, unless it is about the network, which a `send` changes."""
+        """Returns the facts plus a condition, unless it is about the network, which a `send`
+        changes."""
         networks = {m.var for m in self.instance.messages.values()}
         asks_sent = any(
             isinstance(n, ir.Sent) for n in walk_with_definitions(self.instance.model, condition)
@@ -276,7 +312,7 @@ class _Overflows:
         return ir.IfStmt(condition, (assign,), cut, span=assign.span)
 
     def _bound_with(self, variable: str, value: ir.Expr, before: _StateBefore) -> ir.Expr:
-        """The bound in the current state, but with this value of the variable."""
+        """Returns the bound as it would be in the current state if a variable had this value."""
         local = ir.Local(value.type, fresh_name(variable))
         conditions = []
         if self.decl.bound is not None:
@@ -314,7 +350,7 @@ class _Overflows:
     # step properties
 
     def adapt_step_properties(self, instance: Instance) -> Instance:
-        """The instance whose step properties are right about the steps that overflow."""
+        """Adds OVERSIZED and UNFINISHED variables as needed, and makes step properties use them."""
         added = []
         for name, t in self.wide_types.items():
             added.append(hidden_var(OVERSIZED + name, types.Seq(t, 1), (), "bound"))
@@ -329,7 +365,8 @@ class _Overflows:
                 return [replace(s, value=fit(s.value, variables[s.var].type))]
             return [s]
 
-        # Induction starts from any state within the bound.
+        # A proof by induction starts from any state within the bound, so the bound must say that
+        # the new variables are unset.
         assert instance.bound is not None
         unset = [build("eq", (ir.Read(v.type, v.name), v.init)) for v in added]
         bound = ir.If(
@@ -396,7 +433,10 @@ class _Path:
 
 
 def _changes(variable: str) -> ir.Expr:
-    """Does the step set this flag? In this form the test vanishes for actions that cannot."""
+    """Returns the condition `flag' != flag`, which says that the step sets a flag.
+
+    Unlike `flag'`, it simplifies to false for actions that cannot set it.
+    """
     return apply("ne", ir.Read(types.BOOL, variable, True), ir.Read(types.BOOL, variable))
 
 

@@ -1,5 +1,10 @@
 """Removes messages from a set network that no handler will use again (`discard`).
 
+A set network keeps every message that was ever sent, so states that differ only in obsolete
+messages multiply. With `discard EXPR`, a handler declares when its message is useless, as one of a
+past term is. The message is removed if that is true for its addressee or, if it has none, for every
+process that handles it.
+
 Every action that can make a message useless, or send a useless one, ends with an assignment that
 removes such messages. Invariant: no state has a message that all its receivers discard.
 """
@@ -40,7 +45,8 @@ class DiscardRule:
     """The condition."""
 
     def of(self, x: ir.Expr) -> ir.Expr:
-        """Is `x`, an element of `net`, such a message that all its receivers discard?"""
+        """Returns the condition that `x`, an element of `net`, is a message that this rule
+        removes."""
         is_union = isinstance(x.type, Union)
         message = apply("project", x, attr=self.message) if is_union else x
         useless = subst(
@@ -58,7 +64,10 @@ class DiscardRule:
 
 
 def _inline_simple_let(e: ir.Expr) -> ir.Expr:
-    """Inlines a Let of a constant, local or field: binder names must stay unique."""
+    """Inlines a Let of a constant, local or field.
+
+    A rule's condition is copied to several places, but bound names must stay unique.
+    """
     if isinstance(e, ir.Let) and (
         isinstance(e.value, ir.Const | ir.Local)
         or (isinstance(e.value, ir.Apply) and e.value.op == "field")
@@ -81,7 +90,10 @@ def add_discards(actions: Iterable[Transition], discards: list[DiscardRule]) -> 
 
 
 def _guard_forgery(forgery: Transition, discards: list[DiscardRule]) -> Transition:
-    """Forging a useless message is no step: as a self-loop it would hide every deadlock."""
+    """Forbids an action of a Byzantine process to forge a message that would be discarded.
+
+    The step would change nothing, and such a self-loop would hide every deadlock.
+    """
     send = forgery.body[-1]
     for rule in discards:
         if isinstance(send, ir.Send) and send.message == rule.message:
@@ -97,6 +109,10 @@ def _guard_forgery(forgery: Transition, discards: list[DiscardRule]) -> Transiti
 def _removals(
     body: tuple[ir.Stmt, ...], discards: list[DiscardRule], shared: dict[tuple[str, ...], ir.Stmt]
 ) -> list[ir.Stmt]:
+    """Returns the statements that remove the messages that `body` can make useless.
+
+    shared: the statements made so far, by the names of their messages. It is updated.
+    """
     inside = list(statements(body))
     sent = {s.message for s in inside if isinstance(s, ir.Send)}
     written = assigned_variables(body)

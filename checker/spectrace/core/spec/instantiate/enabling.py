@@ -1,8 +1,15 @@
-"""`enabled A(x)`: whether an action can be taken, as an expression over the state.
+"""Translates `enabled A(x)`, whether an action can be taken, to an ordinary condition on the state.
 
-The statements of the action are translated in order: a `require` becomes a conjunct, a `choose` an
-`exists`, and assigned values are substituted into later reads. Statements after the last condition
-are ignored.
+Engines then need no support for `enabled`. The statements of the action are translated in order: a
+`require` becomes a conjunct, a `choose` an `exists`, and assigned values are substituted into later
+reads. So `x += 1` followed by `require x < 3` gives `x + 1 < 3`. Statements after the last
+condition are ignored. A parameter for which `enabled` has `_` is bound by `exists`, and a handler
+also needs a message in the network that it can receive.
+
+The effects of a `for` or a `send` are not tracked, so a later condition that reads them is refused.
+
+`GuardBuilder` does this for an instance, whose sizes are known. guards.py has the subclass of
+`EnablingTranslator` for a model, whose sizes are open.
 """
 
 from __future__ import annotations
@@ -37,6 +44,7 @@ from spectrace.core.spec.typed.traversal import (
     subst,
 )
 
+# The value, as an expression over the state before the step, of each variable assigned so far.
 State = dict[str, ir.Expr]
 
 
@@ -68,7 +76,10 @@ class EnablingTranslator(ABC):
     def drawn(
         self, body: tuple[ir.Stmt, ...], args: Sequence[ir.Expr | None]
     ) -> tuple[ir.Stmt, ...]:
-        """The body with its quorum parameters fixed to those `args` that are not None."""
+        """Returns the body with its quorum parameters fixed to those `args` that are not None.
+
+        A parameter that is a quorum is represented by a `choose` at the start of the body.
+        """
         out = list(body)
         for i, (choice, arg) in enumerate(zip(body, args, strict=False)):
             if arg is not None and isinstance(choice, ir.Choose):
@@ -77,7 +88,7 @@ class EnablingTranslator(ABC):
         return tuple(out)
 
     def block(self, body: tuple[ir.Stmt, ...], state: State) -> ir.Expr:
-        """Can the statements be run from this state, in which some variables have new values?"""
+        """Returns the condition that statements can run, after the assignments in `state`."""
         if not any(isinstance(s, ir.Require | ir.Choose) for s in statements(body)):
             return TRUE
         s = body[0]
@@ -106,11 +117,11 @@ class EnablingTranslator(ABC):
 
     @abstractmethod
     def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
-        """a == b"""
+        """Returns the expression `a == b`."""
 
     @abstractmethod
     def read(self, var: str) -> ir.Expr:
-        """A variable before the step."""
+        """Returns the expression for a variable's value before the step."""
 
     @abstractmethod
     def put(self, old: ir.Expr, path: tuple[ir.Expr | str, ...], value: ir.Expr) -> ir.Expr:
@@ -122,14 +133,15 @@ class EnablingTranslator(ABC):
 
     @abstractmethod
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
-        """Raises if a condition in `rest` may depend on what the loop or `send` s changes.
+        """Raises an error if a condition in `rest` may depend on what `s`, a loop or `send`,
+        changes.
 
         Such effects are not tracked.
         """
 
 
 class GuardBuilder(EnablingTranslator):
-    """The condition of one action of an instance."""
+    """Builds the enabling condition of one action of an instance."""
 
     def __init__(self, binder: Any, e: ir.Enabled, action: Action) -> None:
         self.binder = binder
@@ -171,7 +183,8 @@ class GuardBuilder(EnablingTranslator):
     # messages
 
     def received(self, m: MessageType, guard: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """Can a message with the `wanted` fields be received that satisfies the guard?"""
+        """Returns the condition that a receivable message has the `wanted` fields and meets
+        `guard`."""
         net = self.read(m.var)
         if isinstance(net.type, types.MapOf):
             return self._received_from_fifo(m, net, guard, wanted)

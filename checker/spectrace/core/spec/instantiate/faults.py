@@ -3,6 +3,11 @@
 `fault crash(Server) <= 2` adds a hidden counter in `0..2`, and an action that increments it and
 restarts one server. Engines thus explore faults like any other step. The set of Byzantine processes
 is chosen in the initial state, and never changes.
+
+The other faults are `stop`, after which a process takes no more steps, and the `loss` and
+`duplication` of messages in a bag or fifo network. The number after `<=` is the fault's *budget*.
+The actions are built as statements of the IR, as if the user had written them; a `#` in a local
+name keeps it apart from the user's names.
 """
 
 from __future__ import annotations
@@ -23,6 +28,7 @@ from spectrace.core.spec.typed.model import Action, FaultDecl
 from spectrace.core.spec.typed.operators.table import TRUE, apply, either, number
 from spectrace.core.spec.typed.subtyping import card_of
 
+# The first word of the name of each fault's variable.
 VARIABLES = {
     "crash": "crashes",
     "stop": "stopped",
@@ -108,10 +114,11 @@ class FaultBuilder:
         return _transition(fault, f"stop {fault.target}", params, body, fault.target)
 
     def _byzantine(self, fault: FaultDecl, faulty: ir.Read) -> Iterator[Transition]:
-        """A Byzantine process sends any message that its process type can send, with any content.
+        """Yields the actions by which a Byzantine process sends arbitrary messages.
 
-        A set network keeps the message. In the others it is received in the same step, so it uses
-        none of the capacity.
+        It can send any message that its process type can send, with any content. A set network
+        keeps the message. In the others it is received in the same step, so it uses none of the
+        capacity.
         """
         for m in self.binder.messages.values():
             if fault.target not in self.model.senders.get(m.name, ()):
@@ -129,7 +136,7 @@ class FaultBuilder:
                     yield self._handle_forged(fault, faulty, m, a)
 
     def _forge(self, fault: FaultDecl, faulty: ir.Read, m: MessageType) -> Transition:
-        """A Byzantine process sends a message that is not in the set network yet."""
+        """Returns the action in which a Byzantine process adds a new message to a set network."""
         assert fault.target
         own, me = self.binder.process_identity(fault.target)
         byzantine = ir.Require(apply("in_set", me, faulty))
@@ -164,7 +171,8 @@ class FaultBuilder:
     def _handle_forged(
         self, fault: FaultDecl, faulty: ir.Read, m: MessageType, a: Action
     ) -> Transition:
-        """A handler receives a message with any content from a Byzantine process."""
+        """Returns the action in which the handler `a` receives any content from a Byzantine
+        process."""
         assert fault.target and a.receive
         own, sender = self.binder.process_identity(fault.target)
         handler = self.actions.action(a)
@@ -232,6 +240,7 @@ class FaultBuilder:
             choose.append(ir.Require(self._is_target(fault, apply("index", queue, i))))
         if fault.kind == "duplication":
             choose += _capacity_guard(queue, net.type.val.val.cap)
+        # The queue becomes q[:i] + q[i + 1:] for a loss, and q[:i + 1] + q[i:] for a duplication.
         upto = apply("add", i, number(1 if fault.kind == "duplication" else 0))
         head = apply("slice", queue, number(0), upto)
         after = apply("add", i, number(0 if fault.kind == "duplication" else 1))

@@ -1,4 +1,13 @@
-"""Constant folding, and estimates of what it costs to evaluate an expression."""
+"""Constant folding, and estimates of what it costs to evaluate an expression.
+
+Once an instance has given values to the parameters, binder.py folds each expression that it builds,
+from the leaves up. A constant expression may still be too costly to evaluate, such as a quantifier
+over all subsets of a large sort, so its work is estimated first. One whose evaluation fails is left
+as it is, so that the error occurs only if it is ever evaluated.
+
+The operator `all` is the set of all values of a type. It counts as a constant operand, but is not
+itself folded into a listed set.
+"""
 
 from __future__ import annotations
 

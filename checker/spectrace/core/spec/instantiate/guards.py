@@ -1,9 +1,13 @@
-"""`enabled A(x)` as an expression of a model, whose sizes are still open.
+"""Translates `enabled A(x)` to a condition in a model, which is a spec whose sizes are still open.
 
-Proofs for all sizes need it, since they have no instance. enabling.py has the method, and the same
-for an instance: the statements of the action are turned into a condition on the state before them.
-For a body that adds 1 to x and then requires `x < 3`, that is `x + 1 < 3`. A parameter for which
-`enabled` has `_` is bound by `exists`, and a handler also needs its message to have been sent.
+Proofs for all sizes need it, since they have no instance. The statements of the action are turned
+into a condition on the state before them. For a body that adds 1 to x and then requires `x < 3`,
+that is `x + 1 < 3`. A parameter for which `enabled` has `_` is bound by `exists`, and a handler
+also needs its message to have been sent.
+
+enabling.py has the walk over the statements, and the same translation for an instance. It documents
+the methods with which `Guard` builds expressions for that walk: `same`, `read`, `put`, `now` and
+`unread`.
 
 What has no such condition is refused: a handler in a fifo network, a condition that reads what an
 earlier `for` or `send` changes, and a recursive call that reads an assigned variable.

@@ -1,7 +1,8 @@
-"""`hide g` in an instance: the protocol without this ghost and the properties that read it.
+"""Implements `hide g` in an instance: removes that ghost and the properties that read it.
 
-No step depends on a ghost, so the remaining states are exactly the projections of those of the full
-protocol.
+A *ghost* is an auxiliary variable that only properties and other ghosts can read. One that records
+history multiplies the states, which `hide` avoids. No step depends on a ghost, so the remaining
+states are exactly the projections of those of the full protocol.
 
 Fairness is the exception: a step that changes only a hidden ghost counts as taken in the full
 protocol, and is stuttering here. So a counterexample to liveness is one of the full protocol, but
@@ -77,7 +78,10 @@ def _property_names(model: Model) -> set[str]:
 
 
 def with_toggle(model: Model, actions: Collection[int]) -> Model:
-    """The model in which every step of the actions with these indices changes the state."""
+    """Returns the model in which every step of the actions with these indices changes the state.
+
+    They flip one Boolean ghost, which stands for the hidden ghosts when fairness is checked.
+    """
     toggle = VarDecl(TOGGLE, BOOL, BOOL, FALSE, ghost=True)
     flip = ir.Assign(TOGGLE, (), apply("not", ir.Read(BOOL, TOGGLE)))
     changed = [

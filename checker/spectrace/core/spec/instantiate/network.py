@@ -1,8 +1,17 @@
-"""The variables that hold the messages of an instance.
+"""Declares the hidden variables that hold the messages of an instance.
 
-A set network has one variable for each message type, or a shared one for types with too many
-possible contents for a bit mask. A bag network is one variable. Fifo channels are queues, one for
-each sender and receiver.
+Engines treat the network as ordinary state. Its variables depend on the kind that the spec
+declares:
+
+- A `set` network keeps every message that was ever sent. It has one set for each message type,
+  which can be stored with one bit for each possible message. Types with too many possible contents
+  for such a bit mask share one set.
+- A `bag` network is one multiset, from which receiving removes a message.
+- A `fifo` network has a queue for each sender and receiver: `network[sender][receiver]`.
+
+A stored message (`MessageType.full`) has its declared fields, the *payload*, followed by its
+receiver and sender if the network keeps them. A *capacity* is the most messages that a variable can
+hold; if the spec gives none, the checker's current guess is used.
 """
 
 from __future__ import annotations

@@ -1,4 +1,18 @@
-"""Counts the members of large quorums: 31 nodes have a billion majorities, too many to list.
+"""Rewrites uses of large quorums to counting: 31 nodes have a billion majorities, too many to list.
+
+`quorum Majority of Node` declares a *family* of sets of nodes. The members of a sort such as Node
+are called identities. When a spec is instantiated with a large sort, `S in Majority` becomes the
+family's condition on S. If that condition depends only on the size of the set, and the smallest
+quorums have k members, quantifiers are rewritten too:
+
+    exists q: Majority. forall x in q. P(x)     at least k nodes have P
+    forall q: Majority. exists x in q. P(x)     fewer than k nodes lack P
+    exists q: Majority. exists x in q. P(x)     some node has P
+    forall q: Majority. forall x in q. P(x)     all nodes have P
+
+Before that, the quantifier over q is moved inwards, past quantifiers of its own kind and through
+`not`, `and`, `or` and `implies`; the IR writes the last three as an `If`. If that does not lead to
+a test of the members of q, the expression stays as it is, and lists the quorums.
 
 The quorums of a small sort stay a constant set, in which the engines look a value up at once.
 """
@@ -22,7 +36,8 @@ MAX_LISTED_IDENTITIES = 10
 
 
 def count_quorums(binder: Any, e: ir.Expr) -> ir.Expr:
-    """An equivalent expression of the model that lists no quorums; `e` itself if there is none."""
+    """Returns an equivalent of `e` that does not list a large family; `e` itself if there is
+    none."""
     match e:
         case ir.Apply(op="member", args=(members, ir.Call(name=name))):
             family = _large_family(binder, name)
@@ -125,7 +140,8 @@ class _Counter:
     size: int  # of the smallest quorums
 
     def rewrite(self, e: ir.Expr, exists: bool) -> ir.Expr | None:
-        """`exists quorum. e`, or else `forall quorum. e`, without the quantifier.
+        """Returns `exists quorum. e`, or if not `exists` then `forall quorum. e`, without the
+        quantifier.
 
         Returns None if the quantifier cannot be moved inwards to a test of the quorum's members.
         """
@@ -177,6 +193,7 @@ class _Counter:
         )
 
     def _count(self, test: ir.Quant, exists: bool) -> ir.Expr:
+        """Replaces a quantifier over quorums around `test` by a row of the module's table."""
         if (test.kind == "forall") != exists:  # every identity is a member of some quorum
             return replace(test, domain=_everyone(self.sort))
         # Some quorum has only members with P if enough identities have P. Every quorum has a

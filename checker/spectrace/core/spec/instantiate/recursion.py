@@ -1,12 +1,18 @@
-"""Recursive definitions, unfolded at each call site.
+"""Unfolds the calls of recursive definitions when a spec is instantiated with concrete sizes.
+
+An instance has no calls: the binder (binder.py) inlines every definition, and types the result with
+finite ranges. A recursive definition must therefore be inlined to some finite depth.
 
 The state does not change during a call, so a nested call with the same arguments would never end.
-The depth is therefore at most the number of different arguments; a deeper call is an error. Types
-narrow with each level (`f(n - 1)` with n in 0..5 is a call with 0..4), and if a condition is
-constant, only one branch is unfolded.
+The depth is therefore at most the number of different arguments; a deeper call becomes the operator
+`endless`, which is an evaluation error. Usually unfolding ends sooner, because types narrow with
+each level (`f(n - 1)` with n in 0..5 is a call with 0..4), and if a condition is constant, only one
+branch is unfolded. A call in the other, *dead* branch is replaced by a constant of its type.
 
-If that is too deep, as for `seq[T]` or `int`, the depth becomes a capacity (capacities.py). With
-UNLIMITED_CAPACITIES the definition is called instead of unfolded (functions.py).
+If that is too deep, as for `seq[T]` or `int`, the depth becomes a *capacity* (capacities.py): a
+guessed limit, which is raised when a search exceeds it. Code that does not pack states binds with
+UNLIMITED_CAPACITIES. Then the definition is not unfolded, but becomes a `LazyFunction`
+(functions.py): a map whose lookups evaluate the body on demand.
 """
 
 from __future__ import annotations
@@ -80,7 +86,10 @@ class TooManyCalls(Exception):
 
 
 class Unfolding:
-    """Unfolds the calls of recursive definitions for a binder. `names`: these definitions."""
+    """Unfolds the calls of recursive definitions for a binder.
+
+    names: the names of the recursive definitions.
+    """
 
     def __init__(self, binder: Any, defs: dict[str, Def]) -> None:
         self.binder = binder
@@ -97,14 +106,17 @@ class Unfolding:
 
     @contextmanager
     def dead_branch(self) -> Iterator[None]:
-        """Within a branch that is never taken, only the types of calls matter."""
+        """Marks a branch that is never taken. In it, calls are typed but not unfolded."""
         before = self.in_dead_branch
         self.in_dead_branch = True
         yield
         self.in_dead_branch = before
 
     def call(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
-        """The call, its arguments typed for the instance. Raises BindError."""
+        """Returns the expression that replaces a call, whose `args` are already bound.
+
+        It tries to unfold the call completely, and else to a limited depth. Raises BindError.
+        """
         if self.bodies is not None:
             return self._look_up(d, args)
         if self.active:
@@ -156,10 +168,13 @@ class Unfolding:
         result = types.default_value(self.binder.type(d.body.type))
         t = _smallest_type(self.binder.type(d.body.type), result)
         if self.in_dead_branch or any(_never_fits(a) for a in args):
+            # The body is never evaluated, so any constant of its type will do.
             body: ir.Expr = ir.Const(t, result)
         elif nesting == most:
             body = apply("endless", attr=t)
         elif nesting == self.depth_limit:
+            # This conversion always overflows the capacity, so a search that gets here is repeated
+            # with a greater depth.
             deeper = ir.Fit(
                 types.Int(0, self.depth_limit),
                 number(nesting + 1),
@@ -198,7 +213,11 @@ class Unfolding:
         return _with_lets(body, names, args, e)
 
     def _make_lazy_function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
-        """The call as a lookup in a LazyFunction; None if it reads the network."""
+        """Returns a call as a lookup in a LazyFunction, or None if the definition reads the
+        network.
+
+        The key consists of the arguments and the values of the variables that the definition reads.
+        """
         model = self.binder.model
         variables = self.binder.vars
         if any(
@@ -225,11 +244,13 @@ class Unfolding:
         return replace(inner, args=(function, key))
 
     def _look_up(self, d: Def, args: list[ir.Expr]) -> ir.Apply:
-        """A call within a LazyFunction."""
+        """Returns a call within a LazyFunction as a lookup, and binds the body if that is not yet
+        done."""
         assert self.bodies is not None
         params = {n: _with_unlimited_sizes(self.binder.type(t)) for n, t in d.params}
         result = _with_unlimited_sizes(self.binder.type(d.body.type))
         if d.name not in self.bodies:
+            # A placeholder, so that the calls within the body do not bind it again.
             self.bodies[d.name] = None
             self.bodies[d.name] = tuple(params), fit(self.binder.expr(d.body, params), result)
         values = [
@@ -250,6 +271,7 @@ def _with_unlimited_sizes(t: types.Type) -> types.Type:
 
 
 def _with_lets(body: ir.Expr, names: list[str], args: list[ir.Expr], at: ir.Node) -> ir.Expr:
+    """Binds `names` to `args` around a body, except for arguments that were substituted into it."""
     for name, a in reversed(list(zip(names, args, strict=True))):
         is_substituted = isinstance(a, ir.Const) and _known_value(a) is not None
         if not is_substituted and not (isinstance(a, ir.Local) and a.name == name):
@@ -285,7 +307,7 @@ def _max_slice_length(part: ir.Apply) -> int | None:
 
 
 def _never_fits(a: ir.Expr) -> bool:
-    """Is it a Fit of a number whose range lies entirely outside the target range?"""
+    """Does an argument convert a number whose range lies entirely outside the target range?"""
     match a:
         case ir.Fit(
             type=types.Int(int(lo), int(hi)), value=ir.Expr(type=types.Int(int(low), int(high)))

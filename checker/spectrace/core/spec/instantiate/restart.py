@@ -1,8 +1,15 @@
-"""What a crash does to the variables of a process, for every engine.
+"""Defines what a crash does to the variables of a process, for every engine.
 
-Volatile variables are reset, and then `on restart` runs. Conditions of `steps` are decided at
-the end of a step, and the whole crash is one step. So a program counter whose first condition
-reads what `on restart` assigns gets its value last, unless `on restart` assigns the counter itself.
+The *volatile* variables, which are those that are not `durable`, are reset, and then the process's
+`on restart` block runs.
+
+The complication is a `steps` block, which is sequential code with a program counter. If it begins
+with an `if` or `while`, the counter's initial value depends on that condition. Such conditions are
+decided at the end of a step, and the whole crash is one step. So if the condition reads a variable
+that `on restart` assigns, the counter is *late*: it gets its value after that block, unless the
+block assigns the counter itself.
+
+`VarDecl.after` names the variables that an initial value reads.
 """
 
 from __future__ import annotations
@@ -16,7 +23,11 @@ from spectrace.core.spec.typed.uses import walk_with_definitions
 
 @dataclass(frozen=True)
 class RestartPlan:
-    """`reset`: the variables that get their initial values, in order. `body`: what runs then."""
+    """What happens when a process restarts.
+
+    reset: the variables that get their initial values, in order. body: the statements that run
+    then.
+    """
 
     reset: tuple[VarDecl, ...]
     body: Block
@@ -34,7 +45,8 @@ def restart_of(model: Model, decl: InstanceDecl, process: str) -> RestartPlan:
             changed.add(v.name)
     if not late:
         return RestartPlan(tuple(volatile), body)
-    # An early value is needed only where it is read: the condition may have no value yet.
+    # A late counter is also reset at the start only if something reads it, since its condition may
+    # not be defined until `on restart` has run.
     needed = {x.var for x in walk_with_definitions(model, *body) if isinstance(x, ir.Read)}
     needed |= {v.name for v in volatile if v not in late}
     for v in reversed(volatile):

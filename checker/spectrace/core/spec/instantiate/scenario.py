@@ -1,8 +1,24 @@
-"""A scenario as an instance of its own, which any engine can explore.
+"""Turns a scenario into an instance of its own, so that any engine can decide whether it is
+possible.
 
-A hidden variable counts the lines that the behaviour has followed. A step that matches the next
-line increments it; any other step is allowed only at a `...`. The scenario is possible if some
-reachable state has followed all lines.
+A scenario lists steps as counterexamples print them. Each *line* is a step, an `expect` with a
+condition, or `...` for any number of other steps:
+
+    scenario handed_over
+        Client1: Ask
+        ...
+        Client1 receives Granted(1)
+
+The new instance is the product of the spec with a hidden counter of the lines that the behaviour
+has followed. A step that matches the next line increments it; any other step is allowed only at a
+`...`. There, a matching step may also count as one of the other steps, so that is a
+nondeterministic choice. The invariant GOAL says that not all lines have been followed. So the
+scenario is possible if GOAL is violated, and the counterexample is the behaviour.
+
+A `Candidate` is a transition that a line can mean, with the conditions under which it does. A line
+may also constrain a `choose`, as in `RM1: Propose, choosing v = a`. Usually that adds a condition
+to the `choose`. But one within a branch or loop may run never or several times, so a further
+counter (MATCHED) checks that the step has chosen the line's values, in order.
 """
 
 from __future__ import annotations
@@ -27,12 +43,13 @@ from spectrace.core.spec.typed.values import Value
 LINES = "lines followed"  # the hidden variable
 FOLLOWS = "follows#scenario"  # the name of the choice whether a step counts as the next line
 GOAL = "goal"
-# before a name: how many of the line's values for it a step has chosen
+# The prefix of the variable that counts how many of a line's values for a name a step has chosen.
 MATCHED = f"{LINES} choices "
 MAX_LINES = 60  # the most lines of a scenario
 COUNTER = types.Int(0, 255)  # the type of the MATCHED variables
 
-# pairs of a case and the conditions on choices that apply in it
+# Pairs of a case, which is the condition that a step follows a certain line, and that line's
+# conditions on choices (see `Candidate.where`).
 Cases = list[tuple[ir.Expr, tuple[tuple[str, ir.Expr], ...]]]
 
 
@@ -72,7 +89,10 @@ class Candidate:
 
 
 def bind_lines(instance: Instance, scenario: Scenario) -> tuple[ScenarioLine, ...]:
-    """The lines without `...`, with values for this instance. Raises BindError."""
+    """Returns the lines of a scenario with values for this instance. Raises BindError.
+
+    A `...` is no line of its own, but makes the next one `loose`.
+    """
     lines = list[ScenarioLine]()
     loose = False
     for event in scenario.events:
@@ -126,8 +146,10 @@ def build_scenario_instance(
     variables[LINES] = hidden_var(LINES, count.type, 0, "scenario")
     for _, (_, candidate) in candidates:
         variables |= {name: hidden_var(name, COUNTER, 0, "scenario") for name in candidate.counters}
-    # Canonical forms rename all sorts or none.
+    # Symmetry reduction permutes all sorts or none, so a line that names one identity switches it
+    # off.
     is_symmetric = start is None and not any(_names_identity(line.event) for line in lines)
+    # These tell how many lines could be followed, if not all can.
     watched = [Property("reachable", str(k), apply("eq", count, number(k))) for k in range(1, n)]
     return replace(
         instance,
@@ -154,7 +176,14 @@ def _restrict_action(
     loose: list[int],
     count: ir.Read,
 ) -> Transition | None:
-    """Restricts a transition to steps that match the next line or occur at a `...`, if any."""
+    """Restricts a transition to the steps that match the next line or occur at a `...`.
+
+    Returns None if there can be no such step.
+
+    index: the position of the action in the instance.
+    candidates: for all lines, (line number, (position of an action, candidate)).
+    loose: the numbers of the lines that follow a `...`.
+    """
     own = [(k, option) for k, (i, option) in candidates if i == index]
     if not own and not loose:
         return None
@@ -216,7 +245,8 @@ def _restrict_choices(body: Block, cases: Cases) -> Block:
 
 
 def _require_choices(body: Block, case: ir.Expr, candidate: Candidate) -> Block:
-    """The statements, which in this case yield only the steps that choose the wanted values."""
+    """Extends a body so that, if `case` is true, a step must choose the candidate's wanted
+    values."""
     for name, values in candidate.wanted:
         counter = ir.Read(COUNTER, MATCHED + name)
         has_all = ir.If(types.BOOL, case, apply("eq", counter, number(len(values))), TRUE)
@@ -231,7 +261,8 @@ def _require_choices(body: Block, case: ir.Expr, candidate: Candidate) -> Block:
 
 
 def _count_choices(body: Block, case: ir.Expr, name: str, values: tuple[ir.Expr, ...]) -> Block:
-    """The statements, where a choice of the next wanted value advances the counter of its name."""
+    """Extends a body so that choosing the next of `values` for `name` advances that name's
+    counter."""
     counter = ir.Read(COUNTER, MATCHED + name)
 
     def count(s: ir.Stmt) -> Iterator[ir.Stmt]:
@@ -248,7 +279,7 @@ def _count_choices(body: Block, case: ir.Expr, name: str, values: tuple[ir.Expr,
 
 
 def _equal(a: ir.Expr, b: ir.Expr) -> ir.Expr:
-    """Are they the same value? Values of different types never are."""
+    """Returns the expression `a == b`, or false if their types differ."""
     try:
         return build("eq", (a, b))
     except TypeMismatch:
@@ -330,9 +361,9 @@ def _handler_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> C
 
 
 def _forged_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
-    """A message of a Byzantine process.
+    """Returns the candidate for a line about a message of a Byzantine process.
 
-    Its fields are the last parameters (spec/instantiate/faults.py).
+    The message's fields are the last parameters of the transition (spec/instantiate/faults.py).
     """
     m = instance.messages[e.name]
     params = [ir.Local(t, n) for n, t in a.params]
@@ -345,7 +376,11 @@ def _forged_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Ca
 
 
 def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate | None:
-    """A message that the network loses or duplicates."""
+    """Returns the candidate for a line in which the network loses or duplicates a message.
+
+    The transition, which faults.py builds, chooses a `message` of a bag, or a position `at` in a
+    channel. The result is None if it acts on a variable that does not hold this type of message.
+    """
     m = instance.messages[e.name]
     chosen = {ir.base_name(s.name): s for s in statements(a.body) if isinstance(s, ir.Choose)}
     net = next((s.var for s in a.body if isinstance(s, ir.Assign) and s.var == m.var), None)

@@ -1,4 +1,9 @@
-"""The sizes of an instance: a value for every sort and parameter."""
+"""Determines the sizes of an instance, a value for every sort and parameter, and checks them.
+
+A value comes from an override such as `-D Node=3`, else from the `instance` declaration, else from
+a parameter's default. Values may depend on one another. They must fit their types and satisfy the
+spec's `assume` declarations, and quorums that are declared to meet must intersect at these sizes.
+"""
 
 from __future__ import annotations
 
@@ -115,7 +120,8 @@ def _check_size(model: Model, name: str, v: Value, given: ir.Expr | None) -> Non
 
 
 def _check_range(binder: Binder, name: str, given: ir.Expr | None) -> None:
-    """The ends of a parameter's range may depend on other sizes."""
+    """Raises BindError if a parameter is outside its range, whose ends may depend on other
+    sizes."""
     declared = binder.model.params[name].type
     if not isinstance(declared, types.Int) or declared.lo is None or has_capacities(declared):
         return
@@ -142,7 +148,12 @@ def _all_quorums(binder: Binder, name: str) -> list[frozenset[Value]]:
 
 
 def _smallest_quorums(binder: Binder, one: str, other: str) -> list[list[frozenset[Value]]] | None:
-    """Of two counted families, one smallest quorum each that overlap as little as possible."""
+    """Returns a smallest quorum of each of two families, such that they overlap as little as
+    possible.
+
+    If these two intersect, all do. The result is None unless both families are over a large sort
+    and depend only on the size of a set (quorums.py).
+    """
     first_size = least_quorum_size(binder, one)
     second_size = least_quorum_size(binder, other)
     if first_size is None or second_size is None:

@@ -24,9 +24,9 @@ MAX_LISTED = 1 << 16
 
 
 def sized_subsets(domain: Expr, name: str, condition: Expr) -> Expr:
-    """The domain of a binder.
+    """Returns the domain for a quantifier or choice that binds `name` under a condition.
 
-    If it is a huge set of subsets, those whose size the condition excludes are left out.
+    If the domain is a huge set of subsets, those whose size the condition excludes are left out.
     """
     t = elem(domain)
     if not (isinstance(domain, Apply) and domain.op in ("subsets", "all") and isinstance(t, Set)):
@@ -65,6 +65,7 @@ def least_size(condition: Expr, name: str, most: int) -> int | None:
     if not _depends_only_on_size(condition, name):
         return None
     try:
+        # `range(k)` stands for any set of k elements, since only its length is read.
         allowed = [k for k in range(most + 1) if evaluate(condition, {name: range(k)})]
     except EvaluationError:
         return None
@@ -87,7 +88,7 @@ def allowed_sizes(condition: Expr, name: str, most: int) -> Iterator[int]:
 
 
 def _depends_only_on_size(e: Expr, name: str) -> bool:
-    """Does it depend on nothing but the size of the set of this name?"""
+    """Does an expression depend on nothing but the size of the set `name`?"""
     match e:
         case Apply(op="len", args=(Local(name=n),)) if n == name:
             return True

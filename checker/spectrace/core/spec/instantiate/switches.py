@@ -78,6 +78,7 @@ def find_disabled_actions(instance: Instance, never: Collection[str]) -> dict[st
             if sender != name
         ]
 
+    # A disabled handler may be the only sender of another message, so repeat until nothing changes.
     while True:
         causes = {name: reasons(name) for name in handlers if name not in off}
         disabled = {name: cause for name, cause in causes.items() if cause and all(cause)}
@@ -112,6 +113,8 @@ def find_premise_params(
                 params = _falsifying_params(premise, written) if premise.type == BOOL else ()
             if params:
                 return tuple(dict.fromkeys(params))
+    # Otherwise look for *frozen* variables, which only disabled actions assign. They explain the
+    # antecedent if its conjuncts about them are never true.
     writers: dict[str, list[tuple[str, ...]]] = {}
     for action in instance.actions:
         for variable in assigned_variables(action.body):

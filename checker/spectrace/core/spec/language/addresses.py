@@ -1,7 +1,9 @@
-"""The addresses of a message that processes over several ranges handle.
+"""Types and checks the addressee in `send M to p`, if processes over different ranges handle M.
 
-Its addressee has the least range that includes them all. A number in a gap between the ranges is
-nobody's address, so sending to it is a spec fault, like sending to a number outside.
+Processes may be numbered by ranges, such as `0..2` for one kind and `5..6` for another. If both
+handle M, its addressee has the least range that includes them all, here `0..6`. The numbers 3 and 4
+in the gap are nobody's address, so a check is added that makes sending to them an evaluation error,
+like sending to a number outside.
 """
 
 from __future__ import annotations
@@ -42,7 +44,8 @@ def _extreme(op: str, a: Bound, b: Bound) -> Bound:
 
 
 def check_gaps(names: Names, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
-    """The statements, in which a `send` faults if its addressee lies between the ranges."""
+    """Returns the statements with a check in each `send` whose addressee may lie between the
+    ranges."""
 
     def check(stmt: ir.Stmt) -> list[ir.Stmt]:
         if isinstance(stmt, ir.Send) and stmt.to and isinstance(stmt.to.type, Int):
@@ -56,7 +59,8 @@ def check_gaps(names: Names, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
 
 
 def _fit_one_of(to: ir.Expr, processes: list[Process], name: str) -> ir.Expr:
-    """`to` if it is the identity of one of the processes, else a fault."""
+    """Returns an expression that is `to` if one of the processes has that identity, and else
+    fails."""
     ranges = ranges_of(processes)
     kinds = dict.fromkeys(p.name for p in reversed(processes))
     what = "the identities of " + ", nor those of ".join(kinds)

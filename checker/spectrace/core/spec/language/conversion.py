@@ -1,7 +1,13 @@
 """Converts values between the enums and records of two specs, by the names of members and fields.
 
-An abstract spec and the spec that refines it may both declare `Phase`. Unless the declarations
-are the same (`subtyping.same_declaration`), they are different types, which no engine mixes.
+A refinement mapping (refinement.py) gives each variable of an abstract spec a value that is
+computed in the refining spec. Both specs may declare `Phase`, perhaps with its members in another
+order. Unless the declarations are the same (`subtyping.same_declaration`), they are different
+types, which no engine mixes.
+
+So the type checker wraps the value in an expression of the IR that converts it. For an enum, that
+is a chain of `If`s that maps each member to its namesake. A record is built again field by field,
+and a collection element by element.
 """
 
 from __future__ import annotations
@@ -86,6 +92,7 @@ class Converter:
         extra = [member for member in own.members if member not in t.members]
         if extra and not (self.partial and shared):
             raise CannotConvert(f"only one `{t.name}` has the member `{extra[0]}`")
+        # A member that t lacks is mapped to none, for which `the` is an evaluation error.
         converted: ir.Expr = ir.Const(types.Option(t), None) if extra else ir.Const(t, shared.pop())
         for member in reversed(shared):
             is_member = ir.Apply(BOOL, "eq", (x, ir.Const(own, member)))
@@ -108,7 +115,10 @@ class Converter:
         return ir.Apply(t, "record", tuple(fields), t, span=self.span)
 
     def _variants(self, x: ir.Local, t: Type) -> ir.Expr | None:
-        """Converts whichever record x is. As within one spec, a record that t lacks is a fault."""
+        """Converts a value that is one of several records, by testing which of them it is.
+
+        As within one spec, a record that t lacks is an evaluation error.
+        """
         targets = {r.name: r for r in variants(t)}
         shared = [r for r in variants(x.type) if r.name in targets]
         converted: ir.Expr | None = None
@@ -122,8 +132,10 @@ class Converter:
         return converted
 
     def _map(self, x: ir.Local, own: types.MapOf, t: types.MapOf) -> ir.Expr | None:
-        """A map is total, so its keys must correspond one to one."""
+        """Converts the keys and values of a map. A map is total, so keys must correspond one to
+        one."""
         exact = Converter(self.fresh, self.span)
+        # Called only to raise CannotConvert if a key has no counterpart.
         exact.convert(ir.Local(own.key, x.name), t.key)
         key_type = own.key if fits(own.key, t.key) else t.key
         key = ir.Local(key_type, self.fresh("key"))

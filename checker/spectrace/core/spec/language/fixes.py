@@ -1,7 +1,8 @@
-"""Automatic fixes: replacement text for the span of a diagnostic.
+"""Finds the automatic fixes that error reports and editors offer for the errors in a spec.
 
-They come from hints that carry a replacement (hints.py). A fix is offered only if it removes the
-error and causes no new one.
+A fix is replacement text for the span of a diagnostic, such as `not ` for the `!` in `!a`. It comes
+from a hint that carries a replacement (hints.py). A fix is offered only if it removes the error and
+causes no new one, which is tested by applying it and loading the text again.
 """
 
 from __future__ import annotations
@@ -56,7 +57,7 @@ def proposed_replacement(d: Diagnostic) -> str | None:
 
 
 def _form_one_word(a: str, b: str) -> bool:
-    """Would these two be read as one word?"""
+    """Would two adjacent characters be read as parts of one word?"""
     return bool(re.fullmatch(r"\w\w", a + b))
 
 

@@ -1,7 +1,11 @@
-"""The formatter for specs.
+"""The formatter for `.spec` files, as used by `spectrace fmt` and by editors.
 
 It indents by four spaces, separates groups of declarations by a blank line, breaks long lines and
 keeps comments in place. Formatting is idempotent.
+
+This module walks the syntax tree and decides the structure of blocks. printing/ formats each line
+as a *document* (`Doc`), which is text with the places where it may break. The tree has no comments,
+so each line is written with its source line number, by which `LineWriter` puts the comments back.
 """
 
 from __future__ import annotations

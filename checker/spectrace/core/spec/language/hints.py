@@ -1,4 +1,9 @@
-"""Hints that carry an automatic fix, so that fixes do not depend on the wording of a hint."""
+"""Hints that carry an automatic fix, so that fixes do not depend on the wording of a hint.
+
+A hint is the advice that follows an error message, such as "did you mean `count`?". A `FixHint` can
+be passed wherever such a string can, and also holds the replacement, here `count`. fixes.py
+verifies the replacement before it is offered.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Initial values of variables. They may depend on other variables, but not cyclically."""
+"""Type-checks the initial values of the variables of a `.spec`, and translates them to the IR.
+
+`var x: T = EXPR` gives one value. `var x: T in SET where COND` is a *choice*, and is translated to
+the set of possible values. Initial values may depend on other variables, but not cyclically.
+`Variable.after` records these dependencies, from the *footprint* of the expression: the state that
+it reads.
+"""
 
 from __future__ import annotations
 

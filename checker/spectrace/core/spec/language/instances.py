@@ -1,4 +1,16 @@
-"""Instances: sizes and parameters, faults, bounds, and what is expected of them."""
+"""Checks the `instance` declarations of a `.spec`, and translates them from syntax to the model.
+
+An instance says under which conditions the protocol is checked, and what the result should be:
+
+    instance amnesia: Acceptor = 3, Value = {a, b}, fault crash(Acceptor) <= 1
+        bound len(log) <= 3
+        expect violates Agreement
+
+Each *item* has a method here that checks it against the spec's declarations and reports errors
+without stopping. Sizes stay expressions; ../instantiate/ evaluates them. The members of a sort are
+called *identities*, and the number after a fault's `<=` is its *budget*. docs/reference/language.md
+lists all items, under "Instances".
+"""
 
 from __future__ import annotations
 
@@ -247,6 +259,8 @@ class Instances:
         return [m.FaultDecl(kind, target.name if target else None, budget, span=item.span)]
 
     def _reset(self, item: s.ResetItem, before: dict[str, list[str]]) -> list[str]:
+        """Reads `volatile x` or `durable x`. Returns the variable's name in the model, if it is
+        valid."""
         if item.process and item.process.name not in self.names.processes:
             self.report.unknown("E507", "process", item.process, self.names.processes, "a process")
             return []
@@ -287,7 +301,8 @@ class Instances:
         return []
 
     def _hide(self, item: s.ResetItem) -> list[str]:
-        """The ghosts of this name; without a process before it, those of all processes."""
+        """Returns the ghosts that `hide g` names: those of all processes, unless it names a
+        process."""
         candidates = [
             v
             for v in self.names.all_vars()
@@ -310,7 +325,8 @@ class Instances:
     def _bound(self, item: s.BoundItem, again: bool) -> tuple[ir.Expr | None, ir.Expr | None]:
         """Splits a bound into a condition on states and one on steps.
 
-        Conjuncts with a prime belong to the latter.
+        Conjuncts with a prime belong to the latter. `again` says that the instance already has a
+        bound.
         """
         if again:
             self.report.duplicate("`bound`", item.span)
@@ -487,7 +503,8 @@ def literal(e: s.Expr) -> int | None:
 
 
 def value_of(infer: Infer, e: s.Expr, name: str, t: Type) -> ir.Expr:
-    """The value of a parameter (or the like) of type t."""
+    """Type-checks and returns an expression that gives a parameter or a budget a value of type
+    t."""
     typed = infer.expr(e)
     same = all(isinstance(typed.type, kind) for kind in (Int, Bool, Enum) if isinstance(t, kind))
     if isinstance(t, Enum) and isinstance(typed.type, Enum):

@@ -1,10 +1,18 @@
-"""Runs the passes from text to Model: parsing, name resolution, typing and whole-spec checks.
+"""Turns the text of a `.spec` into a Model: parsing, name resolution, typing and whole-spec checks.
 
-Imports are expanded, and `await` and `steps` are desugared, before names are resolved. Messages are
-declared last, since one stores its sender only if some expression asks for it.
+A Model is the typed form of a spec, whose sizes are still open; ../instantiate/ gives it sizes. In
+the code, `s` is the syntax tree, `m` has the declarations of a Model, and `ir` its expressions.
+`Names` is the symbol table, and a `Report` collects the errors.
+
+Imports are expanded, and `await` and `steps` (sequential code) are desugared to actions, before
+names are resolved. Messages are declared last, since one stores its sender only if some expression
+asks for it.
 
 Each pass reports its errors and goes on. So a user sees all of them at once, and an editor gets a
 partial model.
+
+`parse_steps` and `Phrases` read further text, such as a scenario or an expression that a user has
+typed, in the scope of a model that is already loaded.
 """
 
 from __future__ import annotations
@@ -113,6 +121,7 @@ def read_text(
         model = loader.model(refinements)
         loader.imports.mark_external(loader.names.uses)
     errors: list[Diagnostic] = [*read.problems, *report.errors]
+    # A placeholder stands for an expression that could not be typed, and must not reach an engine.
     if report.placeholders and not errors:
         what = "this has no value: it is a part of `none`, `{}` or `[]`"
         errors = [
@@ -448,6 +457,8 @@ def parse_steps(
     """
     from spectrace.core.spec.language.parsing.recover import recover
 
+    # The steps are parsed as a `scenario` that follows the spec's last line, so that their spans
+    # differ from those in the spec. Errors are moved back to the lines of `text`.
     lines = text.split("\n")
     first = len(model.source.lines) + 1
     joined = "\n".join(
@@ -486,7 +497,7 @@ def parse_steps(
 
 
 class Phrases:
-    """Reads expressions (and types) that stand outside the text of a spec, as in a binding."""
+    """Reads expressions that stand outside the text of a spec, in the scope of its declarations."""
 
     def __init__(self, model: m.Model) -> None:
         self.loader = Loader(read_once(model.source).tree, model.source, Report(model.source))
@@ -501,8 +512,11 @@ class Phrases:
     ) -> ir.Expr:
         """Parses and type-checks an expression. Raises SpecErrors.
 
-        `names` has the types of additional names in scope, possibly `self`. Each becomes a Local of
-        the same name. `process`: the one in whose scope the expression stands.
+        scope: what it may read; see `Scope.where`.
+        name: what error messages call its text, in place of a file.
+        names: the types of additional names in scope, possibly `self`. Each becomes a Local of the
+            same name.
+        process: the process in whose scope the expression stands.
         """
         source = Source(name, text)
         loader = self.loader

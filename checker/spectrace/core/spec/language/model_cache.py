@@ -79,7 +79,10 @@ def _stored_model(source: Source, refined: bool) -> Model:
 
 
 def read_phrase(model: Model, text: str, process: str, names: dict[str, Type]) -> Expr:
-    """An expression in the scope of a process, as from `Phrases.read`. Raises SpecErrors."""
+    """Returns an expression in the scope of a process, as `Phrases.read` does, but cached.
+
+    Raises SpecErrors.
+    """
     name = f"phrase {code_version()} {process} {names!r} {text!r} {model.source.packed}"
     if data := cache.read(name):
         cached: Expr = unpickle_spec(data)
@@ -117,15 +120,16 @@ def _write(name: str, value: object, model: Model) -> None:
 
 
 def pickle_spec(value: object) -> bytes:
-    """A model or an instance, for another process."""
+    """Pickles a model or an instance for another process, with the counter of fresh names."""
     with limit_call_depth(2 * READ_DEPTH):
         return pickle.dumps((value, advance_name_counter()), pickle.HIGHEST_PROTOCOL)
 
 
 def unpickle_spec(data: bytes) -> Any:
-    """The object that `pickle_spec` was given.
+    """Returns the object that `pickle_spec` was given.
 
-    Advances the counter of fresh names past those that the object uses.
+    Advances the counter of fresh names past those that the object uses, so that no name is
+    generated twice.
     """
     value, names = pickle.loads(data)
     advance_name_counter(at_least=names)

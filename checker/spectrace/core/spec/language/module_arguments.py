@@ -1,4 +1,10 @@
-"""Checks the arguments of an `import` against the declarations of the module."""
+"""Checks the arguments of an `import` against the declarations of the module.
+
+The lines below an `import`, such as `room = 3`, give values to the module's sorts and parameters.
+Some of what the module has declared can only be tested once an instance gives the sizes: that a
+number lies in its parameter's range, and that two parameters of one sort are distinct. These tests
+are returned as conditions, which load.py adds to the spec's assumptions.
+"""
 
 from __future__ import annotations
 
@@ -24,6 +30,8 @@ def check_declared(infer: Infer, d: s.ArgumentDecl) -> list[ir.Expr]:
         conditions.append(ir.If(BOOL, above, below, FALSE, span=d.span))
     for earlier in d.distinct:
         other = infer.expr(earlier)
+        # A `param` of a sort is represented as a variable, so `reads` tells it from `self`. Two
+        # different ones are distinct by construction.
         if not reads(value) and not reads(other):
             conditions.append(ir.Apply(BOOL, "ne", (value, other), span=d.span))
         elif not reads(value) or not reads(other) or value == other:
@@ -35,7 +43,10 @@ def check_declared(infer: Infer, d: s.ArgumentDecl) -> list[ir.Expr]:
 
 
 def for_each_identity(infer: Infer, condition: ir.Expr) -> ir.Expr:
-    """The condition for all processes of a kind, which may give a module `self` as an argument."""
+    """Quantifies a condition over all processes of a kind, if it mentions `self`.
+
+    That happens if a process contains the import, and gives the module `self` as an argument.
+    """
     ident = infer.scope.self_type
     if ident is None or not infer.scope.footprint.uses_self:
         return condition

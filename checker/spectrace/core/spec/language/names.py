@@ -1,8 +1,13 @@
-"""The symbol tables of one protocol, and the report that collects its errors.
+"""The symbol tables of one `.spec`, and the report that collects its errors.
 
 `resolve` fills Names once; `infer` and later passes only look names up (and record uses, for
 warnings). One table holds all global names except those of messages, actions, properties and
 instances, which never occur as values.
+
+The *identities* of a kind of process are the values that tell its members apart, such as those of a
+sort. The *key* of a variable or definition is its name in the model: `x`, or `P.x` if two kinds of
+process declare an `x`. The lines of imported modules are numbered from multiples of
+LINES_PER_MODULE, so a span shows whether it is in the spec's own file.
 """
 
 from __future__ import annotations
@@ -52,6 +57,10 @@ class Report:
         expected: str | None = None,
         hint: str | None = None,
     ) -> None:
+        """Adds an error, unless this span already has one with the same code.
+
+        E202, which is about the choice of a name, is left out if the span has any error.
+        """
         codes = self._codes_at.setdefault(span, set())
         if code not in codes and not (codes and code == "E202"):
             codes.add(code)
@@ -186,7 +195,11 @@ class Footprint:
 
 @dataclass(eq=False)
 class Definition:
-    """A definition. `state`: "new", "busy" (its body is being typed) or "done"."""
+    """A definition of a value, `def f(…) = EXPR`.
+
+    state: "new", "busy" (its body is being typed) or "done".
+    locals: its parameters under their unique names in the model, with their types.
+    """
 
     name: str
     key: str
@@ -208,7 +221,7 @@ class Definition:
 
 @dataclass(eq=False)
 class Procedure:
-    """A definition with a block."""
+    """A definition with a block of statements, which is inlined at each call."""
 
     name: str
     decl: s.ProcedureDecl
@@ -286,17 +299,18 @@ class Names:
     messages: dict[str, Message] = field(default_factory=dict)
     network: str = "set"
     networks: list[str] = field(default_factory=list)  # the spec's kind, then those of instances
-    counter: int = 0
+    counter: int = 0  # see `fresh`
     busy: list[Definition] = field(default_factory=list)  # definitions whose bodies are being typed
     uses: Uses = field(default_factory=Uses)
     properties: dict[str, Span] = field(default_factory=dict)  # where they are declared
-    # those outside of any process
+    # the actions outside of any process
     global_actions: dict[str, s.ActionDecl] = field(default_factory=dict)
     actions: dict[str, list[Span]] = field(default_factory=dict)  # action name → its declarations
     steps: dict[Span, str] = field(default_factory=dict)  # see `steps_by_span`
 
     def fresh(self, name: str) -> str:
-        """A binder name that occurs once in the model."""
+        """Returns a name for a bound variable that occurs nowhere else in the model, such as
+        `x#7`."""
         self.counter += 1
         return f"{name.rpartition('.')[2]}#{self.counter}"
 

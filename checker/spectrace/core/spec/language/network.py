@@ -1,7 +1,13 @@
-"""Whole-file checks of each message: its senders, handlers and addressees must be consistent.
+"""Checks that the senders, handlers and addressees of each message type are consistent.
 
-Type checking has recorded every `send`, `on` and `sent`. This module compares the sites of each
-message.
+A `message` declaration lists only fields. Whether the message also carries an addressee
+(`send M to p`) or a sender (`on M from q`), and of which type, follows from how the spec uses it.
+Type checking has recorded every `send`, `on` and `sent` as a *site*. This module compares the sites
+of each message, and builds its declaration for the model.
+
+Addressees and senders are *identities*: the values that tell the processes of one kind apart. A
+`single process` has none. An instance may change the kind of network, so the rules of each kind
+that is used must be met.
 """
 
 from __future__ import annotations

@@ -1,8 +1,15 @@
-"""`refines`: loads the abstract spec and reads the mapping of its sorts, parameters and variables.
+"""Reads a `refines` declaration: loads the abstract spec, and type-checks the refinement mapping.
+
+    refines atomic_commit
+        prepared = {r for r in RM if rm_state[r] == prepared}
+
+Each line maps a sort, parameter or variable of the abstract spec to a type or an expression of this
+spec. A name that both specs declare needs no line. The result is a `RefinementDecl` of the model;
+whether the refinement holds is decided by a search.
 
 A mapping expression is typed in the scope of a property, and may also name the types of the
 abstract spec. If both specs declare an enum member or record of the same name, the expected type
-decides which is meant, and a value of this spec's type is converted.
+decides which is meant, and a value of this spec's type is converted (conversion.py).
 """
 
 from __future__ import annotations
@@ -276,12 +283,13 @@ class Mapping:
 class MappingTyping(Infer):
     """Types an expression whose value has a type of the abstract spec."""
 
-    expected: dict[int, Type]  # see `expected_types`
-    partial: bool  # see `Converter`
+    expected: dict[int, Type]  # the abstract types of subexpressions, by id() of their nodes
+    partial: bool  # a member that the abstract enum lacks is an error only when it is evaluated
 
     def expect(self, e: s.Expr, t: Type) -> None:
         """Prepares to type `e` as a value of t."""
         self.expected = dict(expected_types(e, t))
+        # An `if` may keep the members that the abstract enum lacks from being converted.
         self.partial = any(isinstance(x, s.Ternary) for x in nodes(e))
 
     def expr(self, e: s.Expr) -> ir.Expr:

@@ -1,7 +1,8 @@
-"""Builds the symbol tables of a file: types, variables, messages, processes and definitions.
+"""Builds the symbol tables of a `.spec`: types, variables, messages, processes and definitions.
 
-The first pass enters every name, so that order does not matter and duplicates are found. The second
-reads the types. Bodies are checked later, by load.py.
+The first pass enters every name into `Names` (names.py), so that the order of declarations does not
+matter and duplicates are found. The second reads the types. Errors are reported without stopping.
+The bodies of definitions and actions are checked later, by load.py.
 """
 
 from __future__ import annotations
@@ -168,6 +169,8 @@ class Resolver:
     def _enter_enum(self, d: s.EnumDecl) -> None:
         members = []
         for m in d.members:
+            # The enum of a `steps` block is generated. Several such enums may have a member like
+            # `Done`.
             is_shared_label = d.steps and m.name in self.names.members
             if is_shared_label or self._enter("member", m):
                 members.append(m)
@@ -236,7 +239,8 @@ class Resolver:
     def _declare_messages(self) -> None:
         for d in each(self.tree, s.MessageDecl):
             name = d.name.name
-            # For the channel ghosts, a message is also a record, declared at the same place.
+            # For the ghosts that a lemma file adds for channels, a message is also a record,
+            # declared at the same place. That is no clash.
             is_type = name in self.types.decls and self.types.decls[name].span != d.span
             if name in self.names.messages or is_type:
                 what = "message" if name in self.names.messages else "type"

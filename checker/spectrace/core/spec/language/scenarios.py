@@ -1,7 +1,18 @@
-"""Scenarios: steps written as a trace prints them, including the names of identities.
+"""Type-checks the scenarios of a `.spec`, and translates each line to a `ScenarioEvent`.
 
-Elsewhere in a spec the identities of a sort have no names, as they are interchangeable. Here `RM2`
-is the second of the sort RM, and a name that the instance gives to an identity is that identity.
+A scenario claims that a sequence of steps is possible, or impossible. Its lines are written as a
+counterexample prints them, with `_` for any value and `...` for any other steps:
+
+    RM1: Prepare
+    ...
+    TM receives Prepared(RM1)
+
+This module resolves who takes each step, which action or message it names, and its arguments.
+../instantiate/scenario.py prepares the search for such a behaviour.
+
+Elsewhere in a spec the members of a sort, its *identities*, have no names, as they are
+interchangeable. Here `RM2` is the second of the sort RM, and a name that the instance gives to an
+identity is that identity.
 """
 
 from __future__ import annotations
@@ -41,7 +52,7 @@ class Parameter(NamedTuple):
 class ScenarioTyping(Infer):
     """Types expressions in which identities have names."""
 
-    given: IdentityNames = MappingProxyType({})
+    given: IdentityNames = MappingProxyType({})  # the names that the instance gives
     expected: Mapping[int, Type] = MappingProxyType({})  # see `expected_types`
 
     def expr(self, e: s.Expr) -> ir.Expr:
@@ -162,10 +173,11 @@ class ScenarioReader:
     def _who(
         self, w: s.Who | None, able: Collection[str | None], unique: bool = True
     ) -> tuple[str | None, ir.Expr | None]:
-        """The kind of process and its identity; None where unspecified.
+        """Resolves a name such as `RM1` to a kind of process and an identity; None where
+        unspecified.
 
-        If several kinds have the same identities, one of those in `able` is taken. With `unique`,
-        there must be only one such kind.
+        If several kinds have the same identities, one of those in `able`, which can take the step,
+        is chosen. With `unique`, there must be only one such kind.
         """
         if w is None or w.name.name == ANY:
             return None, None

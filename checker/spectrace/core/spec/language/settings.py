@@ -1,4 +1,7 @@
-"""Values of flags: sizes of memory, times, `-D NAME=VALUE`."""
+"""Parses and validates values from the command line: memory, times, `-D NAME=VALUE`, instances.
+
+`-D` overrides the size of a sort or the value of a parameter of a `.spec`.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +26,7 @@ _SECONDS = {"ms": 0.001, "": 1.0, "s": 1.0, "m": 60.0, "h": 3600.0}
 
 
 def parse_memory(text: str) -> int:
-    """Bytes: `500M`, `4G`, `1.5GiB`, `1000000`."""
+    """Returns the bytes in a text such as `500M`, `4G`, `1.5GiB` or `1000000`."""
     match = re.fullmatch(r"(\d+(?:\.\d+)?)\s*([KMGT]?)(?:i?B)?", text.strip(), re.IGNORECASE)
     if not match or not float(match[1]):
         raise UsageError(
@@ -33,7 +36,7 @@ def parse_memory(text: str) -> int:
 
 
 def parse_duration(text: str) -> float:
-    """Seconds: `30`, `30s`, `1.5m`, `1h`, `200ms`, `1h30m`."""
+    """Returns the seconds in a text such as `30`, `30s`, `1.5m`, `1h`, `200ms` or `1h30m`."""
     parts = re.findall(r"(\d+(?:\.\d+)?)(ms|s|m|h|)", text.strip().lower())
     if not parts or "".join(a + b for a, b in parts) != text.strip().lower():
         raise UsageError(f"`{text}` is not a time", "write a number with a unit: 30s, 2m, 1h")

@@ -1,8 +1,12 @@
-"""Resolves type expressions. Bounds and capacities become expressions over parameters and sizes.
+"""Resolves the type expressions of a `.spec`, such as `seq[Entry, n + 1]`, to types.
 
-In a stored type, the omitted bounds of `int`, `seq[T]` and `bag[T]` become `OpenSize` sizes, which
-grow on demand. A type that is enumerated (`forall x: T`) must omit none. Declared types are
-resolved lazily, so their order does not matter; a recursive type is an error.
+Sorts and parameters have no values at this stage. So the bounds of a range and the *capacity* of a
+collection, which is its greatest size, become expressions over parameters and the sizes of sorts.
+
+A *stored* type is one that a state may hold: that of a variable, a field or a type declaration. In
+it, the omitted bounds of `int`, `seq[T]` and `bag[T]` become `OpenSize` sizes, which the checker
+guesses and grows on demand. A type that is enumerated (`forall x: T`) must omit none. Declared
+types are resolved lazily, so their order does not matter; a recursive type is an error.
 """
 
 from __future__ import annotations
@@ -28,9 +32,9 @@ class TypeReader:
         self.names = names
         self.report = names.report
         self.decls = decls
-        self.busy: list[str] = []
-        self.what = ""
-        self.stored = True
+        self.busy: list[str] = []  # the declarations that are being resolved, to detect cycles
+        self.what = ""  # what error messages call the number that is being read
+        self.stored = True  # see `read`
 
     def read(self, t: s.TypeExpr, stored: bool = True) -> types.Type:
         """The type, or Unknown after an error.
@@ -107,7 +111,7 @@ class TypeReader:
         raise AssertionError(t)
 
     def _read_union(self, t: s.Either) -> types.Type:
-        """One of several records."""
+        """Reads `A or B`, the type of a value that is one of several records."""
         records: dict[str, types.Record] = {}
         for v in t.variants:
             variant = self._read(v)
@@ -249,7 +253,8 @@ class TypeReader:
         return self._report_bad_bound(e)
 
     def _is_counted(self, x: s.Name) -> bool:
-        """Is it a sort, or a type that may stand for the sort of a module?"""
+        """Is `len(x)` allowed in a type: is x a sort, or a type that may stand for a module's
+        sort?"""
         t = types.BOOL if x.name == "bool" else self.declared(x.name)
         return isinstance(t, types.Sort | types.Enum | types.Bool | types.Int) and not has_open(t)
 
@@ -345,7 +350,7 @@ def as_expr(bound: types.Bound, span: Span | None = None) -> ir.Expr:
 
 
 def has_open(t: types.Type) -> bool:
-    """Is a size left out?"""
+    """Does a type or any of its parts leave a size out?"""
     sizes = (getattr(t, name, None) for name in ("cap", "lo", "hi"))
     return any(isinstance(size, OpenSize) for size in sizes) or any(
         map(has_open, types.children(t))

@@ -106,7 +106,7 @@ class ActionReader:
         params: list[tuple[str, Type]] = []
         choices: list[ir.Stmt] = []
         for f in d.params or []:
-            # a choice among the quorums of the family
+            # A parameter that ranges over a quorum family becomes a choice among its quorums.
             if isinstance(f.type, s.Named) and f.type.name in self.names.quorums:
                 domain = check_global(infer, s.Name(f.type.span, f.type.name))
                 local = infer.declare(f.name, element(domain.type), "the parameter")

@@ -1,11 +1,21 @@
-"""Checks that the iterations of a `for` commute.
+"""Checks that the iterations of a `for` statement in a `.spec` commute, and rejects it otherwise.
 
-Every order must give the same state, messages and errors.
+A `for` runs over a set, in no particular order, within one atomic step. So every order must give
+the same state, messages and errors. In `for a in S`, an iteration may:
 
-An iteration may write a location that no other iteration accesses; add to (or only remove from) a
-sum or set that the loop does not read; and send messages that no other iteration tests for. A sum
-that goes both up and down could leave its range in one order but not in another, so `sums.py`
-computes it before the loop.
+- write a location that no other iteration accesses, as in `x[a] := x[a] + 1`;
+- add to a number or set that the loop does not otherwise read, as in `n += 1` or `s += {a}`, or
+  only remove from a set;
+- send messages that no other iteration tests for. `sent M(a)` is allowed beside `send M(a)`, since
+  the loop variable is at the same position in both.
+
+`last := a` is rejected, and so are `require` and `choose`.
+
+A sum that goes both up and down could leave its range in one order but not in another. It is
+*hoisted*: sums.py computes it before the loop, and its updates are removed from the body.
+
+The checks run on the typed IR, where the target of an assignment is a variable with a *path* of
+indices and fields, and a `Fit` is a conversion with a range check.
 """
 
 from __future__ import annotations
@@ -170,6 +180,7 @@ class Commute:
         name = ir.base_name(loop.name)
         user = self.names.by_key[var].name
         depths = {_loop_index_position(w, loop.name) for w in writes}
+        # All writes go to the iteration's own location, so no read may be outside of it.
         if len(depths) == 1 and None not in depths:
             (depth,) = depths
             assert depth is not None
@@ -179,6 +190,8 @@ class Commute:
                     for e in expressions_of(st):
                         self._report_foreign_reads(e, var, prefix, user, name)
                 return []
+        # Otherwise all writes must accumulate in the same way, and nothing else may read the
+        # variable.
         first = accumulation_kind(writes[0])
         others = [
             w for w in writes if accumulation_kind(w) is None or accumulation_kind(w) != first

@@ -1,4 +1,13 @@
-"""A step of `steps` ends by setting its program counter, so its body must not assign that."""
+"""Keeps a step of a `steps` block from assigning its own program counter.
+
+`steps` is sequential code, which steps.py desugars to actions and a counter variable. Each step
+ends by setting that counter, so an assignment in its body would be silently overwritten. It is
+reported as an error.
+
+With `steps at(me: Thread)`, the counter is a map, and a step may assign the entry `at[t]` of
+another thread. Whether `t` is `me` is known only at run time, so a check is inserted before the
+assignment.
+"""
 
 from __future__ import annotations
 
@@ -48,12 +57,15 @@ def _own_indices(counter: Variable, step: Action) -> list[ir.Expr]:
 def _check_assignment(
     names: Names, counter: Variable, own: list[ir.Expr], stmt: ir.Assign
 ) -> list[ir.Stmt]:
-    """Reports an assignment to the own entry. If that is uncertain, returns a check for it."""
+    """Reports an assignment to the step's own entry or, if that is uncertain, returns a check for
+    it."""
     is_own: ir.Expr = TRUE
     for index, own_index in zip(stmt.path, own, strict=False):
         if isinstance(index, ir.Expr) and without_fit(index) != own_index:
             is_own = ir.If(BOOL, is_own, ir.Apply(BOOL, "eq", (index, own_index)), FALSE)
     if is_own is not TRUE:
+        # The check converts 1 to the range 0..0 if the entry is the step's own, which is an
+        # evaluation error.
         count = ir.If(INT, is_own, ir.Const(INT, 1), ir.Const(INT, 0))
         what = f"the assignments that a step may make to its own entry of `{counter.name}`"
         check = ir.Fit(Int(0, 0), count, what, span=stmt.span)

@@ -1,6 +1,12 @@
 """Data flow within an action: finds variables that are assigned twice with no read in between.
 
-Works on the typed core, where all reads are explicit. A call reads what its definition reads.
+`x := 1` followed by `x := 2` is an error in a `.spec`. An action is one atomic step, so nothing can
+ever observe the first value. Only assignments to a whole variable count.
+
+The analysis passes through the statements with the set of *pending* assignments, whose values have
+not been read yet. It works on the typed IR, where all reads are explicit. A call reads what its
+definition reads. *Procedures*, which are definitions with a block, are already inlined, so the line
+of an assignment tells which of them it comes from.
 """
 
 from __future__ import annotations
@@ -21,7 +27,7 @@ def _lines(p: Procedure) -> range:
 
 
 class Flow:
-    """The checks of one action."""
+    """Checks the bodies of one spec for overwritten values, one at a time."""
 
     def __init__(self, names: Names) -> None:
         self.report = names.report
@@ -75,9 +81,10 @@ class Flow:
     def _after_branches(
         self, st: ir.IfStmt, pending: dict[str, Span], outer: set[str]
     ) -> dict[str, Span]:
-        """What is pending on every path after an `if`.
+        """Checks an `if`, and returns the assignments that are pending after both of its branches.
 
-        A default that one branch overrides is fine; one that both do is not.
+        A default that one branch overrides is fine; one that both do is not. `outer` receives the
+        variables that the branches read.
         """
         seen: set[str] = set()
         then = self._find_overwrites(st.then, {}, seen)

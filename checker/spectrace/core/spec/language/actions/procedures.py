@@ -1,4 +1,9 @@
-"""Inlines calls of definitions with a block, giving their locals fresh names."""
+"""Inlines the calls of *procedures*: definitions whose body is a block of statements.
+
+The statement `step_down(t)` becomes a `let` for each parameter, followed by the block, which is
+type-checked again at each call and gets fresh names for its locals. So the model has no calls of
+statements, and a procedure cannot be recursive.
+"""
 
 from __future__ import annotations
 

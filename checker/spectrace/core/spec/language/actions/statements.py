@@ -1,4 +1,12 @@
-"""Translates the bodies of actions to the typed core, and checks which variables they may write.
+"""Type-checks the statements of an action in a `.spec`, and translates them from syntax to the IR.
+
+It also checks which variables they may write: an action of a process may assign only that process's
+variables and *ghosts*, which are auxiliary variables that no step depends on. Errors are reported
+without stopping.
+
+The target of an assignment becomes a variable and a *path* of indices and fields. A variable of a
+process with several members is *keyed*: it is a map from their identities. So within that process,
+`log[i].term := t` has the path `self`, `i`, `term`.
 
 Checks across statements run on the result: double assignments in flow.py, the order of `for`
 iterations in commute.py.
@@ -132,7 +140,7 @@ class Statements:
         out.append(ir.Assign(v.key, tuple(path), value, span=stmt.span))
 
     def _value(self, stmt: s.Assign, v: Variable, path: list[ir.Expr | str], t: Type) -> ir.Expr:
-        """What is stored; `x += e` is `x := x + e`."""
+        """Returns the expression that an assignment stores; `x += e` is `x := x + e`."""
         what = f"`{self.infer.text(stmt.target)}`"
         value = self.infer.expr(stmt.value)
         if stmt.op == ":=":
@@ -288,6 +296,8 @@ class Statements:
         return path, t
 
     def _step(self, t: Type, e: s.Expr) -> tuple[ir.Expr | str | None, Type]:
+        """Types one index or field of a target of type t. Returns it, and the type that it
+        selects."""
         assert isinstance(e, s.Member | s.Index)
         if isinstance(e, s.Member):
             if isinstance(t, Record) and e.name.name in dict(t.fields):

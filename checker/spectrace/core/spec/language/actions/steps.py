@@ -1,7 +1,28 @@
-"""Desugars `steps` to ordinary actions and a program counter variable.
+"""Desugars `steps`, the sequential code of a `.spec`, to ordinary actions and a program counter.
 
-Control flow between two steps is evaluated at the end of the first, which assigns the next value of
-the program counter.
+This works on the syntax tree, before names are resolved, much as PlusCal is translated to TLA+.
+Each `action` or `on` in the block is one atomic *step*. It gets a *label*, which is a member of a
+generated enum, and runs only when the counter has that value. Control flow between two steps is
+evaluated at the end of the first, which assigns the next value of the counter:
+
+    steps order                 enum OrderStep = Ask, GiveUp, Done
+        while tries < 3         var order: OrderStep = Ask if tries < 3 else GiveUp
+            action Ask          action Ask
+                tries += 1          require order == Ask
+        action GiveUp               tries += 1
+            send Cancel             order := Ask if tries < 3 else GiveUp
+                                action GiveUp
+                                    require order == GiveUp
+                                    send Cancel
+                                    order := Done
+
+The alternatives of an `either` share the label of their first steps, such as `Answer_or_Timeout`,
+so any of these may be taken.
+
+A *stage* is an item of the block: a step, or an `if`, `while`, `either`, `break`, `continue` or
+`pass`. The *target* after a step is found by following the stages until each path reaches a step,
+which gives a tree of conditions with labels as leaves. Targets are passed as functions, since the
+end of a loop leads back to its start, and `Done` is only created if some path reaches it.
 """
 
 from __future__ import annotations
@@ -101,7 +122,10 @@ def empty_span_after(span: Span) -> Span:
 
 
 class Steps:
-    """Desugars one `steps` declaration."""
+    """Desugars one `steps` declaration.
+
+    taken: the names that generated ones must avoid.
+    """
 
     def __init__(
         self, d: s.StepsDecl, process: s.ProcessDecl | None, taken: set[str], report: Report
@@ -112,8 +136,8 @@ class Steps:
         self.report = report
         self.here = empty_span_after(d.name.span)
         self.labels: dict[int, str] = {}  # by id() of a step or an `either`
-        self.members: list[s.Ident] = []
-        self.end = ""
+        self.members: list[s.Ident] = []  # of the enum of labels
+        self.end = ""  # the label after the last step, once it is needed
         self.looping: list[s.StepWhile] = []  # loops entered without reaching a step yet
         self.generated: list[s.Decl] = []
         self.jumps: dict[int, LazyTarget] = {}  # the target of each `break` and `continue`, by id()
@@ -299,6 +323,8 @@ class Steps:
     # ── generated code ──
 
     def _step(self, x: s.ActionDecl | s.Handler, following: Target) -> None:
+        """Adds a step to `generated`, with a guard on the counter and a final jump to
+        `following`."""
         at = empty_span_after(_ident(x).span)
         params = self.d.params or []
         now = s.Binary(at, "==", self._counter(at), s.Name(at, self.labels[id(x)]), at)
@@ -310,6 +336,7 @@ class Steps:
                 s.ProcedureDecl(at, name, params or None, [self._jump(following, at)])
             )
             last = s.Run(at, s.Call(at, name, [s.Name(at, p.name.name) for p in params]))
+        # A `discard` must remain the first statement of its handler.
         discards = [b for b in x.body[:1] if isinstance(b, s.Discard)]
         body = [*discards, s.Require(at, now), *x.body[len(discards) :], last]
         if isinstance(x, s.ActionDecl):

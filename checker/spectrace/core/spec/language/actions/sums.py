@@ -1,9 +1,21 @@
 """Hoists sums out of `for` loops, so that overflow does not depend on the order of iterations.
 
+The iterations of a `for` in a `.spec` have no order, and commute.py checks that none is needed.
+Addition commutes, but range checks do not: if `n: 0..3` is 3, and one iteration adds 1 while
+another subtracts 1, only one order leaves the range. The rule is that it is an evaluation error if
+any order would leave the range, just as an error for one element is an error of the whole loop.
+
 If all iterations add, or all subtract, the sum is monotonic, so a final value in range was in range
-throughout. Any other sum is computed before the loop, provided that its terms are known there. It
-is a fault if any order would leave the range, just as a fault for one element is a fault of the
-whole loop.
+throughout, and the loop stays as it is. The interval analysis at the end of this file finds the
+signs of the terms. Any other sum is *hoisted*: computed before the loop, provided that its terms
+are known there. `n += d(a)` in `for a in S` becomes:
+
+    check that n + sum(min(d(a), 0) for a in S) is in range
+    check that n + sum(max(d(a), 0) for a in S) is in range
+    n += sum(d(a) for a in S)
+
+In the IR, such a check is a `Fit`, a conversion that fails outside its type, bound by a `let` that
+nothing reads. The *path* of an assignment is the indices and fields after its variable.
 """
 
 from __future__ import annotations
@@ -18,6 +30,7 @@ from spectrace.core.spec.typed.traversal import assigned_variables, parts, renam
 from spectrace.core.spec.typed.tree import Tree
 from spectrace.core.spec.typed.types import BOOL, INT, Int, MapOf, Set, Type
 
+# The least and the greatest value of a number; None where unknown.
 Bounds = tuple[int | None, int | None]
 ACCUMULATIONS = {"add": "add", "sub": "add", "union": "union", "diff": "diff"}
 ZERO = ir.Const(INT, 0)
@@ -49,7 +62,7 @@ def accumulation_kind(w: ir.Assign) -> str | None:
 
 
 def added_term(e: ir.Expr) -> ir.Expr:
-    """The e of `x + e`."""
+    """Returns the second operand of an update such as `x + e`."""
     term: ir.Expr = without_fit(e).args[1]
     return term
 
@@ -81,6 +94,7 @@ class Sums:
         )
 
     def _change(self, w: ir.Assign, loop: ir.ForAll) -> Bounds:
+        """Returns the bounds of the amount by which an assignment changes its variable."""
         value = without_fit(w.value)
         term = bounds(value.args[1], _local_bounds(loop))
         return term if value.op == "add" else _minus(term)
@@ -103,6 +117,8 @@ class Sums:
         ):
             raise CannotHoist
         bound = {loop.name} | {getattr(st, "name", "") for st in statements(loop.body)}
+        # The length of the part of the path that is the same in all updates. Only the last index
+        # may vary, and only if it is the key of a map.
         fixed = next(
             (i for i, step in enumerate(w.path) if self._varies(i, step, writes, bound)),
             len(w.path),
@@ -151,10 +167,13 @@ class Sums:
     def _range_checks(
         self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Expr, key: ir.Local | None
     ) -> list[ir.Stmt]:
-        """Range checks that cover every order of the iterations.
+        """Returns range checks that cover every order of the iterations.
 
-        In the worst order all decreasing (or increasing) iterations come first, followed by a
-        prefix of one more iteration.
+        In the worst order all decreasing (or increasing) iterations come first. If an iteration has
+        several updates, they are followed by a prefix of the updates of one more iteration.
+
+        old: the value before the loop. key: if given, only the updates of the map at this key
+        count.
         """
         fitted = writes[0].value
         out = list[ir.Stmt]()
@@ -174,6 +193,7 @@ class Sums:
             worst = ir.Local(INT, self.names.fresh("worst"))
             run = self.names.fresh(ir.base_name(loop.name))
             net = self._net_change(loop, writes, key)
+            # The extreme total of all iterations but the one whose prefixes are checked.
             rest = ir.Apply(INT, "sub", (worst, part(net)))
             steps = [
                 ir.Apply(
@@ -256,7 +276,11 @@ class Sums:
         return ir.Apply(INT, "add", (term, rest), span=st.span)
 
     def _before_loop(self, e: ir.Expr, changed: frozenset[str]) -> ir.Expr:
-        """`e`, if it has the same value before the loop. Otherwise raises CannotHoist."""
+        """Returns `e` if it reads nothing in `changed`, so that it has the same value before the
+        loop.
+
+        Otherwise raises CannotHoist.
+        """
         if self.names.reads(e) & changed or (NETWORK in changed and self._reads_network(e)):
             raise CannotHoist
         return e
