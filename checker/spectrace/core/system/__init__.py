@@ -16,4 +16,5 @@ IS_LINUX = sys.platform == "linux"
 IS_MACOS = sys.platform == "darwin"
 IS_WINDOWS = sys.platform == "win32"
 
+# The commands of spectrace that do not work on Windows.
 POSIX_COMMANDS = ("run", "client", "compare", "sweep", "mcp")

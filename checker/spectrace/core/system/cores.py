@@ -1,4 +1,9 @@
-"""How many cores this process may use, and for how long it has run."""
+"""How many cores this process may use, and for how long it has run.
+
+The number of cores is the default for the threads of a search. In a container, the machine's count
+is too high: Linux limits the CPU time of a process by the quotas of its control groups (cgroups),
+which are read from files.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +21,8 @@ CGROUPS = Path("/sys/fs/cgroup")
 OWN_CGROUPS = Path("/proc/self/cgroup")
 # The share of a group, in microseconds of CPU time and their period: cgroup v2, then v1.
 QUOTA_FILES = (("cpu.max",), ("cpu.cfs_quota_us", "cpu.cfs_period_us"))
-BYTES_PER_THREAD = 32 << 20  # the memory limit that leaves enough beside a thread's caches
+# A memory limit allows one thread for this many bytes, which leaves enough beside its caches.
+BYTES_PER_THREAD = 32 << 20
 
 
 def list_cgroups(controller: str) -> Iterator[Path]:
@@ -46,7 +52,7 @@ def count_cores() -> int:
 
 
 def choose_threads(max_memory: int | None) -> int:
-    """The threads of a search for which the user has named no number."""
+    """Returns the default number of threads for a search with this memory limit."""
     cores = count_cores()
     return cores if max_memory is None else max(1, min(cores, max_memory // BYTES_PER_THREAD))
 

@@ -36,7 +36,7 @@ def open_descriptor(path: str | Path, flags: int, mode: int = 0o666) -> int:
 
 
 def open_named_temporary() -> IO[bytes]:
-    """A file that can be opened again by its name. It lives no longer than the result."""
+    """Opens a temporary file that can be opened again by name. It is deleted with the result."""
     import tempfile  # slow to import
 
     # Windows could not open a file again that is to be deleted when it is closed.
@@ -106,7 +106,7 @@ def lock_file(descriptor: int, *, wait: bool) -> None:
 
 @contextmanager
 def locking_folder(folder: Path) -> Iterator[None]:
-    """Excludes other processes and threads."""
+    """Holds an exclusive lock on a folder in the block, against other processes and threads."""
     if sys.platform == "win32":
         descriptor = open_descriptor(folder / ".lock", os.O_RDWR | os.O_CREAT)
     else:
@@ -134,7 +134,7 @@ def make_pipe() -> tuple[int, int]:
 def wait_for_pipes(
     readers: Sequence[int], seconds: float, writers: Sequence[int] = ()
 ) -> list[int]:
-    """Waits until a pipe is ready or the time is over. Returns those that can be read."""
+    """Waits until a pipe is ready or the time is over. Returns the readers that can be read."""
     if sys.platform == "win32":  # it cannot wait for pipes, so this polls, less and less often
         start = perf_counter()
         while True:
@@ -169,7 +169,7 @@ def is_seekable(stream: IO[bytes]) -> bool:
 
 
 def is_terminal(output: IO[str]) -> bool:
-    """Does it understand escape sequences?"""
+    """Is the output a terminal that understands escape sequences?"""
     return output.isatty() and (sys.platform != "win32" or windows.is_terminal(output.fileno()))
 
 

@@ -1,4 +1,7 @@
-"""The folders for a cache, and whether other users can write there."""
+"""Finds the folders for spectrace's cache, and checks that other users cannot write there.
+
+The cache holds pickles and machine code, so whoever can write to it can run code as this user.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +33,10 @@ def find_temporary_cache() -> Path | None:
 
 
 def read_trusted(path: Path) -> bytes:
-    """The content of a file. Raises PermissionError if another user could have written it."""
+    """Reads a file, and sets its times to now, since the cache drops its oldest files first.
+
+    Raises PermissionError if another user could have written it.
+    """
     check_private(path.parent)
     if sys.platform == "win32":
         with suppress(OSError):

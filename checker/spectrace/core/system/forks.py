@@ -1,4 +1,8 @@
-"""Copies of this process. Windows has none."""
+"""Runs functions in forks of this process. Windows cannot fork.
+
+A job is a fork that leads a process group of its own, as in a shell. The terminal's Ctrl-C and
+Ctrl-Z do not reach it, so this process decides when to interrupt or suspend it.
+"""
 
 from __future__ import annotations
 
@@ -30,19 +34,19 @@ def start_fork(run: Callable[[], object]) -> int:
 
 
 def call_after_fork(function: Callable[[], object]) -> None:
-    """Registers a function for each future child."""
+    """Registers a function that each future fork calls when it starts."""
     if hasattr(os, "register_at_fork"):
         os.register_at_fork(after_in_child=function)
 
 
 def wait_for_fork(pid: int) -> int:
-    """Returns the exit code."""
+    """Waits until a fork has ended, and returns its exit code."""
     _jobs.discard(pid)
     return os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1])
 
 
 def kill_fork(pid: int) -> int:
-    """Returns the exit code."""
+    """Kills a fork, and returns its exit code; 0 if it was already collected."""
     with suppress(OSError):  # the program may collect its children itself
         os.kill(pid, signal.SIGKILL)
         return wait_for_fork(pid)
@@ -74,6 +78,7 @@ def suspending_jobs() -> AbstractContextManager[None]:
         for job in _jobs:
             signal_group(job, signal.SIGSTOP)
         signal.signal(number, signal.SIG_DFL)
+        # This process stops here, until `fg` continues it.
         signal.raise_signal(number)
         signal.signal(number, suspend)
         for job in _jobs:
@@ -87,5 +92,5 @@ def interrupt(pid: int) -> None:
 
 
 def block_signals() -> None:
-    """Leaves all signals to the other threads."""
+    """Blocks all signals in this thread, so that other threads get them."""
     signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())

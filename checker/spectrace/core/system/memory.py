@@ -1,4 +1,8 @@
-"""How much memory this process uses, and how much more it can get."""
+"""How much memory this process uses, and how much more it can get.
+
+On Linux, both the machine and the control groups (cgroups) of the process set limits. A container's
+limit is that of a cgroup.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,8 @@ if sys.platform == "win32":
     from spectrace.core.system import windows
 
 UNLIMITED = 1 << 62  # cgroup v1 reports "no limit" as a number above this
-IGNORES_FILE_PAGES = ContextVar("ignores_file_pages", default=False)  # while a search is paged
+# Set while a search keeps its states in mapped files. Their pages then do not count as used.
+IGNORES_FILE_PAGES = ContextVar("ignores_file_pages", default=False)
 
 
 def measure_resident() -> tuple[int, int]:

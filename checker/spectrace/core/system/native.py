@@ -1,4 +1,10 @@
-"""What machine code needs from the system: C functions, a stack, and a barrier for new code."""
+"""What the machine code that spectrace generates for a search needs from the operating system.
+
+- The addresses of the POSIX functions that it calls. On Windows, substitutes come from kernel32, or
+  from windows.ll, a small file of LLVM IR that is compiled on first use.
+- The size of the thread's stack, to limit recursion.
+- On ARM, a barrier after which other threads may run newly written code.
+"""
 
 from __future__ import annotations
 
@@ -103,7 +109,10 @@ def synchronise_code() -> bool:
 
 
 def _interrupt_mach_threads() -> bool:
-    """macOS has to stop a thread in order to read its registers."""
+    """Interrupts every thread on macOS, by reading its registers. Returns whether that worked.
+
+    The system has to stop a thread in order to read them.
+    """
     task = ctypes.c_uint.in_dll(LIBC, "mach_task_self_")
     threads = ctypes.POINTER(ctypes.c_uint)()
     count = ctypes.c_uint()

@@ -1,5 +1,8 @@
 """Zeroed address space that never moves, and takes memory only where it is used.
 
+The native search does not know how many states it will store. So it reserves huge areas up front,
+which fill up while their addresses stay valid.
+
 Linux and macOS provide a page when it is first touched. Windows wants it to be committed before,
 and counts all committed pages against its memory. So callers `commit` what they know they need, and
 an exception handler (windows.ll) commits what machine code touches beyond that. A system call
@@ -66,13 +69,17 @@ def release(area: Area, start: int, size: int) -> bool:
 
 
 def advise_huge_pages(area: Area) -> None:
-    """The first ones stay small, for an area that remains nearly empty."""
+    """Asks the system to use huge pages for an area.
+
+    The first pages stay small, in case the area remains nearly empty.
+    """
     if len(area) > HUGE_PAGE:
         with suppress(AttributeError, OSError):  # the system has none; small ones will do
             area.madvise(mmap.MADV_HUGEPAGE, HUGE_PAGE)
 
 
 def _map_over(address: int, size: int, flags: int, file: int = -1) -> bool:
+    """Replaces the pages at an address by a new mapping. Returns whether that has worked."""
     access = mmap.PROT_READ | mmap.PROT_WRITE
     return bool(MMAP(address, size, access, flags | MAP_FIXED, file, 0) == address)
 
@@ -100,11 +107,12 @@ def back_with_file(area: Area, start: int, size: int, descriptor: int) -> None:
 
 
 def evict(area: Area, start: int, size: int) -> None:
-    """Hands pages of a file to the system's cache."""
+    """Removes pages of a mapped file from this process. Their content stays in the file."""
     area.madvise(mmap.MADV_DONTNEED, start, size)
 
 
 def is_in_memory(folder: Path) -> bool:
+    """Is the folder on a tmpfs, whose files take memory instead of disk space?"""
     device = folder.stat().st_dev
     number = f"{os.major(device)}:{os.minor(device)}".encode()
     mounts = Path("/proc/self/mountinfo").read_bytes().splitlines()

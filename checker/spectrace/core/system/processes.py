@@ -14,14 +14,15 @@ from typing import Any, NoReturn
 if sys.platform == "win32":
     from spectrace.core.system import windows
 
-# Leads the process group, and kills it when our end of its stdin closes, however we end.
+# The guardian's program. It kills its group when our end of its stdin closes, however we end.
 GUARDIAN = "import os; os.read(0, 1); os.killpg(0, 9)"
 
 
 class ProcessTree(subprocess.Popen[bytes]):
-    """A process in a new process group, or on Windows in a job. `stop` must be called.
+    """A child process in a new process group, or on Windows in a job. `stop` must be called.
 
-    is_guarded: it does not notice by itself if this process is killed, and must end all the same.
+    Set `is_guarded` for a child that would not notice if this process were killed. On POSIX, a
+    small guardian process then leads the group, and kills it when this process ends.
     """
 
     def __init__(self, command: Sequence[str], is_guarded: bool = False, **options: Any) -> None:

@@ -1,4 +1,4 @@
-"""Command lines as the user's shell writes them."""
+"""Quotes and wildcards in command lines, which depend on the user's shell, and a quick exit."""
 
 import atexit
 import os
@@ -9,7 +9,8 @@ from contextlib import suppress
 
 
 def join_words(words: Iterable[str]) -> str:
-    """A command line to show. The single quotes of POSIX mean nothing to cmd.exe."""
+    """Quotes words as a command line to show. The single quotes of POSIX mean nothing to
+    cmd.exe."""
     if sys.platform == "win32":
         return " ".join(f'"{word}"' if set(word) & set(" <>|&^(),;") else word for word in words)
     import shlex
@@ -18,7 +19,7 @@ def join_words(words: Iterable[str]) -> str:
 
 
 def read_arguments() -> list[str]:
-    """The shells of Windows leave `logs/*.ndjson` for the program to expand."""
+    """Returns the program's arguments. On Windows it expands `*`, as the shells there do not."""
     if sys.platform == "win32":
         from glob import glob
 

@@ -1,4 +1,7 @@
-"""Ctrl-C, and timers that interrupt the main thread.
+"""Portable handling of Ctrl-C, of termination, and of timers that interrupt the main thread.
+
+ALARM is the signal of a timer for real time, and CPU_ALARM of one for CPU time. WAKE_UP lets
+another thread interrupt the main thread, and HANG_UP asks the process to end.
 
 Windows has no signals for timers. There Python simulates signals that are otherwise unused.
 """
@@ -62,7 +65,10 @@ def handle_signal(number: int, handler: Callable[..., object]) -> Iterator[None]
 
 @contextmanager
 def before_termination(clean_up: Callable[[], None]) -> Iterator[None]:
-    """Calls a function if a signal that the program does not handle ends it within the block."""
+    """Calls `clean_up` before SIGTERM or HANG_UP ends the process within the block.
+
+    A signal that the program handles itself is left alone.
+    """
     owner = os.getpid()
 
     def terminate(number: int, _: object) -> None:
@@ -118,7 +124,8 @@ def reporting_signals(pipe: int) -> Iterator[None]:
 
 
 def wake_main_thread() -> None:
-    """Sends it WAKE_UP. On Windows that ends a sleep, but no other blocking call."""
+    """Sends WAKE_UP to the main thread. On Windows that ends a sleep, but no other blocking
+    call."""
     if sys.platform == "win32":
         windows.signal_main_thread(WAKE_UP)
     else:

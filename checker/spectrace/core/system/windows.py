@@ -1,4 +1,9 @@
-"""The calls of the Windows API. Only this package imports it, and only on Windows."""
+"""The calls of the Windows API. Only this package imports it, and only on Windows.
+
+It gives the other modules substitutes for POSIX features: reserved memory, files that can be
+renamed while open, locks, pipes, timers, and groups of processes. kernel32 is called through
+ctypes, and its structures are written as arrays of 64-bit words.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +33,7 @@ def call(name: str, *arguments: Any, result: Any = c_int) -> int:
 
 
 def check(result: int) -> int:
-    """Raises OSError if this is the result of a call that has failed."""
+    """Returns the result of an API call, or raises OSError if it means that the call has failed."""
     if result in (0, INVALID_HANDLE):
         raise ctypes.WinError(ctypes.get_last_error())
     return result
@@ -42,7 +47,11 @@ CHUNK_BYTES = 1 << 20  # that windows.ll commits at once
 
 
 def reserve(size: int) -> Any:
-    """A buffer that `commit_on_fault` of windows.ll recognises by its initial protection."""
+    """Reserves address space, and returns it as a buffer.
+
+    It is reserved as read-only. By that, the exception handler `commit_on_fault` of windows.ll
+    recognises the pages that it may commit when they are touched.
+    """
     arguments = 0, size + -size % CHUNK_BYTES, MEM_RESERVE, PAGE_READONLY
     address = check(call("VirtualAlloc", *arguments, result=c_uint64))
     area = (ctypes.c_char * size).from_address(address)
@@ -85,6 +94,7 @@ PIPE_BYTES = 64 << 20  # a quota: only unread data takes memory
 
 
 def open_shared(path: str, flags: int) -> int:
+    """Opens a file so that others may still read, write, rename or delete it."""
     access = GENERIC_READ | (GENERIC_WRITE if flags & (os.O_WRONLY | os.O_RDWR) else 0)
     creation = CREATION[flags & (os.O_CREAT | os.O_EXCL | os.O_TRUNC)]
     arguments = path, access, SHARE_READ_WRITE_DELETE, 0, creation, 0, 0
@@ -97,6 +107,7 @@ def open_shared(path: str, flags: int) -> int:
 
 
 def _make_overlapped(offset: int) -> Any:
+    """Returns an OVERLAPPED structure, which gives a call its position in a file."""
     return (c_uint64 * 4)(0, 0, offset, 0)
 
 
@@ -134,7 +145,10 @@ def make_large_pipe() -> tuple[int, int]:
 
 
 def is_readable(descriptor: int) -> bool:
-    """The call fails for a file and for a closed pipe, and neither would block."""
+    """Would a read return at once?
+
+    PeekNamedPipe fails for a file and for a closed pipe, and neither would block.
+    """
     count = c_uint32()
     handle = msvcrt.get_osfhandle(descriptor)
     return not call("PeekNamedPipe", handle, 0, 0, 0, byref(count), 0) or count.value > 0
@@ -186,7 +200,10 @@ KILL_ON_JOB_CLOSE = struct.pack("16xI124x", 0x2000)  # JOBOBJECT_EXTENDED_LIMIT_
 
 
 def start_job(pid: int) -> int:
-    """A handle. When it is closed, the process and those that it has started are killed."""
+    """Puts a process into a new job object, and returns the job's handle.
+
+    When that is closed, the process and those that it has started are killed.
+    """
     job = check(call("CreateJobObjectW", 0, 0))
     limits = KILL_ON_JOB_CLOSE
     check(call("SetInformationJobObject", job, EXTENDED_LIMIT_INFORMATION, limits, len(limits)))

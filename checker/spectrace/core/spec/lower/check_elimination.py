@@ -1,12 +1,21 @@
-"""Proves that checks cannot fail, so that the program can leave them out.
+"""Proves that run-time checks cannot fail, so that the lowered program can leave them out.
 
-Most specs guard what could fault: `l[i - 1]` is evaluated only if `0 < i` and `i <= len(l)`, or the
-type of `i` has that range. Then the check follows from earlier conditions and the ranges of types
-by linear arithmetic. It is proved by Fourier-Motzkin elimination: the assumptions and the negated
-check are reduced to a contradiction. A check that cannot be proved remains in the program.
+Lowering (lowering.py) puts a check before each operation that could fail, such as an index or an
+assignment to a range. But most specs guard these: `l[i - 1]` is evaluated only if `0 < i` and
+`i <= len(l)`, or the type of `i` has that range. Then the check follows from earlier conditions and
+the ranges of types by linear arithmetic. It is proved by Fourier-Motzkin elimination: the
+assumptions and the negated check are reduced to a contradiction. A check that cannot be proved
+remains in the program.
 
-Invariant: True means proved. Integers are unbounded, as in the reference interpreter. A `Fit` is
-treated as its operand, because its range is checked before the value is used.
+`KnownFacts` collects the assumptions along a block of statements. `Prover` splits conditions into
+inequalities; in the IR, `and`, `or` and `implies` are all `If` nodes. An inequality is a `Row`. Its
+terms are the integer expressions other than sums and differences, such as `i` and `len(l)`. If
+these have the numbers 0 and 1, `i < len(l)` is `i - len(l) + 1 <= 0`, which is the row
+`({(0, 1), (1, -1)}, 1)`. Any other condition is an atom, which only proves itself.
+
+Invariant: True means proved. Integers are unbounded, as in the reference interpreter. A `Fit`, the
+conversion of a value to a declared type, is treated as its operand, because its range is checked
+before the value is used.
 
 The checks in a definition are first tried for all arguments, or each level of nested calls would
 repeat those below it. LLVM cannot do this work: it sees only bit fields. The reference interpreter
@@ -192,6 +201,7 @@ class Prover:
             raise ProofTooLong
         match e:
             case Const():
+                # An impossible assumption gives the row 1 <= 0, from which everything follows.
                 return Facts() if e.value is truth else Facts(frozenset({(frozenset(), 1)}))
             case Apply(op="not", args=(x,)):
                 return self.assume(x, not truth, facts)
@@ -199,6 +209,7 @@ class Prover:
                 return self._assumed_if(e, truth, facts)
         rows = self.terms.inequalities(e, truth)
         if not truth and isinstance(e, Apply) and e.op == "eq" and _are_integers(*e.args):
+            # `a != b` is no inequality. But it gives `a < b` if the facts exclude `b < a`.
             rows = {
                 r
                 for r, other in self.terms.orders(*e.args)
@@ -242,6 +253,7 @@ class LinearTerms:
         return self.numbers[e]
 
     def linear(self, e: Expr) -> Linear:
+        """Returns an integer expression as a sum of terms with coefficients, and a constant."""
         if isinstance(e, Const):
             return {}, e.value
         if isinstance(e, Apply) and e.op in ("add", "sub"):
@@ -251,7 +263,7 @@ class LinearTerms:
         return {self.number(e): 1}, 0
 
     def less(self, a: Expr, b: Expr, by: int) -> Row:
-        """a + by <= b"""
+        """Returns the inequality a + by <= b."""
         x, c = self.linear(a)
         y, d = self.linear(b)
         return frozenset(_plus(x, y, -1).items()), c - d + by
@@ -308,6 +320,7 @@ class LinearTerms:
 
 @lru_cache(maxsize=1024)  # the calls of a definition mostly lead to the same systems
 def _is_contradictory(rows: frozenset[Row]) -> bool:
+    """Eliminates one term after another, until a row says that a positive number is at most 0."""
     system = set(rows)
     while not any(c > 0 and not terms for terms, c in system):
         system = {r for r in system if r[0]}
@@ -322,6 +335,7 @@ def _are_integers(*es: Expr) -> bool:
 
 
 def _plus(a: dict[int, int], b: dict[int, int], by: int) -> dict[int, int]:
+    """Returns the coefficients of a + by * b, without those that are 0."""
     out = dict(a)
     for t, k in b.items():
         out[t] = out.get(t, 0) + by * k
@@ -351,7 +365,7 @@ def _eliminate(t: int, system: set[Row]) -> set[Row]:
 
 @lru_cache(maxsize=4096)  # the checks of a block share most of their assumptions
 def _combine(p: Row, m: int, q: Row, n: int) -> Row:
-    """m * p + n * q"""
+    """Returns the inequality m * p + n * q."""
     terms = _plus({x: m * k for x, k in p[0]}, dict(q[0]), n)
     return _normalize((frozenset(terms.items()), m * p[1] + n * q[1]))
 

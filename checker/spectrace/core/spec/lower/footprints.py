@@ -1,9 +1,15 @@
 """Splits a property into pieces, each with its footprint: the bits of the state that it depends on.
 
-After a step the search evaluates only the pieces whose footprint has changed. It looks for the
-negation of an invariant, so for `forall a. P(a)` there is a piece `not P(a)` for each a.
+The native search packs a state into 64-bit words (layout.py), and a step changes few of its bits.
+So after a step it evaluates only the pieces whose footprint has changed. It looks for the negation
+of an invariant, so for `forall a. P(a)` there is a piece `not P(a)` for each a. If P(a) reads only
+`x[a]`, the footprint of a piece is that one entry of the map x.
+
 Invariant: an expression has the same value in all states that agree on its footprint. A footprint
 may be too large.
+
+The expressions are lowered, so they cannot fail. `a and b` is `If(a, b, false)` in them, `a or b`
+is `If(a, true, b)`, and the operator "all" is the set of all values of the type in its `attr`.
 """
 
 from __future__ import annotations
@@ -32,7 +38,7 @@ MAX_ELEMENTS = 1 << 12
 
 
 def split_disjunction(e: Expr, most: int = MAX_PIECES) -> list[Expr]:
-    """At most `most` total expressions whose disjunction is `e`."""
+    """Returns at most `most` expressions whose disjunction is `e`."""
     match e:
         case Apply(op="not", args=(Apply(op="not", args=(inner,)),)):
             return split_disjunction(inner, most)
@@ -60,13 +66,14 @@ def _has_small_domain(q: Quant, most: int) -> bool:
 
 
 def _instances(q: Quant) -> Iterator[Expr]:
+    """Yields the body of a quantifier over a type, with each value in place of its variable."""
     assert isinstance(q.domain, Apply)
     for v in values(q.domain.attr):
         yield subst(q.body, {q.name: Const(q.domain.attr, v)})
 
 
 def footprint(state: StateLayout, e: Expr) -> tuple[int, ...]:
-    """The bits that an expression depends on, word by word."""
+    """Returns the bits that an expression depends on, as one mask for each word of the state."""
     words = [0] * state.words
     for word, mask in _bits_read(state, e):
         words[word] |= mask
@@ -74,6 +81,11 @@ def footprint(state: StateLayout, e: Expr) -> tuple[int, ...]:
 
 
 def _bits_read(state: StateLayout, e: Expr) -> Iterator[tuple[int, int]]:
+    """Yields (index of a word, mask) for the bits that an expression may read.
+
+    Two kinds of read need only a part of a variable: a map at a constant key, and a test of
+    membership in a set that is stored as one bit for each possible element.
+    """
     match e:
         case Apply(op="index", args=(Read(type=MapOf() as t) as r, Const() as key)) if is_member(
             key.value, t.key
@@ -91,7 +103,7 @@ def _bits_read(state: StateLayout, e: Expr) -> Iterator[tuple[int, int]]:
                 at = slot.shift + i
                 yield slot.word + at // 64, 1 << at % 64
             yield from _bits_read(state, x)
-        # the name may stand for an element of a set
+        # Substitute the value, which may narrow down the bits that `name in S` can select.
         case Let(value=Const() | Local() | Fit() | Apply(op="record")):
             yield from _bits_read(state, e.value)
             yield from _bits_read(state, subst(e.body, {e.name: e.value}))
@@ -104,7 +116,10 @@ def _bits_read(state: StateLayout, e: Expr) -> Iterator[tuple[int, int]]:
 
 
 def _ranks(t: Type, x: Expr) -> set[int]:
-    """The possible ranks in type t of the value of x. A constant outside t has none."""
+    """Returns the ranks that the value of x may have: its positions among the values of type t.
+
+    The rank of an element is its bit in a set. A constant outside t has none.
+    """
     match x, t:
         case (Const(value=v), _) | (Fit(value=Const(value=v)), _):
             return {rank(t, v)} if is_member(v, t) else set()

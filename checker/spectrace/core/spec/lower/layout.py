@@ -1,13 +1,30 @@
-"""How finite values are packed into bits. Equal values of a type have equal bits.
+"""Decides how the values of each finite type are laid out in the 64-bit words of a packed state.
+
+The native engine compares and hashes states as raw words, so equal values of a type must have equal
+bits. packing.py converts Python values to and from this layout. A state is the product of its
+variables.
 
 A value of at most 64 bits is narrow: it lies within one word. A larger one is wide: it starts on a
-word of its own, and none of its narrow parts spans two words. Integers are stored relative to the
-lower bound of their type. A set is a mask with one bit for each possible element, or, if that is
-smaller, a count and sorted elements, like a bag. A state is the product of its variables.
+word of its own, and none of its narrow parts spans two words. There are five kinds of layout:
 
-A set network has one bit for each possible message of a small type; larger types share a list. An
-optional scalar takes one extra value, not an extra bit. Arithmetic is exact: interval analysis
-gives each expression a register of 64 to 4,096 bits, and one that may need more is rejected.
+    scalar    one number. Integers are stored relative to the lower bound of their type. An
+              optional scalar takes one extra value, not an extra bit
+    product   the fields of a record or tuple; a flag and a value for other options; a tag
+              and a payload for a union
+    array     a map: one value for each key
+    mask      a set: one bit for each possible element
+    counted   a length and room for `cap` elements: a sequence, a bag, or a set if this is
+              smaller than its mask. The elements of sets and bags are sorted
+
+For example, `seq[1..4, 3]` takes 8 bits, and `[4, 2]` is `00 01 11 10`. From the right, these are
+the length 2, then 4 - 1, then 2 - 1, and an unused element, which is always 0.
+
+The rank of a value is its position among all values of its type. It selects the bit of a mask and
+the element of an array.
+
+A set network has one bit for each possible message of a small type; larger types share a list.
+Arithmetic is exact: interval analysis gives each expression a register of 64 to 4,096 bits, and one
+that may need more is rejected.
 """
 
 from __future__ import annotations
@@ -153,6 +170,7 @@ def is_mask(t: Type) -> bool:
 
 
 def _slots_bits(t: Set) -> int:
+    """Returns the bits that a set would take as a length and a list of elements."""
     assert isinstance(t.cap, int)
     inner = layout(t.elem)
     return t.cap.bit_length() + t.cap * (inner.bits if not inner.wide else inner.words * WORD)
@@ -190,7 +208,7 @@ TABLE_LIMIT = 1 << 12  # values of a type whose ranks are in a table
 
 @memoized_in_tree
 def is_tabled(t: Type) -> bool:
-    """Are ranks looked up in a table?
+    """Are the ranks of this type's values looked up in a table?
 
     There is no formula for sets with a capacity and for bags.
     """
@@ -208,6 +226,7 @@ def rank_table(t: Type) -> tuple[tuple[Value, ...], dict[Value, int]]:
 
 
 def _round(bits: int) -> int:
+    """Rounds a number of bits up to whole words."""
     return -(-bits // WORD) * WORD
 
 
@@ -294,6 +313,11 @@ def _extent(a: Array) -> tuple[int, int]:
 
 
 def _counted_layout(e: Type, cap: int) -> Layout:
+    """Returns the layout of a length and up to `cap` elements of type e.
+
+    In a narrow value the length comes first. In a wide one it takes the top bits of the last word
+    of elements, or a word of its own if they are in use.
+    """
     count = cap.bit_length()
     bits, _ = packed_size(e)
     if bits <= WORD and count + bits * cap <= WORD:

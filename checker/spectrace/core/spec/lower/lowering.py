@@ -1,9 +1,22 @@
-"""Lowers an Instance to a Program.
+"""Lowers an Instance, a spec with finite sizes, to the simpler Program that engines compile.
+
+Machine code and solver terms are both generated from the Program, so neither generator has to know
+when an operator fails, or how networks work:
 
 - A Check precedes each statement with partial operations, so engines can treat all operators as
-  total.
+  total. `x := q[i]` becomes a Check of `0 <= i and i < len(q)`, and then the assignment. total.py
+  computes these conditions, and check_elimination.py drops those that cannot fail.
 - The network consists of ordinary variables: a send is an assignment, and a handler chooses a
   message. Parameters are choices, too.
+
+The type of a network variable tells the kind of network:
+
+    Set      set network    a send adds the message, and a handler leaves it there
+    BagOf    bag network    a send adds one copy, and a handler removes one
+    MapOf    fifo network   sender -> receiver -> sequence; a handler takes the first message
+
+A variable that holds several types of message has a Union of them as its element type. "inject"
+wraps a message in it, "is" tests for a type, and "project" unwraps it.
 """
 
 from __future__ import annotations
@@ -44,6 +57,7 @@ class Lowering(TotalExpressions):
 
     def __init__(self, instance: Instance, expand: bool = True, certain: bool = True) -> None:
         super().__init__(instance, expand, certain)
+        # the lowered form of each assignment of a comprehension; see `_assign`
         self.filters: dict[ir.Assign, tuple[ir.Stmt, ...]] = {}
 
     def block(
@@ -60,6 +74,7 @@ class Lowering(TotalExpressions):
         return tuple(out)
 
     def _written(self, s: ir.Stmt) -> set[str]:
+        """Returns the variables that a statement may write, including networks that it sends to."""
         sent = {
             self.instance.messages[x.message].var
             for x in statements((s,))
@@ -89,6 +104,8 @@ class Lowering(TotalExpressions):
                 known.forget(self._written(s))
 
     def stmt(self, s: ir.Stmt) -> Iterator[ir.Stmt]:
+        """Yields the checks of a statement and its lowered form. Inner blocks are left to
+        `block`."""
         match s:
             case ir.Require():
                 yield from self.checks(s.cond)
@@ -114,7 +131,10 @@ class Lowering(TotalExpressions):
                     yield ir.Require(self.total(s.where), span=s.span)
 
     def _assign(self, s: ir.Assign) -> Iterator[ir.Stmt]:
-        """Equal assignments of a comprehension share statements, so engines can share code."""
+        """Lowers an assignment.
+
+        Equal assignments of a comprehension share their statements, so engines can share code.
+        """
         if isinstance(s.value, ir.SetOf) and not s.path:
             if s not in self.filters:
                 self.filters[s] = tuple(self._lower_assignment(s))
@@ -153,6 +173,7 @@ class Lowering(TotalExpressions):
         yield from self._add_to_network(s, m, self.total(message))
 
     def _broadcast(self, s: ir.Send, m: MessageType) -> Iterator[ir.Stmt]:
+        """Lowers a send without `to` to one send for each possible receiver."""
         assert m.to is not None
         for a in s.args:
             yield from self.checks(a)
@@ -189,7 +210,8 @@ class Lowering(TotalExpressions):
     # actions
 
     def action(self, a: Transition) -> ProgramAction:
-        """The action, with choices for its parameters and its message."""
+        """Lowers an action, and adds choices for its parameters and its message."""
+        # Parameters that range over quorums are already the first choices of the body.
         drawn = [s for s in a.body if isinstance(s, ir.Choose)][: a.drawn]
         given = [ir.Local(t, n) for n, t in a.params] + [ir.Local(s.type, s.name) for s in drawn]
         if a.receive:
@@ -200,7 +222,10 @@ class Lowering(TotalExpressions):
         return ProgramAction(a.name, (*head, *self.block(a.body)), tuple(given))
 
     def _receive(self, a: Transition) -> tuple[list[ir.Stmt], ir.Local]:
-        """The statements that receive a message, and its local (in fifo: the sender's)."""
+        """Returns the statements that receive a message, and the local that holds the message.
+
+        In a fifo network, the local holds the sender instead.
+        """
         assert a.receive
         m = self.instance.messages[a.receive.message]
         net = self.read(m.var)
@@ -218,7 +243,7 @@ class Lowering(TotalExpressions):
         return out, message
 
     def _bind_fields(self, a: Transition, m: MessageType, message: ir.Expr) -> list[ir.Stmt]:
-        """Names for the fields, the sender and the receiver of a message.
+        """Returns the statements that name the fields, the sender and the receiver of a message.
 
         Without an addressee the receiver is a choice.
         """
@@ -286,7 +311,10 @@ def lower(instance: Instance, certain: bool = True) -> Program:
 
 
 def _bound(lowering: Lowering, instance: Instance) -> ir.Expr | None:
-    """The bound, or true where it fails: the state must be visited to report the error."""
+    """Lowers the condition that limits which states are explored.
+
+    It is true where it has an evaluation error: the state must be visited to report that.
+    """
     if instance.bound is None:
         return None
     defined, _ = _definedness(lowering, instance.bound)

@@ -1,6 +1,12 @@
-"""Values as bits: the rank of a value in its type, and values and states as words.
+"""Converts values and states between Python objects and the packed words of the native engine.
 
-`layout` says where each part lies.
+layout.py says where each part of a value lies. A position is the index of a 64-bit word and a shift
+within it. A narrow value fits into one word, and a wide one takes several whole words.
+
+The rank of a value is its position among all values of its type, from 0. A scalar is stored as its
+rank, and a set that is a bit mask has the bits at the ranks of its elements: `{0, 2}` of
+`set[0..3]` is 0b101. Ranks of compound values are mixed-radix numbers whose first component is the
+lowest digit: `(1, true)` of the type `(0..2, bool)` has the rank 1 + 3 * 1.
 """
 
 from __future__ import annotations
@@ -96,6 +102,7 @@ def _rank(t: Type, v: Value) -> int:
         case _ if is_tabled(t):
             return rank_table(t)[1][v]
         case Seq(e, _):
+            # All shorter sequences come first.
             return sum(int(card(e) ** i) for i in range(len(v))) + _mixed_radix([e] * len(v), v)
         case Set(e, _):
             return sum(1 << rank(e, x) for x in v)
@@ -186,7 +193,11 @@ def _write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
 
 
 def _slots(e: Type, v: Value) -> list[Value]:
-    """The elements in storage order. Sets and bags are sorted by packed words, last first."""
+    """Returns the elements of a collection in storage order.
+
+    Sets and bags are sorted by the packed words of their elements, comparing the last word first,
+    so that equal values have equal bits.
+    """
     if type(v) is tuple:
         return list(v)
     every = [x for x in v for _ in range(v[x])] if isinstance(v, Bag) else list(v)
@@ -353,7 +364,8 @@ class StateLayout:
 
 def state_layout(types: dict[str, Type]) -> StateLayout:
     """The layout of a state with these variables. Raises TooWide."""
-    # These must not move the others: searches that were saved without them stay valid.
+    # The hidden variables that describe a value which did not fit (semantics/bounds.py) come last.
+    # They must not move the others: searches that were saved without them stay valid.
     last = {i for i, name in enumerate(types) if describes_overflow(name)}
     _, words, slots = arrange_parts(list(types.values()), whole_words=True, last=last)
     return StateLayout(words, dict(zip(types, slots, strict=True)), dict(types))

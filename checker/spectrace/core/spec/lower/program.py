@@ -1,6 +1,9 @@
-"""The lowered program, from which native code and solver terms are generated (lowering.py).
+"""The lowered program, from which native code and solver terms are generated.
 
-It consists of total expressions, choices, conditions, Checks and assignments to finite variables.
+lowering.py makes it from an instance, a spec with finite sizes. It consists of total expressions,
+choices, conditions, Checks and assignments to finite variables. Total means that an expression
+cannot fail: what could go wrong in it, such as an index out of range, is tested by a Check
+statement before it.
 """
 
 from __future__ import annotations
@@ -34,7 +37,7 @@ class StateCheck:
     `name` has an evaluation error)."""
     name: str
     index: int
-    """The rank; see `Instance.asked`."""
+    """Its priority: of several errors at one depth, the lowest is reported (typed/ranks.py)."""
     expr: ir.Expr
     site: ErrorSite | None = None
 
@@ -73,4 +76,6 @@ class Program:
     steps: tuple[StepCheck, ...]
     """The step properties."""
     bound: ir.Expr | None
+    """False in states that are not explored."""
     terminal: ir.Expr
+    """True in states that may have no successor."""

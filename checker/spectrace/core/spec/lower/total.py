@@ -1,6 +1,15 @@
-"""Rewrites expressions into primitive operators, and computes when they are defined.
+"""Splits an expression that may fail into checks and a total expression, which cannot fail.
 
-A Check of these conditions precedes each statement, so engines can treat all operators as total.
+This is the part of lowering (lowering.py) that handles expressions. Engines that generate machine
+code or solver terms can then treat all operators as total, because the checks precede each
+statement. For an expression e:
+
+- `checks(e)` are the conditions under which e has a value. Those of `q[i]` say that i is an index
+  of q. They follow the evaluation: `c and q[i] > 0` needs that only if c is true, and
+  `forall i in S. q[i] > 0` needs it for all i in S.
+- `total(e)` has the value of e wherever the checks hold. It uses only primitive operators: a
+  derived one, such as `last(q)`, is replaced by its expansion from the operator table
+  (typed/operators/), and `sent M(…)` becomes a test of the variable that holds the network.
 """
 
 from __future__ import annotations
@@ -51,7 +60,7 @@ class TotalExpressions:
         self._cached_checks: dict[int, tuple[ir.Expr, list[ir.Check]]] = {}  # likewise
 
     def total(self, e: ir.Expr) -> ir.Expr:
-        """The expression in primitive operators. It has a value where its `checks` hold."""
+        """Returns the expression in primitive operators. It has a value where its `checks` hold."""
         if type(e) in LEAVES:
             return e
         # `checks` lowers the same expressions repeatedly
@@ -104,7 +113,9 @@ class TotalExpressions:
             case ir.Let():
                 inner = self.checks(e.body)
                 if self.expand and type(e.value) not in LEAVES:
-                    # With the value put in, the proof would be longer, and so would the check.
+                    # An inlined call binds its arguments by Let. First try to prove the checks for
+                    # any argument: with the value put in, the proof would be longer, and so would
+                    # the check.
                     inner = [x for x in inner if not self._holds_everywhere(x.cond)]
                 if inner:
                     v = self.total(e.value)
@@ -126,9 +137,11 @@ class TotalExpressions:
         return self.certain and KnownFacts().implies(cond)
 
     def _fit_checks(self, e: ir.Fit) -> list[ir.Check]:
-        """The checks that the value fits its type.
+        """Returns the checks that a value fits the type to which it is converted.
 
-        The last one is for overflows (capacities.py); exports do not need it.
+        The first is for the sizes that the spec declares. The last is for the capacities that the
+        checker has guessed (capacities.py), whose overflow is not an error in the spec; exports do
+        not need it.
         """
         errors = {
             with_capacities_of(e.type, e.value.type): ("the value does not fit", e.error_kind)
@@ -154,7 +167,7 @@ class TotalExpressions:
         return tuple(out)
 
     def own_checks(self, e: ir.Apply) -> list[ir.Check]:
-        """The conditions of this operator alone."""
+        """Returns the checks of an operator itself, without those of its arguments."""
         row = TABLE[e.op]
         # maps are total
         if row.defined is None or (e.op == "index" and isinstance(e.args[0].type, MapOf)):
@@ -172,6 +185,9 @@ class TotalExpressions:
     def _forall(
         self, name: str, domain: ir.Expr, where: ir.Expr, inner: list[ir.Check]
     ) -> list[ir.Check]:
+        """Returns the checks `inner`, required for each element of `domain` that satisfies
+        `where`."""
+
         def cond(c: ir.Check) -> ir.Expr:
             return c.cond if where == TRUE else ir.If(BOOL, where, c.cond, TRUE)
 
@@ -206,7 +222,7 @@ class TotalExpressions:
         return ir.Read(self.instance.vars[var].type, var)
 
     def _by_content(self, m: MessageType, net: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """Membership in a set, with a quantifier for each field that may be anything."""
+        """Expresses `sent` as membership in a set, with an `exists` for each field that is `_`."""
         binders: list[tuple[str, Type]] = []
         fields: list[ir.Expr] = []
         guards: list[ir.Expr] = []
@@ -226,7 +242,7 @@ class TotalExpressions:
         return out
 
     def _by_search(self, m: MessageType, net: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """A quantifier over the messages in the network."""
+        """Expresses `sent` as an `exists` over the messages in the network."""
 
         def matches(x: ir.Expr) -> ir.Expr:
             r = self.as_message(m, x)
@@ -243,6 +259,7 @@ class TotalExpressions:
         return ir.Quant(BOOL, "exists", x.name, net, matches(x))
 
     def _in_channels(self, net: ir.Expr, matches: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
+        """Returns the condition that some channel of a fifo network has a matching message."""
         assert isinstance(net.type, MapOf) and isinstance(net.type.val, MapOf)
         s = ir.Local(net.type.key, fresh_name("s"))
         r = ir.Local(net.type.val.key, fresh_name("r"))
@@ -257,11 +274,15 @@ class TotalExpressions:
         return out
 
     def as_message(self, m: MessageType, x: ir.Expr) -> ir.Expr:
+        """Unwraps an element of the network, which may be a union, as a message of type m."""
         return x if x.type == m.full else apply("project", x, attr=m.name)
 
 
 def _is_indexed_by_content(t: Type) -> bool:
-    """Has a network one bit for each message of a kind? It may, even if it has a capacity."""
+    """Is a network variable of this type stored as one bit for each possible message?
+
+    It may be, even if it has a capacity.
+    """
     if not (isinstance(t, Set) and isinstance(t.elem, Record)):
         return False
     return t.cap is None or (card(t.elem) <= MASK_BITS and is_mask(t))

@@ -1,5 +1,10 @@
 """Rounds the capacities of collections that are stored as lists to whole words (layout.py).
 
+If a spec gives no size for a sequence, bag or large set, the checker guesses a capacity, and
+enlarges it when a value overflows it (sizing/widening.py). The size that the value had is the need.
+States are packed into 64-bit words, so some capacities cost the same: a sequence of bytes takes
+three words with any capacity from 16 to 23, and two with 15.
+
 A capacity is rounded up to use the spare bits of its last word, or down if that saves a word and
 leaves enough headroom.
 """
@@ -42,6 +47,7 @@ def _round_capacity(t: Listed, capacity: int, need: int) -> int:
         shape = layout(replace(t, cap=capacity))
     except TooWide:
         return capacity
+    # Round only lists of several words whose elements share words, `per` in each.
     if not (shape.wide and shape.array and shape.array.per and shape.array.bits):
         return capacity
     near = range(max(1, capacity - 2 * shape.array.per), capacity + 2 * shape.array.per)

@@ -1,7 +1,16 @@
-"""What the bound of an instance cuts: every step to a state that is not `is_within_bound`.
+"""Decides which states lie within the bound of an instance, and describes the steps that leave it.
 
-A bound on steps and a value that overflows are reduced to this test (cuts.py): such a step sets
-the variable BEYOND, and states with BEYOND are outside the bound.
+A bound, such as `bound len(log) <= 2`, limits the search. A step to a state that is not
+`is_within_bound` is cut: that state is not explored.
+
+Two other kinds of step are reduced to the same test (instantiate/cuts.py): those that a bound with
+primes excludes, and those that assign a value which the bound excludes and which does not even fit
+its variable. Such a step sets the hidden variable BEYOND, and states with BEYOND are outside the
+bound.
+
+A value that does not fit cannot be stored in its variable x, which keeps its old value. Step
+properties and traces still need it, so it goes into the hidden variable `OVERSIZED + "x"`, a
+sequence that is otherwise empty.
 """
 
 from __future__ import annotations
@@ -21,7 +30,7 @@ OVERSIZED = f"{BEYOND} value "  # + a variable's name: the value that did not fi
 
 
 def is_within_bound(instance: Instance, state: State) -> bool:
-    """Is the state explored? Yes if the bound is undefined in it: the search reports that."""
+    """Is the state explored? Also true if the bound has an error in it: the search reports that."""
     if instance.bound is None:
         return True
     try:
@@ -31,7 +40,10 @@ def is_within_bound(instance: Instance, state: State) -> bool:
 
 
 def describes_cut(variable: str) -> bool:
-    """Is this one of the variables above? They have their initial values within the bound."""
+    """Is it BEYOND, UNFINISHED or an OVERSIZED variable?
+
+    Within the bound, these have their initial values.
+    """
     return variable.startswith(BEYOND)
 
 
@@ -44,7 +56,10 @@ def make_uncut_values(instance: Instance) -> State:
 
 
 def describes_overflow(variable: str) -> bool:
-    """Is it a variable that only step properties read? Its bits are 0 within the bound."""
+    """Is it UNFINISHED or an OVERSIZED variable?
+
+    Only step properties read these, and their bits are 0 within the bound.
+    """
     return describes_cut(variable) and variable != BEYOND
 
 
@@ -60,7 +75,7 @@ def restore_oversized(state: State) -> State:
 
 
 def undo_restore(shown: State) -> State:
-    """A state of a trace as the engines have it, so that all its values fit their types."""
+    """Turns a state of a trace back into that of the engines, whose values all fit their types."""
     state = dict(shown)
     for variable, (oversized, stored) in _overflows(shown):
         state[variable] = stored
@@ -69,6 +84,8 @@ def undo_restore(shown: State) -> State:
 
 
 def _overflows(state: State) -> list[tuple[str, Value]]:
+    """Returns each variable that a value did not fit, with the content of its OVERSIZED
+    variable."""
     return [
         (name.removeprefix(OVERSIZED), content)
         for name, content in state.items()

@@ -164,6 +164,7 @@ def find_formula_violations(
 
 
 def _is_true(proposition: Formula, truth: Callable[[Atom, int], bool], state: int) -> bool:
+    """Evaluates a formula without temporal operators in one state."""
     return holds_on_lasso(proposition, 1, 0, lambda atom, _: truth(atom, state))
 
 
@@ -185,6 +186,7 @@ class _ReferenceProduct:
         self.pairs = reachable_from(self.initial, self._following)
 
     def _letter(self, atoms: Sequence[Atom], state: int) -> Letter:
+        """Returns the atoms that are true in a state, which is what the tableau reads."""
         return frozenset(atom for atom in atoms if self.truth(atom, state))
 
     def _following(self, pair: int) -> list[int]:
@@ -194,6 +196,7 @@ class _ReferenceProduct:
         return [following * self.count + target for target in targets for following in nodes]
 
     def reached(self, nodes: list[int]) -> set[int]:
+        """Returns the states that some path reaches with the tableau in one of these nodes."""
         return {pair % self.count for pair in self.pairs if pair // self.count in nodes}
 
     def stems(self, nodes: list[int], goals: set[int]) -> Iterator[list[int]]:
@@ -205,9 +208,10 @@ class _ReferenceProduct:
 
 
 def require_visits(search: CycleSearch, visits: Sequence[Callable[[int], bool]]) -> CycleSearch:
-    """Makes a cycle pass through a state of each kind.
+    """Makes the search find only cycles that have a state for each predicate in `visits`.
 
-    Each kind becomes a weak condition that is enabled in all other states, and never taken.
+    Each predicate becomes a weak fairness condition that is enabled in all other states, and never
+    taken. A cycle can only be fair to it by passing through a state in which it is disabled.
     """
     of_actions = search.enabled
     conditions = [FairnessCondition(VISIT, None, False, (n,)) for n in range(len(visits))]

@@ -1,7 +1,13 @@
-"""Recursive definitions that are called instead of unfolded.
+"""Evaluates the recursive definitions of a spec by calling them, instead of unfolding them.
 
-Engines that run in Python and do not pack states use them. In an expression such a definition is a
-constant map whose values are computed on lookup.
+Normally a recursion is inlined up to a fixed depth (instantiate/recursion.py), as the expressions
+of an instance have no calls. Engines that run in Python and do not pack states have no limit on
+sizes, and so none on that depth. For them the definition becomes a constant map whose values are
+computed on lookup, a `LazyFunction`: the call `f(a, b)` is an index into it.
+
+Python's stack is too small for recursion over a long sequence. So a nested call only looks into a
+table of results. If its result is missing, `PendingCall` aborts the body, that call is computed
+first, and the body is evaluated again from its start. This is sound because definitions are pure.
 """
 
 from __future__ import annotations
@@ -48,13 +54,10 @@ class LazyFunction:
     is bound to its CallResults."""
     reads: tuple[str, ...]
     own: frozenset[str]
-    """The variables of which the key has only the cell of `self`."""
+    """The per-process variables in `reads` of which the key has only the entry of `self`."""
 
     def __getitem__(self, key: Arguments) -> Value:
-        """Calls the definition. Raises EvaluationError.
-
-        Uses an explicit call stack, since Python's is too small for recursion over a long sequence.
-        """
+        """Calls the definition. Raises EvaluationError, also if the recursion does not end."""
         params = self.bodies[self.name][0]
         first = key[: len(params)]
         state = {}
@@ -64,6 +67,7 @@ class LazyFunction:
             state[variable] = value
         scope = EvaluationScope(None, state)
         results = {name: CallResults(name) for name in self.bodies}
+        # The call stack. It is a dict, so that a call that waits for itself is found quickly.
         waiting = {(self.name, first): None}
         while waiting:
             name, args = next(reversed(waiting))

@@ -1,6 +1,10 @@
-"""The reference semantics of initial states.
+"""The reference semantics of initial states: enumerates them for an instance, in plain Python.
 
-Each variable in turn gets an initial value, which may depend on those before it.
+Each variable in turn gets an initial value, which may depend on those before it. `var x: T in S`
+may start as any element of S, so the states are enumerated by backtracking.
+
+A variable of a process with identities is `keyed`: it is a map with one cell for each process, and
+each cell chooses its initial value independently.
 """
 
 from __future__ import annotations
@@ -61,7 +65,7 @@ def initial_states(instance: Instance, pick: Pick | None = None) -> Iterator[Sta
 
 
 def is_initial_state(instance: Instance, state: State) -> bool:
-    """Decides this without listing the other initial states. Raises BindError."""
+    """Is this an initial state? The others are not listed to decide it. Raises BindError."""
 
     def keep_own(v: Var, me: Value, possible: list[Value]) -> list[Value]:
         value = state[v.name] if me is None else state[v.name][me]

@@ -4,6 +4,15 @@
 Initial states are defined in initial.py. Tests compare all engines with these two files, which
 therefore share no code with the engines. A state is a dict from variable to value, which is never
 changed in place.
+
+The input is the typed tree (typed/ir.py) of an instance, a spec with finite sizes. Each operator's
+`meaning` comes from the operator table (typed/operators/). `env` has the values of bound names. The
+network is a part of the state: a set or a bag of messages, or for fifo a map from sender to
+receiver to a sequence. A message is a record of its fields, followed by its receiver and its sender
+if the network stores them.
+
+A meter (base/meter.py), if one is active, counts units of work, so that optional work can be
+stopped at the same point on every machine.
 """
 
 from __future__ import annotations
@@ -90,6 +99,7 @@ def evaluate(e: ir.Expr, env: Env, scope: EvaluationScope = EMPTY_SCOPE) -> Valu
     if type(e) is If:
         return evaluate(e.then if evaluate(e.cond, env, scope) else e.orelse, env, scope)
     if type(e) is Quant:
+        # No short circuit: an error for any element is an error of the quantifier.
         truths = _for_each(e.body, e.name, evaluate(e.domain, env, scope), env, scope)
         return all(truths) if e.kind == "forall" else any(truths)
     if type(e) is Let:
@@ -287,6 +297,7 @@ def successors(instance: Instance, action: Transition, state: State) -> Iterator
 
 
 def _assignments(params: tuple[tuple[str, types.Type], ...]) -> Iterator[Env]:
+    """Yields every combination of values for the parameters."""
     if not params:
         yield {}
         return
@@ -367,6 +378,7 @@ def execute(
 def _choose(
     s: ir.Choose, rest: tuple[ir.Stmt, ...], env: Env, scope: EvaluationScope, so_far: ActionOutcome
 ) -> Iterator[ActionOutcome]:
+    """Runs `rest`, the remainder of the action, once for each element that can be chosen."""
     body = (ir.Require(s.where, span=s.span), *rest)
     for x in sort_elements(evaluate(s.domain, env, scope)):
         inner = {**env, s.name: x}

@@ -1,12 +1,20 @@
-"""Finds short counterexamples to temporal properties.
+"""Finds short counterexamples to temporal properties, once a search has shown that there are some.
 
-A counterexample is a lasso: a path to a state, and a fair cycle from there. The state graph is
-given as a function: `steps(state)` yields the steps to other states, each with its target (None:
-outside the graph) and the fairness conditions (liveness.py) that it meets.
+A counterexample is a lasso: a path to a state (the stem), and a fair cycle from there. States are
+numbers, and the graph is given as a function: `steps(state)` yields the steps to other states, each
+with its target (None: outside the graph) and the fairness conditions (liveness.py) that it meets. A
+cycle is fair if it takes a step for each weak condition that is enabled in all its states, and for
+each strong one that is enabled in some.
+
+The property gives three sets of states: a violation starts in a state of `begins`, remains in
+`stays` from there on, and passes through `visits` infinitely often. For `P leads_to Q`, it begins
+where P is true and Q false, and stays where Q is false. The state of `begins` is usually on the
+stem. After an early stem, it is on the cycle.
 
 Finding a shortest fair cycle is NP-hard. So a greedy search gives a first lasso, and an exhaustive
-one then looks for a shorter one. If that ends within MAX_EXHAUSTIVE_STEPS, the result is a shortest
-lasso.
+one then looks for a shorter one. That is a breadth-first search over pairs of a state and what the
+cycle still lacks (`CycleProgress`). If it ends within MAX_EXHAUSTIVE_STEPS, the result is a
+shortest lasso.
 """
 
 from __future__ import annotations
@@ -255,7 +263,8 @@ class CycleSearch:
     def _advance(
         self, here: CycleProgress, begins: Callable[[int], bool] | None
     ) -> Iterator[tuple[CycleProgress, Conditions]]:
-        """The progress after each step that stays inside, and the conditions it meets."""
+        """Yields the progress after each step that stays inside, with the conditions that it
+        meets."""
         for target, conditions in self.steps(here.state):
             self.steps_examined += 1
             if target is None or not self.inside(target):
@@ -283,6 +292,7 @@ class CycleSearch:
         return [self.start, *(n for n, _ in self.path)]
 
     def _possible(self, n: int) -> Conditions:
+        """Returns the fairness conditions that are enabled in state n."""
         if n not in self._enabled:
             self._enabled[n] = self.enabled(n)
         return self._enabled[n]
@@ -301,16 +311,23 @@ class CycleSearch:
         return missing
 
     def _requirement_of(self, p: FairnessCondition) -> Requirement:
-        """A strong condition must be met. A weak one may also be disabled."""
+        """Returns the test for a step that satisfies the fairness condition p.
+
+        A strong condition must be met. A weak one may also be disabled.
+        """
         if p.strong:
             return lambda _, conditions, __: p in conditions
         return lambda _, conditions, to: p in conditions or p not in self._possible(to)
 
     def _extend(self, missing: list[Requirement]) -> None:
-        """Extends the path to the nearest step that meets a requirement, preferring more."""
+        """Extends the path to the nearest step that meets a missing requirement.
+
+        Of equally near steps, it takes the one that meets the most.
+        """
         here = self.states[-1]
         before: dict[int, tuple[int, Conditions] | None] = {here: None}
         level = [here]
+        # The best step so far: how many requirements it meets, its source, target and conditions.
         best: tuple[int, int, int, Conditions] = (0, here, here, frozenset())
         while level and not best[0]:
             next_level = []

@@ -3,6 +3,14 @@
 Behaviours are infinite: if nothing more happens, the last state is repeated. A behaviour is fair if
 it meets all fairness conditions. A weakly fair step is taken infinitely often if it is eventually
 always enabled, a strongly fair one if it is enabled infinitely often. Stuttering steps are ignored.
+
+This is plain Python, simple and slow, with which the engines are compared. It builds the whole
+graph. Each of the five simple forms of a property has a `LassoShape`, which says what a
+counterexample looks like: that of `P leads_to Q` begins in a state with P and without Q, and stays
+in states without Q. The property is violated if the states in which it can stay have a strongly
+connected component with a fair cycle. formulas.py handles nested formulas.
+
+A step that leaves the instance's bound is cut: it has no target, but still counts as enabled.
 """
 
 from __future__ import annotations
@@ -50,6 +58,7 @@ def conditions_met(
     """The fairness conditions that this step satisfies."""
     if not action.fair:
         return frozenset()
+    # `drawn` counts the parameters that range over quorums, which are the body's first choices.
     arguments = tuple(value for _, value in step.choices[: len(action.params) + action.drawn])
     if step.received is not None:
         arguments += (step.received.values[-1] if instance.network == "fifo" else step.received,)
@@ -160,6 +169,7 @@ def always(_: bool, __: bool) -> bool:
     return True
 
 
+# By the kind of property. p is the truth value of its first condition, q that of its second.
 SHAPES = {
     "eventually": LassoShape(lambda p, _: not p, lambda p, _: not p, always, initially=True),
     "always eventually": LassoShape(always, lambda p, _: not p, always),

@@ -3,6 +3,10 @@
 A mapping gives each state of a protocol a state of an abstract protocol. The protocol refines the
 abstract one if initial states map to initial states, and each step maps to an abstract step or to
 stuttering. If both have fair actions, each fair behaviour must map to a fair one.
+
+For fairness, each condition of the abstract protocol is tested in turn. The steps that satisfy it
+are removed from the concrete graph. It is violated if a fair cycle remains on which it is enabled
+in every state (weak) or in some state (strong).
 """
 
 from __future__ import annotations
@@ -70,9 +74,10 @@ def is_abstract_step(r: BoundRefinement, before: State | None, after: State) -> 
 def _outcomes(
     r: BoundRefinement, actions: Iterable[Transition], state: State
 ) -> Iterator[tuple[Transition, ActionOutcome]]:
-    """The outcomes of abstract actions.
+    """Yields the outcomes of abstract actions in a state.
 
-    Finally raises CapacityExceeded if any of them overflowed, since it may be a valid step.
+    At the end it raises CapacityExceeded if one of them overflowed a size that the checker has
+    guessed. That one may be a valid step, so the caller must not conclude that there is none.
     """
     needs: dict[str, int] = {}
     for action in actions:
@@ -85,7 +90,7 @@ def _outcomes(
 
 
 def find_violation(instance: Instance, r: BoundRefinement) -> list[State] | None:
-    """A shortest trace whose last step or initial state the abstract protocol lacks."""
+    """Returns a shortest trace whose last step or initial state has no abstract counterpart."""
     concrete = build_graph(instance)
     images = [map_state(instance, r, s) for s in concrete.states]
     for n in concrete.initial:
@@ -146,9 +151,11 @@ class AbstractFairness:
         return self._steps[key]
 
     def possible(self, state: State) -> frozenset[FairnessCondition]:
+        """Returns the conditions that are enabled in an abstract state."""
         return frozenset(p for _, conditions in self.steps(state) for p in conditions)
 
     def met(self, before: State, after: State) -> frozenset[FairnessCondition]:
+        """Returns the conditions that a step between two abstract states satisfies."""
         return frozenset(
             p for s, conditions in self.steps(before) if s == after for p in conditions
         )
@@ -187,6 +194,7 @@ def fairness_violations(
             edges = []
             for target, conditions, is_protocol_step in steps:
                 if target is not None and p in fairness.met(images[n], images[target]):
+                    # The step cannot be on a cycle, but its own conditions stay enabled.
                     target = None
                 edges.append((target, conditions, is_protocol_step))
             pruned.steps.append(edges)

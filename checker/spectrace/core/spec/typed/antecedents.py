@@ -1,11 +1,17 @@
-"""The conditions under which properties say something.
+"""Extracts the antecedents of properties, to warn when a property holds only vacuously.
 
-`forall n in S. A implies B` says something only if `exists n in S. true` is true in some state, and
-so is `exists n in S. A`. Every `implies`, `leads_to` and `forall` has such an antecedent, unless it
-is negated or is a part of another antecedent.
+An antecedent is a condition on one state without which a part of a property says nothing.
+`forall n in S. A implies B` has two: `exists n in S. true` and `exists n in S. A`. After a complete
+search, the checker warns of those that were true in no state (engines/native/vacuous.py). Every
+`implies`, `leads_to` and `forall` has such an antecedent, unless it is negated or is a part of
+another antecedent.
 
 Only states are stored, so the premise `A and B'` of a step property has two antecedents, A and B.
-If either is true in no state, the premise is true in no step.
+If either is true in no state, the premise is true in no step. Primed conjuncts are dropped, which
+gives A. A second pass, with primed and unprimed variables exchanged, gives B.
+
+In the typed tree, `a implies b` is `If(a, b, true)`, `a and b` is `If(a, b, false)`, and `a or b`
+is `If(a, true, b)`.
 """
 
 from __future__ import annotations
@@ -44,10 +50,12 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
     formulas |= {prop.name: _as_formula(prop) for prop in instance.temporal}
     # A lemma is written for a proof, and its parts may be needed only at larger sizes.
     lemmas = {prop.name for prop in instance.properties if prop.kind == "lemma"}
-    # Only in these can a constant antecedent be traced to the parameter that switches it off.
+    # An antecedent that does not read the state is examined only in these properties. Only there
+    # can it be traced to the parameter that switches it off.
     safety = {prop.name for prop in instance.properties if reads(prop.expr)}
     for name, formula in (*formulas.items(), *_reverse_steps(instance)):
-        # An inlined definition need not say something for each of its callers.
+        # An inlined definition need not say something for each of its callers. So the antecedents
+        # from one place in the text are joined by `or`.
         uses: dict[tuple[str, Span | None], list[Antecedent]] = {}
         for found in _extract(formula):
             uses.setdefault((found.operator, found.span), []).append(found)
@@ -73,7 +81,10 @@ def _swap_primes(e: Expr) -> Expr:
 
 
 def _as_formula(prop: Temporal) -> TemporalExpr:
-    """Its structure, without `always` and `eventually`, which do not matter here."""
+    """Returns a temporal property as a formula.
+
+    The `always` and `eventually` of a simple form are left out, as they do not matter here.
+    """
     formula = prop.formula or prop.first
     if prop.then is not None:
         formula = TemporalOp("leads_to", (prop.first, prop.then), span=prop.span)
@@ -83,8 +94,10 @@ def _as_formula(prop: Temporal) -> TemporalExpr:
 
 
 def _extract(e: TemporalExpr) -> Iterator[Antecedent]:
+    """Yields the antecedents of a formula, each with the quantifiers and premises around it."""
     match e:
         case Quant(kind="forall") | TemporalQuant(kind="forall") if not _is_primed(e.domain):
+            # `forall a, b` is two nodes with one span, and has one antecedent.
             has_more_names = isinstance(e.body, Quant) and e.body.span == e.span
             for each in _extract(e.body) if has_more_names else _enter("forall", e.span, e.body):
                 yield each._replace(
@@ -115,7 +128,10 @@ def _extract(e: TemporalExpr) -> Iterator[Antecedent]:
 
 
 def _enter(operator: str, span: Span | None, claim: TemporalExpr) -> Iterator[Antecedent]:
-    """An operator's own antecedent, still without its condition, and those within its claim."""
+    """Yields an operator's own antecedent, and those within its claim.
+
+    Its own has the condition `true`, to which the caller adds the premise or the quantifier.
+    """
     if claim != FALSE:  # `A implies false` says that A is never true
         yield Antecedent(operator, span, TRUE)
     for each in _extract(claim):
@@ -123,11 +139,12 @@ def _enter(operator: str, span: Span | None, claim: TemporalExpr) -> Iterator[An
 
 
 def _extract_from_each(*claims: TemporalExpr) -> Iterator[Antecedent]:
+    """Yields the antecedents of the operands of an `and` or `or`."""
     return (each._replace(is_whole=False) for claim in claims for each in _extract(claim))
 
 
 def _require(premise: Expr, rest: Expr) -> Expr:
-    """Their conjunction. Only states are stored, so conjuncts about a step are left out."""
+    """Returns `premise and rest`, without the conjuncts of the premise that have primes."""
     if not _is_primed(premise):
         return premise if rest == TRUE else If(BOOL, premise, rest, FALSE)
     for conjunct in reversed([part for part in conjuncts(premise) if not _is_primed(part)]):

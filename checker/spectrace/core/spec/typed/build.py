@@ -1,9 +1,12 @@
-"""Building typed expressions from typed arguments.
+"""Builds well-typed IR expressions from typed arguments, inserting the conversions that they need.
 
-Some operators need arguments of a common type: both sides of an equality, the sets of a union.
-`build` converts them with Fit.
+Engines represent a value according to its type, so some operators need arguments of a common type:
+both sides of an equality, the sets of a union. `build` converts them with `Fit`, the node that
+changes the type of a value, and fails if the value is not one of the new type. For example, if x is
+a `T?` and y a `T`, then `x == y` wraps y in a Fit to `T?`.
 
-A simplification that leaves out an operand must pass it to `keep_errors`.
+Operators are strict: an evaluation error in an operand is an error of the whole. So a
+simplification that leaves out an operand must pass it to `keep_errors`.
 """
 
 from __future__ import annotations
@@ -37,7 +40,7 @@ def elem(domain: ir.Expr) -> types.Type:
 
 
 def keep_errors(result: ir.Expr, *omitted: ir.Expr) -> ir.Expr:
-    """`result`, but an evaluation error wherever one of the omitted operands has one.
+    """Returns an expression with the value of `result`, which fails where an omitted operand does.
 
     A Let is strict. Lowering keeps only its checks, so machine code does not compute the value.
     """
@@ -105,7 +108,11 @@ def _widen_for_update(op: str, args: tuple[ir.Expr, ...], attr: Any) -> ir.Expr:
 
 
 def _build_element_op(op: str, args: tuple[ir.Expr, ...], span: Span | None) -> ir.Expr:
-    """`x in S`, `count(b, x)` and `remove(b, x)`: x may have values that no element can have."""
+    """Builds `x in S`, `count(b, x)` or `remove(b, x)`.
+
+    x may have values that no element can have. For those, `in` is false and `count` is 0, so x is
+    tested before it is converted to the element type. Only `remove` fails.
+    """
     is_membership = op in ("member", "in_set")
     x, collection = args if is_membership else args[::-1]
 

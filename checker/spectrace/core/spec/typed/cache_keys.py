@@ -1,9 +1,12 @@
 """Cache keys of instances, under which engines store what they compile.
 
-A key is derived from the texts of the specs, the requested sizes, and the code that binds and
-compiles the instance.
+An instance is a spec that is bound to finite sizes. Its key is derived from the texts of the specs,
+the requested sizes, and the code that binds and compiles the instance (`code_version`). The key is
+computed elsewhere, and attached to the instance here.
 
-Invariant: an instance that differs in any way from the one that was bound has no key.
+Invariant: an instance that differs in any way from the one that was bound has no key. Otherwise it
+would get the machine code of the original. So the key is stored beside a snapshot of the fields,
+and is not a field itself: a copy made by `replace` lacks it.
 """
 
 from __future__ import annotations

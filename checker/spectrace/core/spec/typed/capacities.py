@@ -1,8 +1,13 @@
 """Sizes that a spec leaves out, such as the length of `seq[Entry]` or the range of `int`.
 
-In a model such a size is an `OpenSize`. In an instance it is a `Capacity`: a named number that
-starts small. A value that overflows a capacity is not an error in the spec: the search continues in
-an instance with a larger one (sizing/widening.py).
+States are packed into a fixed number of bits, so every type needs a size. In a model (the typed
+spec) a missing size is an `OpenSize`. In an instance (the spec with finite sizes) it is a
+`Capacity`: a named number that starts small. A value that overflows a capacity is not an error in
+the spec: the search continues in an instance with a larger one (sizing/widening.py). The sizes that
+such a value would take are its `needs`, a dict by the names of the capacities.
+
+A name is usually the place of the type in the text, such as "raft.spec:12:10". An `int` has two
+capacities, whose names have the prefixes "least " and "most ".
 
 Invariant: a search without an overflow has the same result with any larger capacities. So nothing
 else may depend on a Capacity, and types that contain one are never enumerated.
@@ -47,10 +52,11 @@ class OpenSize(ir.Param):
 
 @dataclass(frozen=True)
 class ListedSize(OpenSize):
-    """An end of `int` in the `forall n: int` of an inferred lemma, which no spec can write.
+    """A lower or upper limit of `int` in the `forall n: int` of an inferred lemma.
 
-    A proof for any size has no such end. An instance, which then only gives that proof hints and
-    counterexamples to induction, lists the numbers up to the capacity.
+    No spec can write that quantifier. A proof for any size has no such limit. An instance, which
+    then only gives that proof hints and counterexamples to induction, lists the numbers up to the
+    capacity.
     """
 
 
@@ -229,6 +235,7 @@ def record_needs(v: Value, t: types.Type, needs: dict[str, int]) -> bool:
 
 
 def _can_fit(n: int, bound: types.Bound, inside: bool, needs: dict[str, int]) -> bool:
+    """Is n within a bound (`inside`), or is the bound a capacity? If so, the need is recorded."""
     if isinstance(bound, Capacity):
         bound.note(needs, n)
     return inside or isinstance(bound, Capacity)

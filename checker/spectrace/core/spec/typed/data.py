@@ -1,8 +1,13 @@
-"""Identities that carry an application's data, in a running cluster and in its records.
+"""Encodes an application's data as identities, in a running cluster and in its records.
 
-The index of such an identity is the byte 3 and the JSON text of a value, read as one number. So
-equal values are the same identity on every node, without a table. Only a huge sort has such
-identities, and it has others too: those that the spec picks itself, and commands of the store.
+To a spec, a value of `sort Value` is an opaque identity: the sort's name and an index. When the
+spec runs as a real cluster, such values have to carry real data. So the sort is made huge, and the
+index is the data: the byte 3 and the JSON text of a value, read as one big-endian number. For
+example, the JSON value `7` has the index 0x0337.
+
+So equal values are the same identity on every node, without a table. Only a huge sort has such
+identities, and it has others too: those that the spec picks itself, and commands of the replicated
+store.
 """
 
 from __future__ import annotations
@@ -18,7 +23,7 @@ MIN_SORT_SIZE = 1 << 512  # in a smaller sort, an index that begins with MARK is
 
 
 def to_text(plain: Any) -> str:
-    """The one JSON text of a value. Raises TypeError and ValueError."""
+    """Returns the canonical JSON text of a value. Raises TypeError and ValueError."""
     return json.dumps(
         plain, sort_keys=True, separators=(",", ":"), ensure_ascii=False, allow_nan=False
     )

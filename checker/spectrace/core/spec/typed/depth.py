@@ -1,6 +1,8 @@
-"""Limits on the nesting of expressions. Passes over expressions are recursive.
+"""Limits on the depth of Python's recursion while a spec is read, and bound to its sizes.
 
-Reading a spec and binding it may nest fewer calls than later passes, so these do not overflow.
+All passes over expressions are recursive. These two early ones may nest fewer calls than later
+passes. So an expression that is nested too deeply is rejected early, and later passes do not
+overflow the stack.
 """
 
 from spectrace.core.base.thread_stack import limit_call_depth

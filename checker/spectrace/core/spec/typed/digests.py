@@ -1,4 +1,14 @@
-"""Hashes of the IR that are equal in all processes, and survive edits elsewhere in the spec."""
+"""Hashes of the typed tree (IR) that are equal in all processes, and survive edits elsewhere.
+
+After an edit of a spec, the native engine compiles only the actions and properties whose hash has
+changed (engines/native/codegen/incremental.py). Python's `hash` differs between processes. `repr`
+has the order of sets, and the names of locals, such as `v#3`, whose numbers depend on the rest of
+the spec.
+
+So a tree is written as a canonical text, which is hashed. Locations are left out, locals are
+numbered in the order of their appearance, and sets and maps are sorted. Each distinct node gets one
+line, and its parents refer to it as `@n`, so shared subtrees do not blow up the text.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +40,7 @@ def digest(value: object, known: Mapping[int, str] | None = None) -> str:
     """
     seen = dict(known or {})
     nodes: dict[str, str] = {}  # a short name for each, as inlined definitions share them
-    binders: dict[str, int] = {}
+    binders: dict[str, int] = {}  # the number of each local, by its name
 
     def describe(x: Any) -> str:
         if text := seen.get(id(x)):

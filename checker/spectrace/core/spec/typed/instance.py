@@ -1,4 +1,14 @@
-"""An Instance: one protocol with finite sizes. Every engine starts from it."""
+"""An Instance: one protocol with finite sizes. Every engine starts from it.
+
+A Model (model.py) is the typed spec, whose sorts and parameters are still symbolic. Binding it to
+values such as `Node = 3` (instantiate/) gives an Instance: a transition system with finite
+variables, actions and properties. Definitions are inlined. Networks and faults, such as crashes and
+lost messages, have become ordinary variables and actions.
+
+A process declaration stands for one process for each identity, a value of its sort, range or enum.
+Each of its variables is then a map with one cell for each identity, and its actions take the
+identity as the parameter "self".
+"""
 
 from __future__ import annotations
 
@@ -68,7 +78,7 @@ class Var(ir.Node):
 
 
 def as_filter(e: ir.Expr) -> ir.SetOf | None:
-    """`e` if it is `{x for x in S if P}`, which can be enumerated without building it."""
+    """Returns `e` if it is `{x for x in S if P}`, which can be enumerated without building it."""
     e = e.value if isinstance(e, ir.Fit) else e
     if isinstance(e, ir.SetOf) and isinstance(e.body, ir.Local) and e.body.name == e.name:
         return e
@@ -213,7 +223,7 @@ class Instance:
 
     @property
     def intended(self) -> tuple[str, ...]:
-        """What its declaration lists as `not_checked`."""
+        """The `not_checked` patterns of its declaration: what the verdict need not cover."""
         declaration = self.model.instances.get(self.name)
         return declaration.intended if declaration else ()
 
@@ -256,10 +266,11 @@ class Instance:
         )
 
     def asked(self) -> Iterator[tuple[Property, int]]:
-        """The properties that are evaluated in every state, each with its rank (ranks.py).
+        """Yields the properties that are evaluated in every state, each with its rank (ranks.py).
 
-        They include the bound, `terminal`, the conditions of temporal properties and the mappings
-        of refinements, because these can have evaluation errors.
+        Of several errors at the same depth, that of the lowest rank is reported. The properties
+        include the bound, `terminal`, the conditions of temporal properties and the mappings of
+        refinements, because these can have evaluation errors.
         """
         invariants = [p for p in self.properties if p.kind in ("invariant", "lemma")]
         for rank, p in enumerate(invariants, ranks.INVARIANT_RANK):

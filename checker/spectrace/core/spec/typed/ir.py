@@ -133,7 +133,7 @@ class If(Expr):
 
 @dataclass(frozen=True)
 class Quant(Expr):
-    """kind: "forall" | "exists". `domain` is an expression of type Set."""
+    """A quantifier. `kind` is "forall" or "exists", and `domain` is an expression of type Set."""
 
     kind: str
     name: str
@@ -181,7 +181,10 @@ class Mapping(Expr):
 
 @dataclass(frozen=True)
 class Let(Expr):
-    """Strict: the value is computed (and may fail) even if the body does not need it."""
+    """Binds `name` to `value` in `body`.
+
+    It is strict: the value is computed (and may fail) even if the body does not need it.
+    """
 
     name: str
     value: Expr

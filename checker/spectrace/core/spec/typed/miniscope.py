@@ -3,6 +3,9 @@
 In `forall a, b. p(a) implies q(a, b)` the condition p(a) would be evaluated for every b, unless
 `forall b` moves behind `implies`. The value does not change because lowered expressions are total:
 no order of evaluation can be observed.
+
+The native engine applies it to the properties that it evaluates in every state. In the typed tree,
+`a and b` is `If(a, b, false)`, `a or b` is `If(a, true, b)`, and `a implies b` is `If(a, b, true)`.
 """
 
 from __future__ import annotations
@@ -21,7 +24,7 @@ def miniscope(e: Expr) -> Expr:
 
 
 def sink(q: Quant, e: Expr) -> Expr:
-    """`q` with the body `e`, moved inward."""
+    """Returns an equivalent of the quantifier `q` over the body `e`, with `q` moved inward."""
     unmoved = replace(q, body=e)
     match e:
         case _ if q.name not in free_names(e):
@@ -35,7 +38,7 @@ def sink(q: Quant, e: Expr) -> Expr:
             return unmoved if is_outermost(q, inner) else replace(e, body=inner)
         case If() if q.name not in free_names(e.cond):
             return sink_into_branches(q, e)
-        # implies
+        # `forall x. p(x) implies c` is `(exists x. p(x)) implies c`.
         case If() if q.kind == "forall" and e.orelse == TRUE and q.name not in free_names(e.then):
             return replace(e, cond=sink(replace(q, kind="exists"), e.cond))
         case If() if distributes(q, e):
@@ -81,5 +84,5 @@ def is_outermost(q: Quant, e: Expr) -> bool:
 
 
 def is_inhabited(q: Quant) -> bool:
-    """Is the domain certainly not empty?"""
+    """Is the domain certainly not empty? That is so for "all", the set of all values of a type."""
     return isinstance(q.domain, Apply) and q.domain.op == "all"

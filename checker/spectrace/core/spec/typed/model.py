@@ -3,6 +3,11 @@
 Its sizes are symbolic until `bind` gives them. Declarations are in the order of the text. The
 variable `x: T` of a process P is a state variable `x` ("P.x" if two processes use the name) of type
 MapOf(identity of P, T), or T if P has no identities.
+
+The front end (language/) makes a Model from the text of a spec. Binding it to the sizes of one
+`instance` declaration gives an Instance (instance.py), which the engines search. A sort is a type
+of interchangeable identities, and a ghost is an auxiliary variable that the protocol cannot read.
+docs/reference/language.md explains each declaration.
 """
 
 from __future__ import annotations
@@ -75,7 +80,7 @@ class MessageDecl(Node):
 
 @dataclass(frozen=True)
 class NetworkDecl(Node):
-    """kind: "set" | "bag" | "fifo". `capacity`: of the set, the bag, or each fifo channel."""
+    """The network: "set", "bag" or "fifo". `capacity` limits the set, the bag, or each channel."""
 
     kind: str = "set"
     capacity: Expr | None = None
@@ -167,7 +172,7 @@ class Quorum(Node):
 
 @dataclass(frozen=True)
 class Property(Node):
-    """kind: "invariant" | "lemma" | "step" | "reachable"."""
+    """A property of states or steps. `kind` is "invariant", "lemma", "step" or "reachable"."""
 
     kind: str
     name: str

@@ -1,7 +1,9 @@
-"""The rank of the first property of each kind.
+"""The priorities that decide which evaluation error a search reports.
 
-Of several evaluation errors at the same depth, the one of lowest rank is reported. An action has
-rank 0.
+Of several evaluation errors at the same depth, the one of lowest rank is reported, so that the
+choice does not depend on the order of the search. An action has rank 0. Each constant here is the
+rank of the first property of a kind, and the others of that kind follow it. MAPPING_RANK is for the
+mappings of refinements.
 """
 
 STRIDE = 1 << 20  # more than a spec has properties of one kind

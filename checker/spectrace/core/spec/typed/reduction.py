@@ -1,7 +1,12 @@
-"""The parts of a state that a search may drop, as computed by engines/reduction.
+"""The result of state space reduction (`--reduce`): which parts of a state a search may drop.
 
-`Reduction.light` is the reference implementation. A kernel of the native engine does the same to
-packed rows.
+Before the search, engines/reduction analyses the local states of each process, which are the values
+of its variables. It finds those that no step or property can distinguish, and the messages that
+each can still use. In Paxos, `Prepare(0)` is of no use once every acceptor has promised ballot 1.
+
+`Reduction.light` applies these tables to a state: it replaces each local state by the
+representative of its class, and removes the messages that no process can use. It is the reference
+implementation. A kernel of the native engine does the same to packed states.
 """
 
 from __future__ import annotations
@@ -36,7 +41,10 @@ class Reduction:
     """The variables with messages of these kinds."""
 
     def light(self, state: dict[str, Value]) -> dict[str, Value]:
-        """The representative of a state."""
+        """Returns the representative of a state.
+
+        If the local state of some process is not in the tables, all messages are kept.
+        """
         reduced = dict(state)
         useful = set[Rec]()
         all_known = True

@@ -1,7 +1,13 @@
 """Pickles what was built from a spec, so that it also serves a text with other comments.
 
-Cache keys use the text without comments and blank lines. Unpickling moves every location to the
-line on which its code now stands.
+Editing a comment should not invalidate the cached model or program. So cache keys use the text
+without comments and blank lines. But cached objects contain line numbers, for error messages.
+Unpickling therefore moves every location to the line on which its code now stands: the n-th line
+with code in the old text is the n-th in the new one.
+
+Line numbers occur in spans, and in the names of capacities, the sizes that the spec leaves out,
+such as "raft.spec:12:10". The objects are not traversed to find them. They are pickled as calls of
+their constructors, which the unpickler replaces by functions that translate the line.
 """
 
 from __future__ import annotations
@@ -22,7 +28,8 @@ from spectrace.core.spec.typed.operators.table import advance_name_counter
 
 CODE = re.compile(r'(?:[^"#]+|"[^"]*"?)*')  # a line up to its comment
 CAPACITY_NAME = re.compile(r"(.*):(-?\d{1,18}):(\d+)", re.DOTALL)
-# Finished messages cannot be changed. These name a line, or quote one to its end.
+# A line number or a quotation in the text of a message, such as a warning, cannot be updated. These
+# two patterns find messages that name a line, or quote one to its end.
 NAMED_LINE = re.compile(rb"line \d")
 QUOTED_LINE = " …".encode()
 
@@ -98,6 +105,8 @@ class _StartMoving:
 
 
 class _Unpickler(pickle.Unpickler):
+    """Loads a pickle with its locations moved. `lines` maps old line numbers to new ones."""
+
     def __init__(self, data: bytes, old: Source, new: Source, lines: dict[int, int]) -> None:
         super().__init__(io.BytesIO(data))
         self._old = old

@@ -1,4 +1,9 @@
-"""Permutations of identities, applied to values, and the orbits that they generate."""
+"""Permutations of identities, applied to values, and the orbits that they generate.
+
+An identity (`Id`) is a value of a sort, such as `Node1`. Identities are interchangeable, which
+symmetry reduction exploits. A renaming maps identities to identities of the same sort, and the
+orbit of a value is the set of values that renamings turn it into.
+"""
 
 from __future__ import annotations
 
@@ -50,7 +55,11 @@ def identities_in(v: Value) -> Iterator[Id]:
 
 
 def renaming_by_appearance(sorts: Mapping[str, int], seen: Iterable[Id]) -> dict[Id, Id]:
-    """Renames all identities of these sorts, so that those in `seen` come first, in order."""
+    """Returns the renaming that numbers the identities in `seen` first, in that order.
+
+    `sorts` has the size of each sort. With three nodes, `seen = [Node3]` maps Node3 to Node1, Node1
+    to Node2, and Node2 to Node3.
+    """
     names = dict[Id, Id]()
     seen = list(seen)  # it is read once for each sort
     for sort, size in sorts.items():

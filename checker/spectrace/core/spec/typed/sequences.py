@@ -1,9 +1,12 @@
-"""The common prefix of two sequences, without comparing all items.
+"""Finds the common prefix of two sequences, without comparing all items.
 
-Logs grow at their end, and the cost of a step should depend only on the number of new items.
-`record_prefix` records that a new sequence starts with items of an old one. `common_prefix_length`
-uses these records, and caches its latest results. Both refer to sequences by identity, so the
-records keep the sequences alive.
+Sequences are immutable tuples, so appending to a log makes a new one. Code that runs a spec in
+Python needs to know what a step has changed in it. Logs grow at their end, and the cost of that
+should depend only on the number of new items.
+
+So code that makes a sequence from an old one calls `record_prefix`. `common_prefix_length` uses
+these records, and caches its latest results. Both refer to sequences by `id`, so the entries keep
+the sequences alive, and their ids cannot be reused. A missing record only costs time.
 """
 
 from __future__ import annotations
@@ -18,14 +21,16 @@ MAX_ANSWERS = 16  # cached results of `common_prefix_length`
 MAX_RECORDS = 512  # the most records that `record_prefix` keeps
 MAX_ITEMS = 1 << 20  # about the most items in all recorded sequences
 
+# (id(a), id(b)) -> (a, b, the length of their common prefix)
 RECENT_ANSWERS: dict[tuple[int, int], tuple[Items, Items, int]] = {}
+# id(new) -> the arguments of `record_prefix`, the oldest record first
 PREFIX_RECORDS: dict[int, tuple[Items, Items, int]] = {}
 _RECORDS_LOCK = threading.Lock()  # for writers
 
 
 def record_prefix(new: Items, old: Items, keep: int) -> None:
     """Records that the first `keep` items of a new sequence are those of an old one."""
-    # `Shared` sequences track their own prefix
+    # A sequence that is not a plain tuple tracks its own prefix.
     if type(new) is tuple and len(new) >= MIN_TRACKED_LENGTH:
         with _RECORDS_LOCK:
             while len(PREFIX_RECORDS) >= min(MAX_RECORDS, MAX_ITEMS // len(new) + 1):

@@ -1,7 +1,13 @@
-"""How types relate: subtypes, and the least common type of two types.
+"""How the types of the spec language relate: subtypes, and the least common type of two types.
 
 An operator whose arguments need a common type finds it with `join`; `build.fit` then converts each
-argument to it.
+argument to it. For example, the join of `0..3` and `2..5` is `0..5`, and that of `T` and `T?` is
+`T?`. Unknown, the element type of `{}`, joins with everything.
+
+There are two relations. `fits` is what the type checker demands. It ignores ranges and capacities
+(the most elements that a collection may have), which are checked when a value is stored.
+`is_subtype` respects them, and so tells when that check is not needed. `0..5` fits `0..3`, but is
+not a subtype of it.
 """
 
 from __future__ import annotations
@@ -111,7 +117,7 @@ def comparison_type(a: types.Type, b: types.Type) -> types.Type:
 
 
 def _join_sets(a: types.Type, b: types.Type, elem: types.Type) -> types.Type:
-    """A set type with the larger capacity.
+    """Returns the common type of two sets, which has the larger capacity.
 
     If only one has a capacity, the other's is the number of its possible elements.
     """
@@ -122,6 +128,7 @@ def _join_sets(a: types.Type, b: types.Type, elem: types.Type) -> types.Type:
 
 
 def _min_bound(a: Any, b: Any) -> Any:
+    """Returns the lesser of two bounds; None (no bound) if they cannot be compared."""
     if isinstance(a, int) and isinstance(b, int):
         return min(a, b)
     return a if a == b else None

@@ -1,9 +1,11 @@
 """Which renamings of identities map the behaviours of an instance to its behaviours.
 
-Every permutation of a sort maps steps to steps, since no expression names an identity. Initial
-states are different: binding gives an identity parameter (`param root: Node`) one fixed identity,
-so only the permutations that leave these identities in place map initial states to initial states.
-Code that examines one identity in place of all others uses this module.
+Identities are the interchangeable values of a sort, such as `Node1` and `Node2`. Every permutation
+of a sort maps steps to steps, since no expression names an identity. Initial states are different:
+an identity parameter (`param root: Node`) is a variable that starts as one fixed identity, here
+Node1. So only the permutations that leave these identities in place map initial states to initial
+states: Node2 can stand for Node3, but Node1 cannot. Code that examines one identity in place of all
+others uses this module.
 
 The native search may apply every permutation, because a parameter is a variable and is renamed with
 the state. A stored state is then one of `with_free_parameters(instance)`, and `display_names`

@@ -1,4 +1,7 @@
-"""Nested temporal formulas in the IR. Their leaves are ordinary expressions about one state."""
+"""The typed nodes of nested temporal formulas, such as `always (P implies eventually Q)`.
+
+Their leaves, here P and Q, are ordinary expressions about one state (ir.py).
+"""
 
 from __future__ import annotations
 
@@ -38,9 +41,10 @@ def list_parts(formula: TemporalExpr) -> list[TemporalExpr]:
 
 
 def join_conditions(formula: TemporalExpr, name: str) -> ir.Expr:
-    """An expression that evaluates every condition of a formula, for all values of bound names.
+    """Returns an expression that evaluates every condition of a formula, for all bound values.
 
-    Its value means nothing. `name` is a prefix for the names that it binds.
+    Its value means nothing. It serves to find the variables that the conditions read, and the
+    states in which one has an evaluation error. `name` is a prefix for the names that it binds.
     """
     if isinstance(formula, TemporalQuant):
         body = join_conditions(formula.body, name)

@@ -1,4 +1,9 @@
-"""Traversal and rewriting of expressions and statements."""
+"""Generic traversal and rewriting of the typed expressions and statements of ir.py.
+
+Nodes are immutable. A rewrite returns the same object where nothing changes, which preserves
+sharing and the results that are cached in nodes. A local is a bound name, as opposed to a state
+variable (`Read`), and BINDERS are the nodes that bind one.
+"""
 
 from __future__ import annotations
 

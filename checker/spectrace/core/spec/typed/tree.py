@@ -42,7 +42,7 @@ R = TypeVar("R")
 
 
 def memoized_in_tree(function: Callable[[T], R]) -> Callable[[T], R]:
-    """Memoizes a function of a tree in the tree itself, unless its result is None.
+    """Memoizes a function of a tree in an attribute of that tree, unless its result is None.
 
     A dictionary would have to hash and compare trees.
     """

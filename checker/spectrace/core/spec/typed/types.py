@@ -1,8 +1,10 @@
-"""The types of the language.
+"""The types of the spec language.
 
-A type is an immutable tree. In a Model the bounds of integers, sequences and bags may be
-expressions over parameters; in an Instance they are numbers and every sort has a size, so a type
-has finitely many values. `values(t)` lists them in the canonical order, `card(t)` is their number.
+A type is an immutable tree. In a Model (the typed spec) the bounds of integers, sequences and bags
+may be expressions over parameters. In an Instance (the spec with its sizes) they are numbers and
+every sort has a size, so a type has finitely many values. `values(t)` lists them in the canonical
+order, in which the position of a value is its rank, and `card(t)` is their number. values.py has
+the Python objects that represent them.
 """
 
 from __future__ import annotations

@@ -10,6 +10,9 @@
     map                   Map; Sparse if its keys are a huge range or sort
 
 lower/layout.py says how a value is packed into bits.
+
+A step usually changes one key of a map, and makes a copy to do so. Most of the code in `Map` and
+`Sparse` serves to find that key again without comparing all values.
 """
 
 from __future__ import annotations
@@ -70,7 +73,8 @@ class Map(dict[Value, Value]):
     __slots__ = ("__weakref__", "_hash", "_made")
 
     _hash: int | None
-    _made: tuple[tuple[ref[Map], Value], ...]  # the latest first; they keep no map alive
+    # Up to three ancestors, the latest first: a weak reference, and the key that was then changed.
+    _made: tuple[tuple[ref[Map], Value], ...]
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, dict) and dict.__eq__(self, other)
@@ -115,7 +119,8 @@ class Map(dict[Value, Value]):
     clear = pop = popitem = setdefault = update = _refuse_change  # type: ignore[assignment]
 
     def new(self, old: Map) -> list[tuple[Value, Value]]:
-        """The items whose values are not the same objects as in `old`, a map with the same keys."""
+        """Returns the items whose values are not the same objects as in `old`, which has these
+        keys."""
         if (key := self._changed_key(old)) is not None:
             return [(key, self[key])] if self[key] is not old[key] else []
         return [pair for pair in self.items() if pair[1] is not old[pair[0]]]
@@ -129,7 +134,7 @@ class Map(dict[Value, Value]):
         return [k for k in range(lo, hi + 1) if self[k] != value]
 
     def among(self, new: Mapping[Value, Value]) -> Map:
-        """A copy with other values for some keys."""
+        """Returns a copy in which the keys of `new` have the values of `new`."""
         return self.set(*next(iter(new.items()))) if len(new) == 1 else Map({**self, **new})
 
     def set(self, key: Value, value: Value) -> Map:
@@ -155,10 +160,12 @@ class Map(dict[Value, Value]):
 
 
 class Sparse(Map):
-    """A map over a huge range or sort, which stores only the values other than `rest`.
+    """A map over a huge range or sort, which stores only the values other than the default `rest`.
 
-    They are stored in two dicts: a changed copy shares the lower one and copies the upper one,
-    which is merged into the lower one when its size exceeds the square root of the lower one's.
+    They are stored in two dicts, so that a change need not copy them all. The small upper one has
+    the latest changes, and overrides the lower one. A changed copy shares the lower one and copies
+    the upper one, which is merged into the lower one when its size exceeds the square root of the
+    lower one's. The inherited dict stays empty, so every lookup goes to `__missing__`.
     """
 
     __slots__ = ("_count", "_listed", "_lower", "_upper", "rest")
@@ -308,5 +315,5 @@ class Bag(Mapping[Value, int]):
 
 
 def base_name(name: str) -> str:
-    """The user's name for a unique binder name."""
+    """Returns the user's name for the unique name of a bound variable: "v" for "v#3"."""
     return name.split("#", 1)[0]

@@ -1,7 +1,8 @@
-"""Views: of the states with equal values of `view x, y % 2`, a search explores only the first.
+"""Views, as in TLC: of the states that agree on some expressions, a search explores only the first.
 
-A spec cannot name its network or its fault counters, so every view includes them. It also includes
-the parameters that are identities, which symmetry must not permute.
+An instance declares them by an item such as `view x, y % 2`. A spec cannot name its network or its
+fault counters, so every view includes them. It also includes the parameters that are identities
+(`param root: Node`), which symmetry must not permute.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""The operator table: one row for each operator of the language. See table.py."""
+"""The table of the spec language's built-in operators.
+
+Each has one row, with its type rule, its meaning and the code that engines generate for it
+(table.py). TABLE has all rows by their internal name, and CALLS those that are called like
+functions.
+"""
 
 from __future__ import annotations
 

@@ -1,8 +1,14 @@
-"""Maps, sequences and bags.
+"""The spec language's operators on maps, sequences and bags.
 
-Each operator is one of the ROWS at the end (table.py). Before them come their type rules, their
-meanings in plain Python, such as `_last_meaning`, and the expansions of derived operators into
-other ones, such as `_last_expand`.
+Each is one of the ROWS at the end (table.py): its name, its documentation, its type rule, and its
+meaning in plain Python. A primitive operator also has `native` and `smt`, which call the generators
+of machine code and of solver terms. A derived one has `expand`, which rewrites it into other
+operators. A partial one has `defined`, which builds the condition under which it has a value.
+
+The functions before ROWS are these parts. A type rule takes the types of the arguments, and
+computes the result's `cap` too: the most elements that it can have. Meanings, such as
+`_last_meaning`, take the typed node and the values. Expansions, such as `_last_expand`, take the
+node and return an expression.
 """
 
 from __future__ import annotations
@@ -148,7 +154,7 @@ def _starts_with_expand(n: Apply) -> Expr:
 
 
 def _build_sequence(t: types.Type, domain: Expr, body: Callable[[Local], Expr]) -> Expr:
-    """[body(i) for i in domain], of numbers in ascending order."""
+    """Builds `[body(i) for i in domain]`, where `domain` is a set of numbers, taken in order."""
     i = fresh_element(domain, "i")
     item = body(i)
     return Fold(t, "concat", i.name, domain, TRUE, Apply(types.Seq(item.type, 1), "seq", (item,)))
@@ -198,6 +204,8 @@ def _sorted_type(args: Args, _: Any) -> types.Type:
 
 
 def _sorted_expand(n: Apply) -> Expr:
+    """Expands `sorted`. Expressions cannot swap items, so each position selects its item by
+    rank."""
     c = n.args[0]
     if isinstance(n.type.elem, types.Unknown):  # type: ignore[attr-defined]
         return Const(n.type, ())

@@ -1,7 +1,12 @@
-"""Integers.
+"""The spec language's operators on integers.
 
-The type of a number is the interval of its possible values, so nothing overflows. Ranges are
-checked when a number is stored (Fit).
+The type of a number is the interval of its possible values, so nothing overflows: if a is in 0..3
+and b in 1..2, then `a - b` has the type -2..2. Declared ranges are checked only when a number is
+stored, by the conversion node `Fit`.
+
+Each operator is one of the ROWS at the end (table.py): its name, its documentation, its type rule,
+and its meaning in plain Python. It also has either `native` and `smt`, which call the generators of
+machine code and of solver terms, or `expand`, which rewrites it into other operators.
 """
 
 from __future__ import annotations
@@ -31,7 +36,7 @@ def _bounds(t: Type) -> tuple[int, int] | None:
 
 
 def _arith(corners: Callable[[int, int, int, int], tuple[int, int]]) -> Callable[[Args, Any], Type]:
-    """A type rule; `corners` computes the result's interval from those of the arguments."""
+    """Makes a type rule. `corners(a, b, c, d)` is the result's interval for a..b and c..d."""
 
     def rule(args: Args, _: Any) -> Type:
         require_numbers(args)
@@ -55,6 +60,10 @@ def _products(a: int, b: int, c: int, d: int) -> tuple[int, int]:
 
 
 def _quotients(a: int, b: int, c: int, d: int) -> tuple[int, int]:
+    """Returns the interval of x // y for x in a..b and y in c..d.
+
+    The extremes are at the ends of the intervals, or at the divisors next to 0.
+    """
     by = [y for y in (c, d, -1, 1) if c <= y <= d and y]
     every = [x // y for x in (a, b) for y in by] or [0]
     return min(every), max(every)
@@ -80,6 +89,8 @@ def _divisor_is_nonzero(node: Apply) -> Expr:
 
 
 def _pick(op: str) -> Callable[[Apply], Expr]:
+    """Makes the expansion of `min` or `max`: a if the comparison `op` is true, and else b."""
+
     def expand(node: Apply) -> Expr:
         a, b = node.args
         # the Fit in the taken branch cannot fail

@@ -1,4 +1,12 @@
-"""Negation, equality and order."""
+"""The spec language's operators for negation, equality and order.
+
+Each is one of the ROWS at the end (table.py): its name, its documentation, its type rule, and its
+meaning in plain Python. `not`, `==` and `<` are primitive: `native` and `smt` call the generators
+of machine code and of solver terms. The others `expand` into these. `share` gives the types to
+which the arguments are converted first.
+
+`and`, `or` and `implies` are not here. They are lazy, so they are written with the node `If`.
+"""
 
 from __future__ import annotations
 

@@ -1,8 +1,13 @@
-"""Records, tuples, options and unions of messages.
+"""The spec language's operators on records, tuples, options and unions of records.
 
-Each operator is one of the ROWS at the end (table.py). Before them come their type rules, their
-meanings in plain Python, such as `_shape_field_meaning`, and the expansions of derived operators
-into other ones, such as `_shape_field_expand`.
+Each is one of the ROWS at the end (table.py): its name, its documentation, its type rule, and its
+meaning in plain Python. A primitive operator also has `native` and `smt`, which call the generators
+of machine code and of solver terms. A derived one has `expand`, which rewrites it into other
+operators. A partial one has `defined`, which builds the condition under which it has a value.
+
+The functions before ROWS are these parts. `attr` is an operator's static argument: a field name, a
+position or a type. "shape_field" is `x.f` where x has a union type, `A or B`, whose variants need
+not all have that field.
 """
 
 from __future__ import annotations
@@ -119,6 +124,10 @@ def _shape_field_meaning(n: Apply, x: Any) -> Any:
 
 
 def _shape_field_expand(n: Apply) -> Expr:
+    """Expands `x.f` into a test for each variant that has the field.
+
+    Other variants give a default value, which is never used: `defined` excludes them.
+    """
     x = n.args[0]
     having = _variants_with(x.type, n.attr)
     result: Expr | None = None if _all_have(n) else Const(n.type, types.default_value(n.type))
@@ -131,6 +140,7 @@ def _shape_field_expand(n: Apply) -> Expr:
 
 
 def _all_have(n: Apply) -> bool:
+    """Do all variants of the union have the field?"""
     t = n.args[0].type
     return len(_variants_with(t, n.attr)) == len(t.variants)  # type: ignore[attr-defined]
 

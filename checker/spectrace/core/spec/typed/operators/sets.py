@@ -1,8 +1,15 @@
-"""Sets, and the operators that they share with sequences and bags: `in`, `len`.
+"""The spec language's operators on sets, and `in` and `len`, which sequences and bags have too.
 
-Each operator is one of the ROWS at the end (table.py). Before them come their type rules, their
-meanings in plain Python, such as `_subsets_meaning`, and the expansions of derived operators into
-other ones, such as `_subsets_expand`.
+Each is one of the ROWS at the end (table.py): its name, its documentation, its type rule, and its
+meaning in plain Python. A primitive operator also has `native` and `smt`, which call the generators
+of machine code and of solver terms. A derived one has `expand`, which rewrites it into other
+operators. A partial one has `defined`, which builds the condition under which it has a value.
+
+The functions before ROWS are these parts. A type rule takes the types of the arguments, and
+computes the result's capacity too: the most elements that it can have, or None for no limit. So a
+union of sets with the capacities 2 and 3 has the capacity 5. Meanings, such as `_subsets_meaning`,
+take the node and the values. Expansions, such as `_subsets_expand`, take the node and return an
+expression.
 """
 
 from __future__ import annotations
@@ -41,7 +48,7 @@ from spectrace.core.spec.typed.subtyping import (
 )
 from spectrace.core.spec.typed.tree import memoized_in_tree
 
-MANY_VALUES = 100_000  # listing more would keep an audit busy far beyond its budget
+MANY_VALUES = 100_000  # listing more would keep the audit of a verdict busy far beyond its budget
 
 
 @memoized_in_tree
@@ -56,6 +63,10 @@ def _list_if_small(t: types.Type) -> frozenset[Any]:
 
 
 def _all(t: types.Type) -> frozenset[Any]:
+    """Returns the set of all values of a type.
+
+    If the interpreter's work is limited (base/meter.py), it gives up on a huge type at once.
+    """
     if values := _values_if_small(t):
         return values
     if (meter := active_meter()) and types.card(t) > max(meter.limit, MANY_VALUES):
@@ -94,6 +105,7 @@ def _member_expand(node: Apply) -> Expr:
 
 
 def _merge(args: Args, cap: Any) -> types.Type:
+    """The type rule of `|`, `&` and `-`. `cap` computes the capacity from those of the operands."""
     element(args[0], 0)  # raises TypeMismatch unless it is a set
     element(args[1], 1)
     t = join(*args)
@@ -246,7 +258,8 @@ def _some_set(node: Apply) -> Expr:
 
 
 def _range_meaning(_: Apply, a: int, b: int) -> frozenset[int]:
-    """A long range is made by a generator, so that a time limit can interrupt it."""
+    """Returns {a, …, b - 1}. A long range uses a generator, so that a time limit can interrupt
+    it."""
     return frozenset(range(a, b) if b - a <= 1024 else (x for x in range(a, b)))
 
 

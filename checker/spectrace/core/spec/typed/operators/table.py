@@ -8,6 +8,10 @@ for a derived operator uses `expand`.
 
 `native` gets the code generator and the machine values of the arguments, `smt` gets solver terms.
 They may assume that the operator is defined: `lower` has put a Check before it.
+
+For example, `last(s)` is derived. Its meaning is `s[-1]`, it is defined if `0 < len(s)`, and it
+expands to `s[len(s) - 1]`. In the typed tree (ir.py), every use of an operator is an `Apply` node
+with the name of its row.
 """
 
 from __future__ import annotations
