@@ -1,4 +1,4 @@
-"""Distributes a search, or independent calls, over several machines with Ray.
+"""Distributes a search, or independent calls, over several machines with Ray (`--ray`).
 
 In a search each machine runs a worker (worker.py) that owns one hash partition of the states, its
 *share* (share.py). A coordinator (search.py) takes all shares through each level in lockstep.

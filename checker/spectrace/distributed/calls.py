@@ -1,4 +1,9 @@
-"""Calls functions on the machines of a cluster, with a limit on concurrent calls."""
+"""Calls functions on the machines of a Ray cluster, with a limit on concurrent calls.
+
+`test --ray` and sweeps use it to run independent checks in parallel. A call whose process dies, or
+that overruns its time limit, gives a `CallFailure`, so the other calls go on. An exception that the
+function itself raises is raised in the caller.
+"""
 
 from __future__ import annotations
 
@@ -44,6 +49,7 @@ class CallPool:
 
     cluster: RayCluster
     most: int
+    # For the Ray reference of each result: the call, and when it was started.
     running: dict[Any, tuple[RemoteCall, float]] = field(default_factory=dict)
 
     def results(self, calls: Iterable[RemoteCall]) -> Iterator[tuple[Any, Any]]:

@@ -53,7 +53,10 @@ class WorkerPlacement:
 
 @dataclass(frozen=True)
 class RayCluster:
-    """An open connection. ray: the imported module `ray`. places: one for each worker."""
+    """An open connection to a cluster.
+
+    ray: the imported module `ray`. places: where each worker runs.
+    """
 
     ray: Any
     places: list[WorkerPlacement]
@@ -175,7 +178,7 @@ def _import_ray(address: str) -> Any:
 
 @contextmanager
 def without_reports(node: Any) -> Iterator[None]:
-    """A context in which Ray starts no dashboard.
+    """A context in which Ray starts no dashboard and no autoscaler. `node` is Ray's class `Node`.
 
     Raises UsageError if that cannot be prevented in this version of Ray.
     """
@@ -195,9 +198,10 @@ def without_reports(node: Any) -> Iterator[None]:
 
 
 def _check_machines(ray: Any, workers: int) -> RayCluster:
-    """The cluster, if all machines have this version of spectrace. Raises UsageError.
+    """Places the workers, and checks that all machines have this version of spectrace.
 
     workers: the size of a private cluster; 0 for any other, which gets one worker per machine.
+    Raises UsageError.
     """
     nodes = [node for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
     if not nodes:

@@ -1,8 +1,11 @@
-"""Copies of the checkpoints of all shares, in a folder that every machine can access.
+"""Copies the checkpoints of a distributed search into a folder that every machine can access.
 
-Each share works on its machine's local disk and copies the new data after each checkpoint. So the
-search survives the loss of a machine, and can be resumed later, even with a different number of
-machines.
+Each machine stores a *share* of the states, level by level, on its local disk. With `--save`, it
+copies the new data after each checkpoint; the files only grow, so that is their ends. The search
+thus survives the loss of a machine, and can be resumed later. With a different number of machines,
+each state may have another owner, so every new share picks its states from all the old copies.
+
+The second of three shares has the subfolder `1-of-3`.
 """
 
 from __future__ import annotations
@@ -23,7 +26,7 @@ from spectrace.distributed.share import reopen_levels, split_by_owner
 
 MANIFEST = "checkpoint.json"  # records how much of the append-only files is valid
 SORTED_FILES = ("sorted", "index", MANIFEST)
-RECORD_FILES = ("records", "links")  # of TLA+
+RECORD_FILES = ("records", "links")  # what a share of a TLA+ search has instead
 BLOCKS_PER_READ = 512  # blocks that are read at once
 
 
@@ -38,7 +41,7 @@ class ShareCopy:
         self._copied = {name: 0 for name in names if name != MANIFEST}
 
     def update(self, source: Path) -> None:
-        """Copies what was added since the last call. Raises OSError."""
+        """Copies what was added to the files in `source` since the last call. Raises OSError."""
         self.path.mkdir(parents=True, exist_ok=True)
         for name, done in self._copied.items():
             target = os.open(self.path / name, os.O_WRONLY | os.O_CREAT, 0o666)
@@ -53,7 +56,10 @@ class ShareCopy:
             replace(self.path / MANIFEST, (source / MANIFEST).read_bytes())
 
     def verify(self, words: int, layout_hash: str, count: int) -> None:
-        """Raises CheckpointError if the first `count` levels of the copy are damaged."""
+        """Checks the first `count` levels of the copy, and raises CheckpointError for damage.
+
+        words: the size of a state. layout_hash: identifies how states are encoded.
+        """
         reopen_levels(_saved_folder(self.path), words, layout_hash, count).close()
 
     def fetch(self, target: Path) -> None:

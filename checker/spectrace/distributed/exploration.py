@@ -1,4 +1,4 @@
-"""An exploration that starts on this machine and moves to a cluster once it has many states.
+"""The search of `check --ray`: it starts here, and moves to a cluster once it has many states.
 
 Small levels are faster without a network. So the search runs here until it has LOCAL_STATES states
 or its memory is full, and many searches end before that. Otherwise it hands its levels over to the
@@ -42,7 +42,10 @@ LOCAL_STATES = 1 << 20  # states found locally before the workers take over
 def run_locally(
     make_search: Callable[[Limits], MemorySearch], limits: Limits
 ) -> tuple[MemorySearch, SearchOutcome, bool]:
-    """The search of the first levels, its outcome, and whether that is final."""
+    """Searches the first levels on this machine.
+
+    Returns the search, its outcome, and whether that is final. If not, the cluster continues.
+    """
     stays_local = limits.max_states is not None and limits.max_states <= LOCAL_STATES
     local = make_search(limits if stays_local else replace(limits, max_states=LOCAL_STATES))
     outcome = local.run()
@@ -59,6 +62,7 @@ def run_locally(
 
 @contextmanager
 def reporting_losses() -> Iterator[None]:
+    """Turns the loss of a worker that cannot be made good into an error for the user."""
     try:
         yield
     except ShareLost as error:

@@ -1,4 +1,4 @@
-"""What a machine has installed.
+"""Tells which spectrace a machine has, so that cluster.py can refuse a cluster with other code.
 
 Ray pickles this function by value, so it also runs where spectrace is missing.
 """

@@ -1,7 +1,17 @@
-"""Coordinates a search whose states are partitioned among machines.
+"""Coordinates a breadth-first search whose states are partitioned among machines (`--ray`).
 
-It is independent of the transport and of specs. It starts from the levels of an in-memory search.
-If a share is lost, all roll back to the last level that all had saved.
+Each machine has a *share*: the states whose hash selects it (share.py). The coordinator stores no
+states. It deals out the first levels, which an in-memory search has found. For each further level,
+it calls three phases on all shares, and waits for all of them after each: `expand` finds the
+successors, `exchange` sends these to their owners, and `end_level` keeps the new ones. Then it adds
+up their counts and *events*, which are the findings that end a search, such as a violation.
+
+Between levels, all shares save a checkpoint from time to time. If a share is lost, all roll back to
+the last level that all had saved. No parents are stored, so a trace is found backwards: the shares
+are asked for a predecessor in each earlier level.
+
+The coordinator knows nothing of specs, and reaches the shares only through the protocol `Shares`.
+A state is a *row* of 64-bit words.
 
 Invariant: counts, events and path lengths equal those of a search on one machine.
 """
@@ -66,7 +76,13 @@ class Shares(Protocol):
 
 @dataclass
 class Totals:
-    """The coordinator's counts at the end of a level. A copy is kept to roll back to."""
+    """The coordinator's counts at the end of a level. A copy is kept to roll back to.
+
+    sizes: the number of states in each level.
+    cut, outside: the transitions and the initial states that the spec's bound has left out.
+    stats: the number of transitions of each action.
+    witnesses: for each watched predicate, the id and depth of a state in which it is true.
+    """
 
     sizes: list[int] = field(default_factory=list)
     transitions: int = 0
@@ -79,7 +95,7 @@ class Totals:
 class DistributedSearch(StateStore):
     """A distributed search. Call `run` once; then the states can be read until `close`.
 
-    sizes: those of the levels that the shares have already.
+    sizes: the number of states in each level that the shares have already.
     record: called after a checkpoint with the level sizes and counters, to store them for resuming.
     """
 
@@ -128,7 +144,10 @@ class DistributedSearch(StateStore):
     # -- running
 
     def run(self, first: Iterable[Iterable[Rows]]) -> SearchOutcome:
-        """Explores. first: levels to begin with; their rows may be sorted in place."""
+        """Explores until all states are found, or an event or a limit ends the search.
+
+        first: the levels to begin with. Their rows may be sorted in place.
+        """
         try:
             for level in first:
                 self._distribute(level)
@@ -366,7 +385,7 @@ class DistributedSearch(StateStore):
         return sample_rows(self._query("sample", count), self.kernel.words, count)
 
     def thin_out(self, stride: int) -> Iterator[Rows]:
-        """A sample, since fetching all states would take long."""
+        """Yields a sample in place of every `stride`-th state, since fetching all takes long."""
         yield self.sample(min(MAX_FETCHED, -(-sum(self.level_sizes) // stride)))
 
     def states(self) -> Iterator[Rows]:

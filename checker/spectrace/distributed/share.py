@@ -1,8 +1,16 @@
-"""A share: the hash partition of the states that one machine owns.
+"""One machine's part of a distributed search: a *share*, the states whose hash selects it.
 
-A level has three phases with a barrier after each: `expand` finds the successors of the last level,
-`exchange` sends them to their owners, and `end_level` keeps the new ones. Invariant: only its
-owner stores a state, and all shares have the same number of levels.
+A share is a breadth-first search from disk (`DiskSearch`) whose successors take a detour. The
+coordinator (search.py) calls three phases for each level, with a barrier after each:
+
+1. `expand` finds the successors of the share's last level, as sorted runs.
+2. `exchange` merges the runs, and sends each state to its owner, which appends it to a file.
+3. `end_level` merges what has arrived, and keeps the states that no earlier level has.
+
+Invariant: only its owner stores a state, and all shares have the same number of levels. So a share
+can tell by itself whether a state is new.
+
+A state is a *row* of 64-bit words, and the *kernel* is the spec's compiled code.
 """
 
 from __future__ import annotations
@@ -38,6 +46,7 @@ from spectrace.core.engines.native.searching.running import Upgrade
 from spectrace.core.engines.native.searching.worker import Cells, Kernel, Rows
 from spectrace.core.system.clocks import perf_counter
 
+# For the hash that selects the owner of a state: 2**64 divided by the golden ratio.
 MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)
 HALF = np.uint64(32)
 
@@ -55,6 +64,7 @@ def split_by_owner(rows: Rows, owners: int) -> list[Rows]:
         mixed *= MULTIPLIER
         mixed ^= mixed >> HALF
     mixed *= MULTIPLIER
+    # Scale the upper 32 bits of the hash to range(owners).
     owner = ((mixed >> HALF) * np.uint64(owners) >> HALF).astype(np.uint16)
     ends = np.cumsum(np.bincount(owner, minlength=owners))
     return np.split(rows[np.argsort(owner, kind="stable")], ends[:-1])
@@ -73,7 +83,11 @@ def reopen_levels(folder: SearchFolder, words: int, layout_hash: str, count: int
 class LevelFindings:
     """What a share found in a level.
 
-    events: the least state for each entry of EVENT_STATES (kernels/fields.py).
+    new: the number of states that it has added.
+    cut: the transitions that the spec's bound has left out.
+    stats: the number of transitions of each action.
+    events: for each kind of finding, such as a violation, the least state that has it. The keys
+        are indexes of EVENT_STATES (core/engines/native/kernels/fields.py).
     """
 
     stopped: StopCause | None = None
@@ -154,7 +168,7 @@ class Share(DiskSearch):
     def expand(self, want: int, seconds: float | None) -> StopCause | None:
         """Finds the successors of the last level; returns what stopped it, if anything.
 
-        want: the predicates to look for.
+        want: the predicates to look for, as a bit mask.
         """
         self._findings.want = want
         self._upgrade_if_due()
@@ -191,6 +205,7 @@ class Share(DiskSearch):
         self._received.truncate()
         if not stopped:
             self.levels.add(index[0])
+        # The counters are running totals: transitions, cut transitions, then one for each action.
         now = self._sum_counters()
         before = self._counted
         events = self._event_rows
@@ -223,14 +238,14 @@ class Share(DiskSearch):
     # -- queries of the states
 
     def source(self, level: int, row: Rows) -> Rows | None:
-        """The first state of a level with a step to this one."""
+        """Returns the first state of a level that has a step to `row`, if this share has one."""
         if not self.levels.sizes[level]:
             return None
         with self.halting():
             return self._predecessor(level, row)
 
     def depth(self, row: Rows) -> int | None:
-        """The level of a state, if it is here."""
+        """Returns the level of a state, or None if this share does not have it."""
         state_id = self.find(row)
         return None if state_id is None else self._rows_by_id[state_id][1]
 

@@ -16,6 +16,11 @@ from spectrace.distributed.serialization import deserialize, serialize
 def run_tests_remotely(
     loaded: list[list[ModelTest] | Case], slow: bool, threads: int, limits: Limits, ray: str
 ) -> Iterator[Case]:
+    """Runs each test as a call on the cluster, and yields the results in the order of the tests.
+
+    loaded: for each spec its tests, or a finished `Case`, which is passed on as it is.
+    ray: the address of the cluster.
+    """
     with connect(ray, threads) as cluster:
         items: list[ModelTest | Case] = []  # each test becomes a case when it is finished
         calls = []

@@ -1,7 +1,14 @@
-"""Runs the shares of a search as Ray actors.
+"""Runs the workers of a distributed search as Ray actors, and replaces those that die.
 
-A worker is an actor with one share. It sends states to the workers that own them, which receive
-them on separate threads.
+Each worker has one *share*: a hash partition of the states (share.py). `ShareWorker` is the actor,
+and `Workers` is the coordinator's handle on all of them (search.py). A worker sends states directly
+to the workers that own them. These receive them on separate threads, since they are busy with the
+same phase.
+
+A share keeps its checkpoints in a temporary folder on its machine. If a worker dies, a new one
+opens that folder or, if it is gone, the copy that `--save` has made (copies.py). All others roll
+back to the same level. Packets of states from before that may still be under way, so each packet
+carries an *epoch*, the number of the attempt, and those of earlier epochs are dropped.
 """
 
 from __future__ import annotations
@@ -30,7 +37,7 @@ from spectrace.distributed.search import ShareLost
 from spectrace.distributed.serialization import deserialize, serialize
 from spectrace.distributed.share import Packet, Send, Share, reopen_levels
 
-# the fraction of a machine's available memory that its workers use, if no limit is given
+# the least memory that a worker gets, in bytes, if no limit is given
 MIN_MEMORY = 256 << 20
 MAX_IN_FLIGHT = 8  # most packets that a worker may have in flight
 POLL_SECONDS = 0.2  # between polls of a running step
@@ -38,8 +45,8 @@ CLEANUP_SECONDS = 10.0  # timeout for the workers' clean-up
 SAVE_HINT = "--save FOLDER, on a disk that all machines share, keeps copies"
 ATTEMPTS = 3  # how often replacing a dead worker is tried
 # concurrency groups for calls that must not wait for the running step
-POST = "post"
-WATCH = "watch"
+POST = "post"  # calls from other workers
+WATCH = "watch"  # the coordinator's `load` and `halt`
 
 
 @dataclass(frozen=True)
@@ -91,7 +98,7 @@ class ShareExploration(Exploration):
 
 
 class ShareWorker:
-    """An actor. `open` makes its share."""
+    """The actor that runs share `me`. `open` makes the share, in a way that a subclass defines."""
 
     copied_files: tuple[str, ...] = SORTED_FILES
 
@@ -107,7 +114,7 @@ class ShareWorker:
         self.cleanup = ExitStack()
         self.peers: list[Any] = []
         self.epoch = 0
-        self.sent: deque[Any] = deque()
+        self.sent: deque[Any] = deque()  # Ray's references for the packets in flight
 
     @property
     def ray(self) -> Any:
@@ -154,6 +161,7 @@ class ShareWorker:
     def step(self, name: str, *args: Any) -> Any:
         """Calls a method of the share."""
         result = getattr(self.share, name)(*args)
+        # All packets must have arrived before the coordinator begins the next phase.
         self._wait(0)
         if name == "save" and self.copy and self.folder:
             self.copy.update(self.folder.path)
@@ -207,7 +215,10 @@ class SpecWorker(ShareWorker):
 
     @staticmethod
     def pack(exploration: Exploration, seed_row: Rows) -> bytes:
-        """seed_row: any state that was found already; see `Share`."""
+        """Pickles what a worker needs to make its share, for `WorkerTask.instance`.
+
+        seed_row: any state that was found already; see `Share`.
+        """
         instance = serialize(exploration.instance)
         return pickle.dumps((instance, exploration.symmetry, exploration.deadlock, seed_row))
 
@@ -246,6 +257,7 @@ class Workers:
     levels: int = 0  # levels to resume from, in copies saved by `old_owners` shares
     old_owners: int = 0
     worker_class: type[ShareWorker] = SpecWorker
+    # For each share: its actor, and the path of its folder on that machine.
     actors: list[Any] = field(default_factory=list)
     paths: list[str] = field(default_factory=list)
     epochs: int = 0

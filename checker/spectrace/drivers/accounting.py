@@ -1,11 +1,17 @@
-"""Lists what a run without a failure has left out, as entries of `not_checked`.
+"""Lists what a run of `drive` without a failure has left out, as entries of `not_checked`.
 
-It is all that the spec and the driver have, minus what the run has used. An item is *supplied* to
-an `Account` with the entry that reports it if it stays unused. For example, each variable that the
-code could have is supplied as "never compared", and those that were compared are then taken out.
-Actions, requests, properties and the members of the driver are entered too.
+`drive` takes the steps of a spec in real code, through the methods of the user's *driver* class,
+and compares the two. Its ACCEPT must not hide that an action was never taken, or a variable never
+compared.
 
-judging.py adds the doubts about what the run did use, and __init__.py defines the terms.
+The list is all that the spec and the driver have, minus what the run has used. An item is
+*supplied* to an `Account` with the entry that reports it if it stays unused. For example, each
+variable that the code could have is supplied as "never compared", and those that were compared are
+then taken out. Actions, requests, properties and the members of the driver are entered too.
+
+A *signature* is a kind of step, such as an action or the handlers of a message. A *refused* input
+is one that the code gets although the spec disables it. judging.py adds the doubts about what the
+run did use, and __init__.py defines the other terms.
 """
 
 from __future__ import annotations
@@ -34,7 +40,7 @@ from spectrace.drivers.player import Player
 from spectrace.drivers.result import DriveResult
 
 PROPERTY_UNITS = 200_000  # the work of evaluating all properties: a fraction of a second
-UNITS_PER_STEP = 20
+UNITS_PER_STEP = 20  # of that work, for listing a transition that the code has taken
 DECLARE = "list it in the driver's `not_checked`"
 
 
@@ -53,7 +59,7 @@ def list_unused(result: DriveResult, player: Player, has_threads: bool) -> list[
     _enter_members(account, graph.methods)
     _enter_requests(account, player, result.reproduced is not None)
     _enter_comparisons(account, result, player)
-    for entry in result.not_checked:  # it says more
+    for entry in result.not_checked:  # an entry that the result has already says more
         account.use(entry.kind, entry.subject)
     return account.list_unused()
 
@@ -190,7 +196,10 @@ def _enter_properties(account: Account, graph: InputGraph) -> None:
 
 
 def _list_steps(graph: InputGraph) -> Iterator[tuple[Key | None, Key]]:
-    """The initial states that the code has been in, and the transitions that it has taken."""
+    """Yields the transitions that the code has taken, as pairs of states.
+
+    An initial state in which it has been is paired with None as its source.
+    """
     yield from ((None, key) for key in graph.starts if key in graph.nodes)
     for key, node in graph.nodes.items():
         taken = {label.number for label in node.taken if not label.is_beyond}

@@ -1,4 +1,11 @@
-"""`spectrace.drive`: tests code with a spec."""
+"""`spectrace.drive`: tests code with a spec.
+
+The user's *driver*, a subclass of `Driver`, has a method for each step of the spec. This module
+checks the arguments, loads the spec and the driver, and connects the parts that __init__.py
+describes. It then starts one of four modes: a search for a failure, the replay of a trace,
+overlapping calls in threads, or `write_tour`, which only writes files. Finally, it adds what the
+run has not checked to the result.
+"""
 
 from __future__ import annotations
 
@@ -167,6 +174,7 @@ def _check_threads(threads: object, schedules: object, command: object, replay: 
 
 
 def _list_thread_settings(driver: type[Driver]) -> list[NotChecked]:
+    """Returns an entry for the first setting of a driver that has no effect without `threads`."""
     for name in ("switch_in", "clients", "aborts", "blocking", "preconditions", "callers"):
         if isinstance(value := getattr(driver, name), list | tuple | str) and value:
             reason = f"`{name}` needs `threads`: no calls have overlapped, so no race could show"
@@ -175,6 +183,7 @@ def _list_thread_settings(driver: type[Driver]) -> list[NotChecked]:
 
 
 def _list_idle_options(options: Mapping[str, object], mode: str) -> Iterator[NotChecked]:
+    """Yields an entry for each option that differs from its default, but that `mode` ignores."""
     defaults = inspect.signature(drive).parameters
     for name, value in options.items():
         if value != defaults[name].default:
@@ -250,7 +259,7 @@ def _select_fixtures(driver: type[Driver], given: Mapping[str, Any]) -> dict[str
 
 @contextmanager
 def keeping_random_state() -> Iterator[None]:
-    """Each behaviour seeds the module `random`, which the caller may be using."""
+    """Restores the caller's state of the module `random`, which each behaviour seeds."""
     state = random.getstate()
     try:
         yield

@@ -1,4 +1,12 @@
-"""Guesses from its bytecode whether a driver has assertions, and which of its members it uses."""
+"""Guesses from its bytecode whether a driver has assertions, and which of its members it uses.
+
+A *driver* is the user's class that connects code with a spec for `drive`. If it compares nothing
+with the spec, it is an error, unless its own assertions can fail the test (judging.py). And a
+member that nothing mentions is probably a misspelt hook, which accounting.py reports.
+
+Both questions are answered by a walk over code objects: those of the driver's methods, of the
+functions nested in them, and of the functions of the same file that they name.
+"""
 
 from __future__ import annotations
 
@@ -57,6 +65,10 @@ def _is_annotation(code: CodeType) -> bool:
 
 
 def _list_methods(driver: type[Driver], skipped: tuple[str, ...] = ()) -> Iterator[Code]:
+    """Yields the code of the driver's methods and properties, and of the functions that they wrap.
+
+    Of the `skipped` methods, it yields only the nested functions.
+    """
     for name, member in list_members(driver):
         getter = member.fget if isinstance(member, property) else getattr(member, "func", member)
         for code, function in _unwrap(getattr(member, "__func__", getter)):

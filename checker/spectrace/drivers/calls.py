@@ -1,7 +1,14 @@
 """Follows the calls of async steps, since what comes after an endless `await` is never checked.
 
-A call may wait when its behaviour ends, as one for a lock does. But then the spec knows that it
-waits. If the spec has returned to the state before the call, nothing in it stands for the call.
+In `drive`, the driver's method for a step of the spec may be `async`. Its task may still wait when
+the step is over, and a later step may wake it. If that never happens, the test passes without
+having run the rest of the method. So this module counts how the calls end, over all *behaviours*
+(runs on fresh objects of the code), and judging.py turns that into warnings or an inconclusive
+verdict.
+
+A call may rightly wait when its behaviour ends, as one for a lock does. But then the spec knows
+that it waits. If the spec has returned to the state before the call, nothing in it stands for the
+call: that call is *untracked*, and *lost* if it never ends.
 """
 
 from __future__ import annotations
@@ -23,6 +30,13 @@ TIMEOUT_HINT = "let a step call `self.advance()` if it waits for a timeout (`asy
 
 @dataclass(slots=True)
 class WaitingCall:
+    """A call of an async step whose task has not ended.
+
+    input: the step that has made the call.
+    before: the states in which the code may have been before that step.
+    incarnation: the process that runs the task, until its next crash.
+    """
+
     task: asyncio.Future[Any]
     input: AbstractInput
     before: Situation
@@ -45,7 +59,10 @@ class Calls:
         self._may_end_late: set[str] = set()  # an untracked call has ended
 
     def follow(self, calls: list[WaitingCall], situation: Situation | None) -> list[WaitingCall]:
-        """The calls that still wait after a step. `situation` is None while the loop is busy."""
+        """Counts the calls that have ended in a step, and returns those that still wait.
+
+        situation: the spec's possible states after the step; None while the event loop is busy.
+        """
         waiting = []
         for call in calls:
             if call.task.done():
@@ -58,7 +75,11 @@ class Calls:
         return waiting
 
     def abandon(self, calls: list[WaitingCall], is_held: bool, has_timers: bool) -> None:
-        """Takes the calls that wait at the end of a behaviour."""
+        """Counts the calls that still wait at the end of a behaviour.
+
+        is_held: does the code wait in a gate, a stand-in for I/O that a step has to release?
+        has_timers: does the event loop still have a timer?
+        """
         for call in self.follow(calls, None):
             self._unfinished[call.input] += 1
             self._lost[call.input.name] += call.is_untracked
@@ -80,6 +101,7 @@ class Calls:
         return [name for name in (*lost, *sorted(self.cancelled_at_once)) if name not in ending]
 
     def list_unfinished(self) -> Iterator[NotChecked]:
+        """Yields a warning for each step whose calls stay unfinished in a suspicious way."""
         ending = {input.name for input in self.ended}
         for name, count in self.count_unfinished().items():
             own = [input for input in self._unfinished if input.name == name]

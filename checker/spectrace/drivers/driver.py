@@ -1,4 +1,10 @@
-"""The class that users derive from to connect their code with a spec."""
+"""The class that users derive from to connect their code with a spec, and its decorators.
+
+`spectrace.drive` chooses steps of the spec, and calls the driver's method for each. A *behaviour*
+is one sequence of such steps, on a new driver object. After each step, what the code has shown is
+compared with the spec: the variables that `observe` returns, the messages sent, and the steps that
+`did` reports. The driver only collects these in its `Session`; player.py does the rest.
+"""
 
 from __future__ import annotations
 

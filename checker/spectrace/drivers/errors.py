@@ -1,4 +1,7 @@
-"""The ways in which driving goes wrong: the code differs, or the driver is mistaken."""
+"""The ways in which `drive` goes wrong: the code differs from the spec, or the driver is mistaken.
+
+The *driver* is the user's class that takes the steps of the spec in the code.
+"""
 
 from __future__ import annotations
 

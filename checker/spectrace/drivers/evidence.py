@@ -1,4 +1,10 @@
-"""Counts what a run has compared, so that a pass says how much it is worth."""
+"""Counts what a run of `drive` has compared, so that a pass says how much it is worth.
+
+`drive` takes the steps of a spec in real code, and compares the two. It would also find no failure
+if the code showed nothing. So player.py and tracking.py count here what was compared, and
+judging.py and accounting.py derive warnings from it. An *output* is a step that the code takes by
+itself.
+"""
 
 from __future__ import annotations
 
@@ -9,12 +15,13 @@ from spectrace.drivers.models.machine import Signature
 
 @dataclass
 class Evidence:
-    """What the code has shown, and was right. The `Observer` knows which variables it has shown."""
+    """What the code has shown in agreement with the spec. `Observer` keeps track of the
+    variables."""
 
     steps: int = 0
     """The steps that were followed by a comparison, even an empty one."""
     observed_steps: int = 0
-    """Those after which `observe` has returned a value."""
+    """The steps after which the driver's `observe` has returned a value."""
     results: int = 0
     """The values that calls have returned, and the replies to requests."""
     ignored_results: dict[str, tuple[str, str]] = field(default_factory=dict)
@@ -28,10 +35,10 @@ class Evidence:
     left_waiting: set[str] = field(default_factory=set)
     """The requests that the code has not taken although the spec did not hold them back."""
     given_up: set[tuple[str, bool]] = field(default_factory=set)
-    """What the code has given up in every candidate, as in `OpenCalls`."""
+    """The requests that the code has given up, in whichever state it was: see `OpenCalls`."""
     outputs: int = 0
     initial_outputs: int = 0
-    """Those before the first step of the test."""
+    """The outputs before the first step of the test."""
     was_output_enabled: bool = False
     was_uncertain: bool = False
     """Was a step left out, since it was unknown what the code had chosen?"""

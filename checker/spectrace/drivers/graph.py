@@ -1,11 +1,19 @@
-"""The state graph of a spec as a driver meets it. It is built as far as the behaviours go.
+"""The state graph of a spec as `drive` explores it together with the code under test.
 
-The test chooses an *input*, such as a call of `Take(w1)`. That stands for several steps if the
-code decides the rest, such as which job it takes. So the test may know only a set of states in
-which the code can be, which is a *situation*.
+The graph is built only as far as the test goes. A `Node` is a state of the spec, identified by its
+*key*. Its edges have *labels*, which are steps without their states, such as `Take(w1)` with the
+choice `job = j2`. The user's driver divides the labels into two kinds:
 
-An *output* is a step that the code takes by itself, and a *label* is a step without its states. The
-package's docstring defines the other terms.
+- An *input* is what the test does to the code, such as a call of `Take(w1)`. It stands for several
+  labels if the code decides the rest, such as which job it takes.
+- An *output* is a step that the code takes by itself, and reports.
+
+After an input with several labels, the test may know only a set of states in which the code can be,
+which is a *situation*. It offers the inputs that all of these states allow. Situations remember
+where each input has led, so they form a second graph, which strategies.py searches.
+
+A *behaviour* is one sequence of inputs, on fresh objects of the code. A *signature* is a kind of
+step, such as the action `Take`. A label *is beyond* if it leaves the bound of the spec's instance.
 """
 
 from __future__ import annotations
@@ -46,6 +54,7 @@ class AbstractInput:
     """Does the spec disable it? Then it is no step of the spec: see refusals.py."""
     timer: Hashable = None
     """For one of the `late_timers`: equal for the inputs that fire the same timer."""
+    # For the delivery of a message that is not forged: who gets which message.
     receipt: Receipt | None = field(init=False, default=None)
 
     def __post_init__(self) -> None:
@@ -105,9 +114,9 @@ class Situation:
 
     nodes: tuple[Node, ...]
     inputs: tuple[AbstractInput, ...]
-    """Those that are possible in all of the states."""
+    """The inputs that are possible in all of the states."""
     is_restricted: bool
-    """Are there others, which only some of the states allow?"""
+    """Are there further inputs, which only some of the states allow?"""
     results: dict[AbstractInput, Situation | None]
     """What each input that was tried has led to last; None if it ended the behaviour."""
     groups: list[list[AbstractInput]] | None = None
@@ -116,7 +125,7 @@ class Situation:
     """The behaviour that reached it first, and after how many inputs."""
 
     def offers(self, input: AbstractInput, is_busy: bool) -> bool:
-        """is_busy: does the event loop have work for a turn?"""
+        """Can the test give this input now? is_busy: does the event loop have work for a turn?"""
         return is_busy if input is TURN else input in self.inputs
 
     @property
@@ -127,7 +136,7 @@ class Situation:
 
 
 class InputGraph:
-    """The nodes and situations so far."""
+    """The nodes and situations that one run has met so far."""
 
     def __init__(self, methods: DriverMethods) -> None:
         self.spec = spec = methods.spec
@@ -146,6 +155,7 @@ class InputGraph:
         self.taken = 0
         """The number of different transitions that the code has taken."""
         self.taken_steps: set[Signature] = set()
+        # The results of `classify`, by the number of the label.
         self._roles: dict[int, tuple[Label, AbstractInput | None]] = {}
         self._inputs: dict[Hashable, AbstractInput] = {}
         self.calls: dict[Label, AbstractInput] = {}
@@ -171,6 +181,8 @@ class InputGraph:
         return self._roles[number]
 
     def _find_input(self, label: Label) -> AbstractInput | None:
+        """Returns the input for a label. Labels that agree in all that the test chooses share
+        one."""
         signature = label.signature
         is_skipped = signature in self.methods.skipped
         is_skipped |= label.is_forged and "byzantine" in self.methods.driver.skip
@@ -292,7 +304,7 @@ class InputGraph:
 
 
 def _describe_call(label: Label, names: Sequence[str]) -> str:
-    """A step with only these arguments."""
+    """Returns the text of a step with only the arguments of these names."""
     arguments = ", ".join(label.values[name].shape.show(label.values[name].value) for name in names)
     call = f"{label.signature.name}({arguments})" if arguments else label.signature.name
     return f"{label.actor}: {call}" if label.signature.process else call

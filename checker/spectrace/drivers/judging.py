@@ -1,4 +1,7 @@
-"""Decides what a run without a failure has shown: ACCEPT, with or without warnings, or less.
+"""Decides whether a run of `drive` without a failure earns ACCEPT, and with which warnings.
+
+`drive` takes the steps of a spec in real code, through the user's *driver* class, and compares the
+two. An *output* is a step that the code takes by itself, and the *tour* tries every transition.
 
 A test also finds no failure if it tries or compares nothing. So there are two questions:
 
@@ -21,12 +24,13 @@ from spectrace.drivers.errors import DriverError
 from spectrace.drivers.player import Player
 from spectrace.drivers.result import DriveResult
 
-FEW_TRANSITIONS = 20  # as a part of many, they say next to nothing
-MANY_TRANSITIONS = 10_000  # these are worth a pass, however many there are
-MIN_COMPARED_SHARE = 0.25  # of the steps
+FEW_TRANSITIONS = 20  # fewer say next to nothing if the spec has many more
+MANY_TRANSITIONS = 10_000  # so many are worth a pass, however many the spec has
+MIN_COMPARED_SHARE = 0.25  # it is a warning if a smaller fraction of the steps was compared
 
 
 def add_evidence(result: DriveResult, player: Player) -> None:
+    """Copies into the result what the run has compared, and how often."""
     evidence = player.evidence
     observer = player.observer
     visible = [name for name, x in player.graph.spec.variables.items() if not x.is_hidden]
@@ -86,6 +90,7 @@ class Judge:
             self.result.reason = reason
 
     def _judge_extent(self) -> None:
+        """Warns if the run has taken few transitions, and less than half of the spec's."""
         result = self.result
         taken = self.graph.taken
         if taken >= (MANY_TRANSITIONS if result.stopped_by else FEW_TRANSITIONS):

@@ -1,8 +1,16 @@
 """Finds the driver's method for each step of the spec, and checks that the two fit.
 
-Decorators such as `@action` mark the methods. Parameters are matched by name, and the rest by
+A *driver* is the user's class through which `drive` takes the steps of a spec in real code.
+Decorators such as `@action` mark its methods. Parameters are matched by name, and the rest by
 position: for a worker's `Write(value)`, `def Write(self, w, value)` gets the worker as `w`. This is
 checked before the first step, so that a mistake in the driver is not blamed on the code.
+
+A *signature* is a kind of step: an action, the handlers of a message, a client's request, or a
+fault. Its *choices* are the names that it binds with `choose`. The test decides those that the
+method names, and the code the others. Some steps need no method, since the driver lists them:
+
+    outputs   the code takes them by itself, and reports them
+    skip      the test never takes them
 """
 
 from __future__ import annotations
@@ -23,7 +31,7 @@ from spectrace.drivers.models.machine import DrivenModel, Signature
 from spectrace.drivers.models.requests import DrivenRequests
 from spectrace.drivers.models.shapes import SCALARS
 
-WRITTEN = ("action", "handler")
+WRITTEN = ("action", "handler")  # the kinds of steps that a spec writes out, unlike faults
 FAULTS = ("crash", "stop", "loss", "duplication", "byzantine")
 VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
 HOOKS = ("setup", "teardown", "observe", "perform", "crash", "restart", "stop", "lose", "duplicate")
@@ -38,7 +46,10 @@ RESULT = "result"  # the parameter of an action that stands for what its call re
 
 @dataclass(frozen=True)
 class _Binding:
-    """How a method is called: the source of each argument."""
+    """How a method is called: the source of each argument.
+
+    A source is the name of a parameter or a choice of the step, or ACTOR, MESSAGE, SENDER or REPLY.
+    """
 
     method: str
     positional: tuple[str, ...]
@@ -127,6 +138,10 @@ class DriverMethods:
     def select(
         self, attribute: str, among: Sequence[Signature], also: Collection[str] = ()
     ) -> set[Signature]:
+        """Returns the steps that a list of the driver names, such as its `skip`.
+
+        Raises DriverError for a name that is neither `among` the steps nor in `also`.
+        """
         selected = set()
         for name in self._list_names(attribute):
             found = find_signatures(name, among)
@@ -164,7 +179,10 @@ class DriverMethods:
         return method is not getattr(Driver, name) and not hasattr(method, MARKS)
 
     def _find_marked(self) -> Iterator[tuple[str, Signature]]:
-        """Each method with a step that it is for. An override inherits the mark of its base."""
+        """Yields the name of each marked method with a step that it is for.
+
+        An override inherits the mark of its base.
+        """
         methods: dict[Signature, tuple[str, type]] = {}
         for cls in reversed(self.driver.__mro__):
             for method, member in vars(cls).items():
@@ -223,6 +241,7 @@ class DriverMethods:
         binding = None
         if signature not in self.returning:
             binding = _match_parameters(method, parameters, signature)
+        # A method without a parameter for the action's `result` has to return that value.
         if binding is None and _has_result(signature):
             self.returning.add(signature)
             signature = replace(signature, parameters=self.list_given(signature))
@@ -236,7 +255,7 @@ class DriverMethods:
         self._bindings[_key(signature)] = binding
 
     def locate(self, signature: Signature | None) -> str | None:
-        """`file:line` of the method for a step; without a step, of `setup`."""
+        """Returns `file:line` of the method for a step, or of `setup` if no step is given."""
         name = "setup"
         if signature:
             binding = self._bindings.get(_key(signature))
@@ -274,7 +293,11 @@ class DriverMethods:
         return getattr(driver, binding.method)(*args, **kwargs)
 
     def find_constant_call(self, step: Input) -> tuple[str, tuple[Any, ...]] | None:
-        """What `perform` calls for this step, if the same arguments can be used again."""
+        """Returns the method and the arguments that `perform` would call for a step.
+
+        The player can then call it directly next time. The result is None unless that is safe: the
+        arguments must be scalars, which the code cannot change, and `perform` not overridden.
+        """
         binding = self._bindings.get((step.kind, step.action, step.process))
         if step.kind != "action" or binding is None or binding.named:
             return None
@@ -327,7 +350,10 @@ async def _restart_after(crashing: Any, restart: Callable[..., Any], process: An
 def _match_parameters(
     method: str, parameters: Sequence[Parameter], signature: Signature
 ) -> _Binding | None:
-    """Parameters get the values of their names, and the others the remaining values in order."""
+    """Finds the source of each parameter of a method; None if the method does not fit the step.
+
+    Parameters get the values of their names, and the others the remaining values in order.
+    """
     by_name = {name: name for name in (*signature.parameters, *signature.choices)}
     if signature.kind == "handler":
         by_name = {"sender": SENDER, **by_name, "message": MESSAGE, "to": ACTOR}
@@ -364,7 +390,11 @@ def _match_parameters(
 
 
 def _may_omit(omitted: Sequence[str], signature: Signature, taken: Sequence[str]) -> bool:
-    """A handler may take all fields instead of the message, and needs no `to` if it is single."""
+    """May a method do without these arguments?
+
+    Only that of a handler may: it can take all fields instead of the message, and needs no `to` if
+    there is a single process of its kind.
+    """
     if signature.kind != "handler":
         return False
     has_fields = all(field in taken for field in signature.parameters)

@@ -1,4 +1,4 @@
-"""The network of the code under test: it holds each message until the spec delivers it.
+"""The network of the code that `drive` tests: it holds each message until the spec delivers it.
 
 The code gets a `Network`, and what it sends during a step collects in the outbox of the `Mailbox`.
 After the step, `match` pairs these with the messages that the spec sends: as sets, as bags, or in
@@ -75,7 +75,7 @@ class Mailbox:
         self.outbox: list[_Sent] = []
         # Errors wait for the end of the step, since the code might catch them.
         self.error: Exception | None = None
-        self._in_transit: dict[Message, list[Any]] = {}
+        self._in_transit: dict[Message, list[Any]] = {}  # the code's objects, the oldest first
 
     def post(self, to: Any, message: Any, sender: Any) -> None:
         try:
@@ -114,6 +114,10 @@ class Mailbox:
             raise DriverError(text, "`translate(self, message)` can convert messages") from None
 
     def _list_addresses(self, kind: MessageKind, to: Any, sender: Any) -> list[tuple[Value, ...]]:
+        """Returns the values that follow the fields, for each copy of a message.
+
+        These are the receiver, if the spec's message has one, and the sender, if that is compared.
+        """
         part = ".sender"
         try:
             origin: tuple[Value, ...] = ()
@@ -141,7 +145,10 @@ class Mailbox:
     # comparison
 
     def match(self, expected: Sequence[Message]) -> list[tuple[Message, Any]] | None:
-        """The spec's message for each one in the outbox; None if the two differ."""
+        """Pairs each message in the outbox with one of those that the spec sends.
+
+        Returns the spec's messages with the code's objects, or None if the two send different ones.
+        """
         is_set = self.spec.network == "set"
         remaining = self._drop_ignored(expected)
         pairs = []
@@ -175,6 +182,7 @@ class Mailbox:
         return next(m for m in remaining if self._channel(m) == channel) == message
 
     def _channel(self, message: Message) -> object:
+        # The last two values are the receiver and the sender.
         return self.spec.messages[message.name].channel, message.values[-2:]
 
     def describe_difference(self, expected: Sequence[Message]) -> Mismatch:

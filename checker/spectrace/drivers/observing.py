@@ -1,8 +1,14 @@
-"""Compares what `observe` returns with a state of the spec.
+"""Compares the variables of the code under test with a state of the spec, for `drive`.
 
-Most values recur. So for each value of the spec, a fingerprint of the code's form of it is
-remembered, and a step in which all fingerprints match costs nothing more. Only the other values
-are converted, and only they can add to what is known about the variables.
+After each step, the user's `observe` returns a dict with the code's values of some variables. To
+compare one, it is converted to the spec's form by the variable's `shape`. But most values recur. So
+for each value of the spec, a *fingerprint* of the code's form of it is remembered (values.py), and
+a step in which all fingerprints match costs nothing more.
+
+The code may return `...` for a part that is not to be compared. A value with nothing else in it is
+*blank*. So that a pass says what it is worth, the observer also notes which variables have had a
+value that is not blank, and which were seen to change. Only converted values can add to that:
+`compare` collects them, and `learn` takes them once the whole step has turned out right.
 """
 
 from __future__ import annotations
@@ -21,22 +27,24 @@ _NEW = object()
 
 
 class Observer:
-    """For all behaviours of a run."""
+    """Compares observations, and keeps what they have shown over all behaviours of a run."""
 
     def __init__(self, spec: DrivenModel) -> None:
         self.spec = spec
         self.observed: dict[str, tuple[Variable, dict[Value, Any]]] = {}
         """For each variable that was observed, the fingerprints of values that are not blank."""
         self.converted: dict[str, tuple[Any, Value, bool]] = {}
-        """The right values that `learn` has not seen: the code's, the spec's, and is that new?"""
+        """For `learn`, by variable: the code's value, the spec's equal one, and whether that has no
+        fingerprint yet."""
         self.compared: set[str] = set()
         """The variables that had a value after a step."""
         self.changed: set[str] = set()
-        """Those that were seen to differ from the initial state."""
+        """The variables that were seen to differ from the initial state."""
         self._start: Key = None
 
     def begin(self, start: Key) -> None:
-        """Follows the comparison of the initial state, whose values are no evidence."""
+        """Begins a behaviour, after its initial state was compared. Those values are no
+        evidence."""
         self.converted.clear()
         if start != self._start:
             self._start = start
@@ -44,9 +52,10 @@ class Observer:
                 self.observed[name][1].clear()  # a value that was no change may be one now
 
     def compare(self, observation: Mapping[str, Any], key: Key, is_first: bool) -> Mismatch | None:
-        """The first variable that differs. Raises DriverError for a value of the wrong shape.
+        """Returns the mismatch of the first variable that differs from the state `key`, or None.
 
         is_first: no step was taken yet, so even a wrong name is taken for the driver's fault.
+        Raises DriverError for a value of the wrong shape.
         """
         difference = None
         for name, given in observation.items():

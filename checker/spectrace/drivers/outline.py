@@ -21,7 +21,10 @@ UNWRITTEN = "    raise NotImplementedError"
 
 
 def _relate(file: str, folder: Path) -> str:
-    """A path that works on any system. There is no relative one to another drive."""
+    """Returns the path of a file from a folder, with slashes so that it works on any system.
+
+    The path is absolute if the file is on another drive.
+    """
     path = Path(file).absolute()
     is_near = path.drive.lower() == folder.absolute().drive.lower()
     return Path(os.path.relpath(path, folder) if is_near else path).as_posix()

@@ -1,4 +1,11 @@
-"""Matches the steps that the code reports with `did` against those of the spec."""
+"""Matches the steps that the code reports with `did` against those of the spec.
+
+In `drive`, the test takes most steps. But the actions in a driver's `outputs` are taken by the code
+itself, which reports each with a call such as `self.did("Take", worker)`. Its arguments are the
+process, if there are several of its kind, then the action's parameters, then its choices. Any may
+be left out, so a report may fit several *labels*, which are steps of the spec with all their
+values. tracking.py follows all of them.
+"""
 
 from __future__ import annotations
 
@@ -52,6 +59,7 @@ class ReportedStep:
         return True
 
     def name_arguments(self, signature: Signature) -> Iterator[tuple[str, Any]]:
+        """Yields the reported arguments with their names in the spec. The process is "self"."""
         yield from zip(_list_arguments(signature), self.args)
         yield from self.named.items()
 

@@ -1,7 +1,15 @@
-"""Plays one behaviour on fresh objects of the code, and compares each step with the spec.
+"""Plays one *behaviour* of `drive`: a sequence of steps on fresh objects of the code under test.
 
-The `Runtime` calls the code, `Candidates` follows it in the spec, and a `Chooser` picks the steps.
-__init__.py defines the terms. A behaviour goes like this:
+A `Chooser` picks the steps, the `Runtime` calls the user's driver class, which takes them in the
+code, and `Candidates` follows them in the spec. These terms matter here (__init__.py has all):
+
+    input       a step that the test takes, such as a call. A *plan* lists those of a behaviour
+    output      a step that the code takes by itself. A fair one is *due* while it is enabled
+    candidate   a state of the spec in which the code may be; a *link* also has the path to it
+    situation   all candidates between two inputs
+    refused     said of an input that the code gets although the spec disables it
+
+A behaviour goes like this:
 
 1. A new driver runs `setup`, and what it shows is compared with the initial states.
 2. For each input, the candidates take the step, the code takes it, and the two are compared. The
@@ -75,7 +83,7 @@ class Behaviour:
     starts: Sequence[Node] = ()
     """The initial states between which the driver has not decided."""
     links: Sequence[Link] = ()
-    """The explanations. After a failure, the first one ends in what the spec expected."""
+    """The paths in the spec that fit. After a failure, the first ends in what the spec expected."""
     error: BaseException | None = None
     waits: list[tuple[int, Situation]] = field(default_factory=list)
     """After how many inputs a fair output was due, and only a timer could still bring it."""
@@ -101,6 +109,7 @@ def as_failure(error: BaseException) -> BaseException:
 def make_input(
     methods: DriverMethods, session: Session, input: AbstractInput, label: Label
 ) -> Input:
+    """Builds the `Input` that the driver gets for a step, with plain Python values."""
     signature = label.signature
     arguments = {}
     message = None
@@ -146,6 +155,7 @@ class Player:
         """Do the situations offer the inputs that the spec refuses?"""
         self.checks_history = True
         """Is the history of each behaviour checked? That takes longer than its steps."""
+        # The runner repeats the following plans with time passing, to see what timers would do.
         self.has_time_passed = False
         self.with_timers: Plan | None = None
         """The longest behaviour that has ended with timers that steps may have set."""
@@ -188,7 +198,11 @@ class Player:
         return None
 
     def list_starts(self, wanted: Key, dictated: set[str]) -> list[Node]:
-        """The initial states that agree with the wanted one in these variables, itself first."""
+        """Returns the initial states in which the code may be after `setup`, the wanted one first.
+
+        They agree with the wanted one in the hidden variables, and in the `dictated` ones, whose
+        initial values the driver has read. The code is free to choose the others.
+        """
         graph = self.graph
         if len(graph.starts) == 1:
             return [graph.node(wanted)]
@@ -219,9 +233,10 @@ class _Run:
         self.start = graph.starts[plan.start]
         tracking = ServingCandidates if graph.methods.requests else Candidates
         self.candidates = tracking(graph, player.observer, player.evidence, graph.node(self.start))
-        self.waiting: list[WaitingCall] = []
+        self.waiting: list[WaitingCall] = []  # the calls of async steps that have not ended
         self.serving = self.candidates if isinstance(self.candidates, ServingCandidates) else None
         self.past = Outstanding()  # only if refusals are offered
+        # The tasks of async methods that got their `result` as an argument, with their steps.
         self.given_results: dict[asyncio.Future[Any], Label] = {}
         self.observes = graph.methods.driver.observe is not Driver.observe
         self.blind_steps: set[int] = set()  # by their numbers: `observe` has returned no value
@@ -312,6 +327,7 @@ class _Run:
                 situation = self._compare()
             else:
                 results = situation.results
+                # The input counts as tried even if it ends the behaviour.
                 if input not in results:
                     results[input] = None
                 self._perform(input, situation)
@@ -331,6 +347,7 @@ class _Run:
             self._leave_timers()
 
     def _note_stages(self, serving: ServingCandidates) -> None:
+        """Remembers this plan for each stage of a request that no shorter plan has reached."""
         plans = self.player.with_calls
         plan = self.behaviour.plan
         for stage in serving.list_stages():
@@ -338,6 +355,8 @@ class _Run:
                 plans[stage] = Plan(plan.start, plan.seed, list(self.inputs))
 
     def _leave_timers(self) -> None:
+        """Ends a behaviour that still has timers: remembers its plan, and fires them if asked
+        to."""
         longest = self.player.with_timers
         if longest is None or len(longest.inputs) < len(self.inputs):
             self.player.with_timers = self.behaviour.plan
@@ -358,6 +377,8 @@ class _Run:
         self.candidates.begin(starts)
 
     def _perform(self, input: AbstractInput, before: Situation) -> None:
+        """Takes an input in the candidates and in the code, and notes whether its call has
+        ended."""
         self.candidates.take(input)
         label = input.label
         assert label is not None
@@ -371,6 +392,7 @@ class _Run:
         if label.signature.kind == "request":
             self._make_request(input, label)
             return
+        # An earlier use of this input has found the method and its arguments.
         if input.call:
             method, args = input.call
             task = self.runtime.step(getattr(self.driver, method), *args)
@@ -445,7 +467,7 @@ class _Run:
             ignored[name] = (show_plain(returned), show_result(label))
 
     def _compare(self) -> Situation:
-        """Checks all that the code has done since the last input."""
+        """Checks all that the code has done since the last input, and returns the new situation."""
         runtime = self.runtime
         if self.observes:
             # `observe` may run the loop, so it comes before the reports and messages are collected.

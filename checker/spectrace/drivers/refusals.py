@@ -1,6 +1,8 @@
 """Gives the code the inputs that the spec disables, since the world does not read its guards.
 
-A *refused input* is no step of the spec, so the code must change and send nothing. There are three:
+`drive` tests code by taking the steps of a spec in it. That alone would never show whether the code
+checks those guards. An *input* is what the test does to the code, and a *refused input* is no step
+of the spec, so the code must change and send nothing. There are three:
 
 - A message that no handler accepts. With `on Vote(term)` and `require term == current`, the network
   still brings a vote of the last term. The code may drop it, or keep it and handle it by itself
@@ -12,8 +14,9 @@ A *refused input* is no step of the spec, so the code must change and send nothi
   fires or its process fails.
 
 `Refusals.extend` adds these to the ordinary inputs of a situation, which is the set of states in
-which the code may be. An input is added only if all of these states refuse it. `tracking.py` then
-follows what the code may have kept, and `strategies.py` decides when to give which.
+which the code may be. Each of these is a *candidate*, or `Link`, and an input is added only if all
+of them refuse it. `tracking.py` then follows what the code may have kept, and `strategies.py`
+decides when to give which.
 """
 
 from __future__ import annotations
@@ -117,6 +120,7 @@ class Refusals:
         return self._refused_forms[input]
 
     def _is_held_back(self, call: AbstractInput, link: Link) -> bool:
+        """Does a candidate refuse this request: by a guard, or because its node is busy?"""
         methods = self.graph.methods
         requests = methods.requests
         assert requests and self.receivers and call.label and link.calls
@@ -128,6 +132,7 @@ class Refusals:
         return not requests.is_beyond_model(call.label, key)
 
     def _is_late(self, timer: AbstractInput, node: Node) -> bool:
+        """Is the action of an armed timer disabled in a state, other than by the model's bounds?"""
         label = timer.label
         assert label
         if any(input.timer == timer.timer for input in self.graph.expand(node)):
@@ -207,7 +212,10 @@ class Refusals:
         return self.receivers.read_variables(label, key) if self.receivers else key
 
     def explain(self, inputs: Sequence[AbstractInput], situations: Sequence[Situation]) -> str:
-        """What a failure has to do with the last refused input in it; empty without one."""
+        """Returns a failure's remark on its last refused input: why the spec refuses it.
+
+        The text is empty if there is no such input.
+        """
         refused = [pair for pair in zip(inputs, situations, strict=False) if pair[0].is_refused]
         if not refused:
             return ""

@@ -1,12 +1,16 @@
-"""Takes the steps of a given trace in the code, such as those of a counterexample.
+"""`drive --replay`: takes the steps of a given trace in real code, such as a counterexample.
 
 A trace may come from a result, an ITF file, a scenario or a record of `spectrace run`. Each is
 first turned into a *script*: a path in the spec's own graph, found by matching the states, and the
 names of the steps where several fit.
 
-Only the inputs of that path can be played. The code takes its outputs by itself, and may decide
-otherwise than the trace did. So `play_script` also says whether the code has arrived at the last
-state; if it has not, the replay does not show the trace's violation in the code.
+A path is a first state and a list of edges, each with the number of a step and the next state.
+States are given by their compact *keys*.
+
+Only the *inputs* of that path can be played: the steps that the test takes. The code takes the
+others, its *outputs*, by itself, and may decide otherwise than the trace did. So `play_script` also
+says whether the code has arrived at the last state; if it has not, the replay does not show the
+trace's violation in the code.
 """
 
 from __future__ import annotations
@@ -138,7 +142,7 @@ def _follow_scenario(spec: DrivenModel, steps: str | Sequence[str]) -> Trace:
 def _find_path(
     spec: DrivenModel, states: Sequence[State], steps: Sequence[Step | dict[str, Any]]
 ) -> KeyPath:
-    """The path through these states, by these steps if possible."""
+    """Returns the path in the spec through these states, by these steps where several fit."""
     hint = "is it from another spec or instance?"
     first = next((key for key in spec.table.initial() if spec.has_values(key, states[0])), None)
     if first is None or not states[0].keys() & spec.machine.variables.keys():
@@ -157,7 +161,7 @@ def _find_path(
 
 
 def _is_step(spec: DrivenModel, path: KeyPath, step: Step | dict[str, Any]) -> bool:
-    """Is this the one step of the path? A dict is a state of ITF, which may name its step."""
+    """Is `step` the single step of the path? A dict is a state of ITF, which may name its step."""
     if isinstance(step, dict):
         if not isinstance(step.get(PICKS), dict):
             return False
@@ -169,7 +173,10 @@ def _is_step(spec: DrivenModel, path: KeyPath, step: Step | dict[str, Any]) -> b
 
 
 def encode_step(spec: DrivenModel, number: int) -> tuple[str, dict[str, Any]]:
-    """The ACTION and the PICKS of a label: `on_Vote`, or `Leader_on_Vote` if there are two."""
+    """Returns the values of ITF's variables ACTION and PICKS for the step with this number.
+
+    A handler is named `on_Vote`, or `Leader_on_Vote` if two kinds of processes have one.
+    """
     label = spec.make_label(number)
     own = label.signature
     name = f"on {own.name}" if own.kind == "handler" else own.name
@@ -180,7 +187,7 @@ def encode_step(spec: DrivenModel, number: int) -> tuple[str, dict[str, Any]]:
 
 
 def convert_units(spec: DrivenModel, encoded: Any) -> Any:
-    """ITF whose empty variants, such as `None`, have Quint's value instead of Apalache's."""
+    """Gives the empty variants in ITF, such as `None`, Quint's value instead of Apalache's."""
     if not isinstance(spec, DrivenSpec):  # in TLA+, that string is a value like any other
         return encoded
     return json.loads(json.dumps(encoded).replace('"value": "U_OF_UNIT"', '"value": {"#tup": []}'))

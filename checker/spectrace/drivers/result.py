@@ -1,4 +1,10 @@
-"""What `spectrace.drive` returns."""
+"""What `spectrace.drive` returns, and how that is shown as text, as JSON and as a diagram.
+
+`drive` takes the steps of a spec in real code, through the user's *driver* class, and compares the
+two. A *behaviour* is one sequence of steps on fresh objects of the code, the *tour* is the phase
+that tries every transition, and an *output* is a step that the code takes by itself. The report of
+a failure has its shortest trace, and a traceback without the frames of spectrace.
+"""
 
 from __future__ import annotations
 
@@ -56,12 +62,12 @@ class Failure:
     actual: str | None
     """What the code has or sends."""
     traceback: str | None
-    """That of an exception in the code, without the frames of spectrace."""
+    """The traceback of an exception in the code, without the frames of spectrace."""
     error: BaseException = field(repr=False)
     place: str | None = None
     """`file:line` of that exception, or else of the driver's method for the last step."""
     remark: str = ""
-    """About an input that the code got although the spec refuses it."""
+    """A note about an input that the code got although the spec refuses it."""
 
     def lines(self) -> list[str]:
         lines = [*self.remark.split("\n"), ""] if self.remark else []
@@ -74,7 +80,11 @@ class Failure:
 def describe_failure(
     error: BaseException, method: str | None, is_shown: Callable[[str], bool] = bool
 ) -> Failure:
-    """method: where the driver takes the last step. is_shown: selects frames by their files."""
+    """Makes the `Failure` for a mismatch, or for an exception of the code.
+
+    method: `file:line` of the driver's method for the last step.
+    is_shown: selects the frames of the traceback by their files.
+    """
     cause = (error.__cause__ or error) if isinstance(error, Mismatch) else error
     place = _locate(cause, is_shown) or method
     if place and place.startswith(OWN_FOLDERS):  # the driver of a program
@@ -206,7 +216,10 @@ class DriveResult(CommandResult):
         return self._entries
 
     def add_not_checked(self, *entries: NotChecked, warns: bool = False) -> None:
-        """warns: put their reasons and remedies into `warnings`, too."""
+        """Adds entries to `not_checked`.
+
+        warns: put their reasons and remedies into `warnings`, too.
+        """
         for entry in entries:
             if warns:
                 entry = replace(entry, warning=f"{entry.reason}; {entry.remedy}")
@@ -275,7 +288,7 @@ class DriveResult(CommandResult):
             yield "time: " + ", ".join(f"{x} {format_seconds(s)}" for x, s in self.seconds.items())
 
     def _describe_coverage(self) -> Iterator[str]:
-        """The actions that were never taken are in `not_checked`."""
+        """Yields the summary and the untaken branches. Untaken actions are in `not_checked`."""
         yield self.coverage.lines()[0]
         gaps = self.coverage.data()["never_taken"]
         if branches := [f"  {gap['text']}" for gap in gaps if gap["kind"] == "branch"]:

@@ -1,8 +1,17 @@
-"""Runs the strategies in order, until the code fails, and makes the result.
+"""Coordinates a run of `drive`: it tests the code until that fails, and makes the result.
 
-Saved failures come first, since they are the likeliest to fail again. Random walks follow, and then
-a tour of all transitions, or guided walks if the graph is too large. A failure is saved and shrunk.
-Without one, `Judge` notes what the run has left untested.
+The test consists of *behaviours*: sequences of the spec's steps, each on fresh objects of the code.
+`Player` plays one, and its *plan* can repeat it. They come in phases:
+
+1. The failures that earlier runs have saved, since they are the likeliest to fail again.
+2. Random walks.
+3. A *tour* of all transitions, or guided walks if the graph is too large.
+
+After phases 2 and 3, the behaviours that took a new transition are repeated with *refused* inputs:
+messages, requests and timers that the spec disables, and that the code has to ignore.
+
+A failure is saved and shrunk. Without one, a few behaviours are repeated while time passes, to
+*probe* the timers that no step has fired. Then `Judge` notes what the run has left untested.
 """
 
 from __future__ import annotations
@@ -32,7 +41,8 @@ from spectrace.drivers.saved import FailureStore
 from spectrace.drivers.shrinking import Shrinker, repeat
 from spectrace.drivers.strategies import Strategies
 
-# `spectrace drive` sets it. Within a test suite, Ctrl-C has to end the whole suite.
+# Does Ctrl-C give a result instead of an exception? Only `spectrace drive` sets this. Within a test
+# suite, Ctrl-C has to end the whole suite.
 REPORTS_INTERRUPT = ContextVar("reports_interrupt", default=False)
 GUIDED_FACTOR = 4  # the guided walks take this many times the steps of the random ones
 SHRINK_SECONDS = 20.0
@@ -41,7 +51,7 @@ NOT_REPEATED = (
     "such as a global variable, a file, a thread or the real time"
 )
 
-Phase = tuple[str, Iterator[Behaviour]]
+Phase = tuple[str, Iterator[Behaviour]]  # a name; the behaviours are played as they are asked for
 
 
 @dataclass(frozen=True)
@@ -208,7 +218,10 @@ class Runner:
             self.result.exhaustive = strategies.is_tour_complete and is_certain
 
     def _add_refusals(self, name: str, behaviours: Iterator[Behaviour]) -> Iterator[Phase]:
-        """A phase, and then those of its behaviours that were new again, with refused inputs."""
+        """Yields a phase, and then one that repeats its behaviours with refused inputs.
+
+        Only the behaviours that have taken a new transition are repeated.
+        """
         plans = []
 
         def note_new() -> Iterator[Behaviour]:
@@ -237,7 +250,10 @@ class Runner:
         self._stopwatch.end_phase("search")
 
     def _shrink(self, failure: Behaviour, store: FailureStore | None) -> Behaviour:
-        """Saves the failure first, since shrinking may be interrupted."""
+        """Saves a failure, and returns the shortest one that can be found from it.
+
+        It is saved first, since shrinking may be interrupted.
+        """
         player = self.player
         self.result.found_by = failure.phase
         self.result.found_with = len(failure.plan.inputs)
@@ -303,6 +319,6 @@ class Runner:
 
 
 def _is_timeout(error: BaseException) -> bool:
-    """Is it what code rightly raises when time passes while it waits?"""
+    """Is an error what code rightly raises when time passes while it waits?"""
     is_named_so = any("timeout" in type(x).__name__.lower() for x in (error, error.__context__))
     return is_named_so and not isinstance(error, WrongTimeout)

@@ -1,4 +1,6 @@
-"""The failures of earlier runs, which are tried first. A driver has one JSON file of them.
+"""Saves the failures that `drive` finds in the code, so that the next run tries them first.
+
+Each *driver*, the user's class that connects code with a spec, has one JSON file of them.
 
 The file is a list, the latest failure first. Tests that run in parallel share it, so it is read
 again under a lock before each change. A file that is not understood in full is never written: new
@@ -30,11 +32,11 @@ MAX_FILES = 100  # for each driver
 
 class Versioned(msgspec.Struct):
     version: int = 1
-    """The first files had none."""
+    """An entry without a version has the first one."""
 
 
 class SavedSchedule(msgspec.Struct, omit_defaults=True):
-    """How the steps of a failure overlap."""
+    """How the steps of a failure overlap, in a run with `threads`."""
 
     threads: list[int]
     """The thread of each step."""
@@ -59,7 +61,9 @@ class SavedFailure(Versioned, kw_only=True, dict=True):
 
 
 class FailureStore:
-    """A file that cannot be read or written is reported in `warnings`, and ends no test.
+    """The saved failures of one driver, spec and instance.
+
+    A file that cannot be read or written is reported in `warnings`, and ends no test.
 
     settings: what tells this test from others with the same driver, besides its name in pytest.
     """
@@ -70,6 +74,7 @@ class FailureStore:
         self._folder = folder.absolute()
         self._stem = f"{name}-{_digest(identity)}"
         self._test = _digest((os.environ.get("PYTEST_CURRENT_TEST"), settings))
+        # The failure that this run has added, and that its shrunk form is to replace.
         self._provisional: SavedFailure | None = None
         self.file: Path | None = None
         """The file to which this run has saved a failure."""

@@ -1,9 +1,28 @@
-"""Follows code that serves requests: each candidate state also has its calls without a reply.
+"""Follows code that serves the requests of clients, for a `drive` with `@request` methods.
+
+The test does not always know the state of the code, so tracking.py keeps *candidates*: states of
+the spec that fit all that the code has shown. Each is a `Link`. Here, each candidate also has its
+*calls* without a reply. A call is one request of a client to a process, its *node*, and usually
+stands for an action of the spec. It goes through these stages:
+
+    waiting    the node has not taken it. It is *held back* while the spec disables its action,
+               and *ready* if it is not, and is the first in line at its node
+    taken      its action has happened, but its reply may depend on later steps
+    due        the spec has a reply for it, which the code has to give
 
 The test makes a call, and the code has to take the call's action in that step. If the spec holds
 the call back, it waits, and the code may take it by itself in any later step, like a message that
-it has kept. A reply rules out the candidates in which it is early or has another value, and silence
-rules out those in which one is due.
+it has kept. For example, a `Read` reaches a replica that the spec requires to be fresh. Once a
+later step has refreshed it, there are two candidates: with the call still waiting, and with it
+taken. A reply rules out the candidates in which it is early or has another value, and silence rules
+out those in which one is due.
+
+A reply has the status "ok", "refused" (no effect) or "unknown" (the code has *given up* the call,
+which may still have an effect). `requests.service` knows which replies the spec allows. A ready
+call that idle code leaves waiting, or turns away, is no failure, but is noted for the report.
+
+Timers may take steps that the test does not see. `check_timeouts` therefore adds all the states
+that they can reach, before it compares what they have brought.
 """
 
 from __future__ import annotations
@@ -37,9 +56,13 @@ class ServingCandidates(Candidates):
         assert self.graph.methods.requests
         self.requests = self.graph.methods.requests
         self.made = []
-        self._ended: set[tuple[AbstractInput, str]] = set()  # with the status of the reply
-        self._unhindered: set[Hashable] = set()  # calls that came behind only given-up ones
-        self._turned_away: list[tuple[Link, str]] = []  # such a request, where it was still ready
+        # The calls that were answered or refused, each with the status of its reply.
+        self._ended: set[tuple[AbstractInput, str]] = set()
+        # The ids of the calls that were ready on arrival: at most given-up ones were before them.
+        self._unhindered: set[Hashable] = set()
+        # For such a call that was refused or given up: a candidate in which it was still ready,
+        # and the name of its request.
+        self._turned_away: list[tuple[Link, str]] = []
         for link in self.links:
             link.calls = OpenCalls()
 
@@ -62,7 +85,10 @@ class ServingCandidates(Candidates):
             self._unhindered.add(number)
 
     def _receive(self, link: Link) -> list[Link]:
-        """The outcomes of the newest call. It may queue behind one that waits at its node."""
+        """Returns the candidates that one leads to when the newest call arrives.
+
+        The call may queue behind one that waits at its node.
+        """
         input = self.made[-1]
         assert input.label and link.calls
         may_wait = any(other.owner == input.owner for other in self._list_waiting(link))
@@ -82,6 +108,7 @@ class ServingCandidates(Candidates):
         return self.graph.calls[self.requests.labels[Call(call.name, call.me, call.arguments)]]
 
     def _take_call(self, link: Link, input: AbstractInput) -> Iterator[Link]:
+        """Yields the candidates after the action of a call; none if it is disabled, or has none."""
         assert input.label
         if self.requests.actions[input.label.signature] is None:
             return
@@ -136,13 +163,17 @@ class ServingCandidates(Candidates):
         self._note_turned_away()
 
     def _note_turned_away(self) -> None:
-        """A call that was given up may delay later ones, but is no reason to turn them away."""
+        """Notes the ready calls that the code has turned away, if their candidates still fit.
+
+        A call that was given up may delay later ones, but is no reason to turn them away.
+        """
         for link, name in self._turned_away:
             if any(link is kept for kept in self.links):
                 self.evidence.left_waiting.add(name)
         self._turned_away.clear()
 
     def _compare_replies(self, session: Session) -> None:
+        """Keeps the candidates that allow each new reply. Raises Mismatch if none is left."""
         while session.replies:
             number, status, value = session.replies.pop(0)
             fits = partial(self.requests.has_value, value)
@@ -181,7 +212,10 @@ class ServingCandidates(Candidates):
         self._compare_replies(session)
 
     def list_stages(self) -> list[tuple[str, str]]:
-        """For each call on which a timer could act: its request, and how far it has come."""
+        """Returns the request and the stage of each call on which a timer could act.
+
+        The runner lets time pass once for each such pair, to test the code's time-outs.
+        """
         opened = self.links[0].calls
         assert opened
         if opened.due:

@@ -1,7 +1,19 @@
-"""Looks for a shorter behaviour in which the code fails, too.
+"""Shrinks a failure that `drive` has found: looks for fewer steps with which the code fails, too.
+
+A *behaviour* is a sequence of *inputs*, the steps that the test takes, on fresh objects of the
+code. A *situation* is the set of the spec's states in which the code may be between two inputs.
+Each trial plays a behaviour in the real code, and any shorter one that fails becomes the best.
 
 Leaving steps out is not enough, since later steps depend on earlier ones, as messages do on the
-counters that they carry. So the nearest situations are searched as well, and short walks are tried.
+counters that they carry. So there are three phases, each with a budget of steps:
+
+1. Delete inputs: cycles, all of one process, all of one kind, blocks of falling size, and pairs. A
+   later input that has become impossible is skipped, or in a *lenient* trial replaced by a similar
+   one.
+2. Search the situations breadth first from the start, and try the failing kind of step in each.
+3. Take short random walks that resemble the failure.
+
+Deletion is repeated after each success of the other two.
 """
 
 from __future__ import annotations
@@ -30,7 +42,7 @@ class _OutOfTime(Exception):
 
 
 class Shrinker:
-    """`best` is the shortest failure so far."""
+    """Shrinks one failure within some seconds. `best` is the shortest failure so far."""
 
     def __init__(self, player: Player, failure: Behaviour, seconds: float) -> None:
         self.player = player
@@ -71,7 +83,10 @@ class Shrinker:
         return self._play_safely(plan, choose)
 
     def _play_safely(self, plan: Plan, choose: Chooser) -> Behaviour | None:
-        """No error of the driver or the spec, and no `pytest.skip`, may hide the failure."""
+        """Plays a behaviour; returns None after an error of the driver or the spec, or a skip.
+
+        Neither these nor `pytest.skip` may hide the failure that was found.
+        """
         with suppress(Error, *list_pytest_outcomes()):
             return self.player.play(plan, choose)
         return None
@@ -97,7 +112,7 @@ class Shrinker:
                 is_improved |= self._try(candidate) or self._try(candidate, is_lenient=True)
 
     def _list_deletions(self) -> Iterator[list[AbstractInput]]:
-        """Each candidate is made from the failure that is the best at that moment."""
+        """Yields shorter lists of inputs, each made from the best failure at that moment."""
         yield from self._without_cycles()
         labels = [input.label for input in self._inputs if input.label]
         for actor in dict.fromkeys(label.actor for label in labels):
@@ -137,6 +152,7 @@ class Shrinker:
             return False
         limit = self.player.steps + NEAREST_STEPS
         failing = self._inputs[-1].signature
+        # For each situation of the failure, the inputs after it. A shorter way may lead there.
         suffixes = {s: self._inputs[i:] for i, s in enumerate(self.best.situations)}
         ways: dict[Situation, list[AbstractInput]] = {self.best.situations[0]: []}
         queue = list(ways)
@@ -171,7 +187,10 @@ class Shrinker:
         return self.graph.situation((self.graph.node(edges[0][1]),))
 
     def _walk(self) -> bool:
-        """Shorter walks, which begin like the failure and prefer its kinds of steps."""
+        """Tries shorter random walks, and says whether one has failed.
+
+        They may begin like the failure, and prefer its kinds of steps.
+        """
         rng = random.Random(self.player.steps)
         steps = WALK_STEPS
         while steps > 0 and len(self._inputs) > 1:
@@ -202,9 +221,9 @@ class _SimilarWalker(Walker):
 
 
 def _follow(inputs: Sequence[AbstractInput], is_lenient: bool) -> Chooser:
-    """Takes the steps that are possible.
+    """Returns a chooser that takes these inputs, and skips those that are not possible.
 
-    is_lenient: replace another step by one of the same action and process, if there is one.
+    is_lenient: replace such an input by one of the same action, if possible of the same process.
     """
     remaining = iter(inputs)
 

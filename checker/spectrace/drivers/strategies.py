@@ -1,15 +1,23 @@
-"""Chooses the behaviours: random walks, a tour of all transitions, and guided walks.
+"""Chooses the steps with which `drive` tests code: random walks, a tour, and guided walks.
 
-Each strategy yields the behaviours that it has played; the caller stops at the first failure.
+A *behaviour* is a sequence of *inputs*, the steps that the test takes, on fresh objects of the
+code. Its *plan* can repeat it. A *situation* is the set of the spec's states in which the code may
+be between two inputs, and remembers where each input has led. `Player.play` asks a chooser for each
+next input; TURN stands for a turn of the event loop. Each strategy yields the behaviours that it
+has played, and the caller stops at the first failure.
 
-The tour has no plan, since code that makes choices or takes steps by itself would leave a
-precomputed path at once. It is a breadth-first search over the situations that the code has
-reached.
+The *tour* tries every input in every situation. It is not computed in advance, since code that
+makes choices or takes steps by itself would leave such a path at once. It is a breadth-first search
+over the situations that the code has reached. The code cannot be reset to a situation, so each
+behaviour repeats the shortest way there, and goes on while untried inputs are near.
 
-Guided walks work like a coverage-guided fuzzer. Their *features* are the values of variables and
-the cases of steps (models/cases.py). Rare features lead to rarer ones: a vote between two
-conflicting logs needs the conflict first. So most walks repeat the way to a rare feature, and go on
-from there.
+Guided walks are for graphs that are too large for a tour, and work like a coverage-guided fuzzer.
+Their *features* are the values of variables and the *cases* of steps, which tell apart the ways in
+which the conditions of a step come out (models/cases.py). Rare features lead to rarer ones: a vote
+between two conflicting logs needs the conflict first. So most walks repeat the way to a rare
+feature, and go on from there.
+
+*Refused* inputs are those that the spec disables, and that the code has to ignore (refusals.py).
 """
 
 from __future__ import annotations
@@ -28,7 +36,7 @@ from spectrace.drivers.player import Behaviour, Player
 MIN_COST = 10  # a shorter behaviour counts as this many steps, for its setup
 DEPTH_DIVISORS = (16, 8, 8, 4, 4, 2, 1)  # most walks are short
 WEIGHTS = (0.02, 0.15, 1.0, 1.0)  # of the kinds of steps in a biased walk
-TURN_CHANCES = (0.2, 0.5, 0.8)
+TURN_CHANCES = (0.2, 0.5, 0.8)  # that a walk lets a busy event loop run instead of taking a step
 MAX_NEARBY = 40  # situations in which the tour looks for a new step, before it starts over
 MAX_STORED_EDGES = 600_000  # in a graph that is too large for the tour
 REFUSAL_FACTOR = 4  # behaviours are repeated with at most this many times their steps
@@ -95,7 +103,10 @@ class Walker:
 
 @lru_cache(maxsize=4096)  # many states offer the same inputs
 def _group_by_signature(inputs: tuple[AbstractInput, ...]) -> list[list[AbstractInput]]:
-    """All refused inputs are one group, so that they do not keep a walk from its progress."""
+    """Groups inputs by their kind of step.
+
+    All refused inputs are one group, so that they do not keep a walk from its progress.
+    """
     groups: dict[Signature | None, list[AbstractInput]] = {}
     for input in inputs:
         groups.setdefault(None if input.is_refused else input.signature, []).append(input)
@@ -121,6 +132,7 @@ class Strategies:
         return max(least, self.depth // self.rng.choice(DEPTH_DIVISORS))
 
     def _note_origins(self, behaviour: Behaviour) -> Behaviour:
+        """Notes the way to each situation that a behaviour is the first to reach."""
         for length, situation in enumerate(behaviour.situations):
             if situation.origin is None:
                 situation.origin = (behaviour.plan, length)
@@ -157,7 +169,10 @@ class Strategies:
         player.offers_refused = False
 
     def _repeat_with_refusals(self, plan: Plan, limit: int) -> Iterator[Behaviour]:
-        """limit: the player's number of steps from which on nothing is added."""
+        """Repeats a plan, and inserts the refused inputs that are new along the way.
+
+        limit: the player's number of steps from which on nothing is added.
+        """
         player = self.player
         refusals = player.refusals
         assert refusals
@@ -183,8 +198,10 @@ class Strategies:
 
     def play_tour(self) -> Iterator[Behaviour]:
         """Tries every input in every situation that the code reaches, the nearest first."""
+        # How each situation was reached: by an input in another, or as the start with this index.
         parents: dict[Situation, tuple[Situation, AbstractInput] | int] = {}
         queue: deque[Situation] = deque()
+        # The initial states that need no start of their own, since the code chooses among them.
         decided: set[Hashable] = set()
         for start, key in enumerate(self.graph.starts):
             if key in decided:
@@ -341,6 +358,7 @@ class _Corpus:
             self.counts[feature] += 1  # so that a dead end loses its weight
         else:
             features = rng.choice(list(self.features.values()))
+            # The list is in the order of discovery, and the power favours its end.
             feature = features[-1 - int(len(features) * rng.random() ** 4)]
         plan, length = self._ways[feature]
         return Plan(plan.start, plan.seed, plan.inputs[:length])
@@ -362,6 +380,7 @@ class _GuidedWalker(Walker):
         self.seeks_cases = seeks_cases
         self.prefix = deque(prefix)
         self.taken = 0
+        # For each enabled input, the step since which it has been enabled.
         self.enabled_at: dict[AbstractInput, int] = {}
         self.longest = len(prefix) + 2 * length
         self.reached: dict[Feature, int] = {}
@@ -399,7 +418,10 @@ class _GuidedWalker(Walker):
         return self.rng.choice([x for x in group if x not in situation.results] or group)
 
     def _pick_rare_case(self, situation: Situation) -> AbstractInput:
-        """Compares only a few steps, since it takes the interpreter to find their cases."""
+        """Draws a few inputs, and picks the one whose case was met least often.
+
+        It compares only a few, since it takes the interpreter to find their cases.
+        """
         node = situation.nodes[0]
         assert node.inputs is not None
         drawn = [super().pick(situation)]  # code may also be wrong where nothing should happen
@@ -417,7 +439,10 @@ class _GuidedWalker(Walker):
         return input
 
     def _draw_recent(self, group: list[AbstractInput]) -> AbstractInput:
-        """Old messages pile up, but only the recent ones take a protocol any further."""
+        """Draws an input that has become enabled recently.
+
+        Old messages pile up, but only the recent ones take a protocol any further.
+        """
         return max(group, key=lambda x: self.enabled_at[x] + RECENT_STEPS * self.rng.random())
 
     def _count(self, feature: Feature) -> None:

@@ -1,11 +1,13 @@
-"""Writes the tour of a spec as ITF files, for a test runner in any language.
+"""`drive --write-tour`: writes paths that cover a spec, for a test runner in any language.
 
-Each file is one behaviour, and together they take every transition. A behaviour goes by a shortest
-way to a state with an untaken transition, and continues while further ones are near. The tour of a
-driver does the same, but has to follow the choices of the code; here the files make them all.
+Each file is one path from an initial state, in ITF, the JSON format for traces of Apalache and
+Quint. Together they take every transition, which makes them a *tour*. A path goes by a shortest way
+to a state with an untaken transition, and continues while further ones are near. The tour of a
+driver (strategies.py) does the same, but has to follow the choices of the code; here the files make
+them all.
 
 The files follow `quint run --mbt`: a state names the action that has led to it, and has an option
-for every argument of any action.
+for every argument of any action, its *picks*.
 """
 
 from __future__ import annotations
@@ -78,7 +80,10 @@ class Tour:
         self.untaken = {key: edges[::-1] for key, edges in self.edges.items()}
 
     def list_paths(self, depth: int) -> Iterator[KeyPath]:
-        """Paths that take all edges. Only one to a distant edge is longer than `depth`."""
+        """Yields paths that together take all edges.
+
+        A path is longer than `depth` only if it needs that to reach a distant edge.
+        """
         for key in self.edges:  # the nearest first
             if self._parents[key] is None and not self.untaken[key]:
                 yield key, []  # every initial state begins a path

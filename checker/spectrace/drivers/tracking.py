@@ -1,17 +1,21 @@
-"""Compares what the code of a driver does with its candidate states (see models/tracker.py).
+"""Follows the code that `drive` tests through the states of the spec, and finds where they differ.
 
-Each output, message and observed variable rules out the candidates that do not fit it.
-
-The test does not always know the state of the code. If `Take(w1)` may choose either of two jobs,
-`take` leaves a candidate for each. When `observe` then shows which job is gone, `compare` drops the
-other. It is a `Mismatch` if none is left.
+The test does not always know the state of the code. So it keeps *candidates*: the states of the
+spec that fit all that the code has shown. If `Take(w1)` may choose either of two jobs, `take`
+leaves a candidate for each. When the driver's `observe` then shows which job is gone, `compare`
+drops the other. Messages and *outputs*, the steps that the code takes by itself, rule out
+candidates too. It is a `Mismatch` if none is left.
 
 Each candidate is a `Link` to the one before it, so its path can be reported. Only the paths that
-last to the end of a behaviour count for the coverage. If there are too many candidates, or one
-leaves the instance's bound, the behaviour ends with `CannotFollow`, which is no failure.
+last to the end of a *behaviour*, one run on fresh objects of the code, count for the coverage. If
+there are too many candidates, or one leaves the instance's bound, the behaviour ends with
+`CannotFollow`, which is no failure.
 
-A message that the spec refuses may be *held*: the code may drop it, or keep it and handle it once
-the spec allows that. Both stay candidates. __init__.py defines the other terms.
+The test also delivers messages that the spec refuses. Such a message may be *held*: the code may
+drop it, or keep it and handle it once the spec allows that. Both stay candidates.
+
+An *input* is a step that the test takes, a *label* a step of the spec without its states, and a
+*situation* the set of all candidates' states. __init__.py defines the other terms.
 """
 
 from __future__ import annotations
@@ -103,10 +107,12 @@ class Candidates:
         def make_tracker(key: Callable[[Link], Hashable]) -> Tracker[Link]:
             return Tracker(key, MAX_CANDIDATES, give_up, on_merge=merge)
 
+        # Each tracker merges the candidates that have the same key. Between two inputs, their
+        # states are enough. Until the messages are compared, it also matters what they have sent.
         self._by_state = make_tracker(attrgetter("node", "held", "calls"))
         self._by_output = make_tracker(attrgetter("node", "sent", "held", "calls"))
         self._by_messages = make_tracker(partial(_identify_by_messages, graph.spec.network))
-        self._has_held = False
+        self._has_held = False  # has the code got a refused input in this behaviour?
 
     def begin(self, starts: Sequence[Node]) -> None:
         self.links = [Link(node) for node in starts]
@@ -155,6 +161,7 @@ class Candidates:
             self.links = self._by_messages.close(self.links, self._list_late_receipts)
 
     def _list_late_receipts(self, link: Link) -> Iterator[Link]:
+        """Yields the candidates after the code has handled one of the messages that it holds."""
         inputs = call_spec(self.graph.expand, link.node) if is_within_bound(link) else {}
         for input, edges in inputs.items():
             if input.receipt in link.held:
@@ -166,7 +173,7 @@ class Candidates:
                     yield from self._follow(link, edge, tuple(held))
 
     def _follow(self, link: Link, edge: Edge, held: tuple[Receipt, ...]) -> Iterator[Link]:
-        """The candidates after a step. There are several only if calls compete for it."""
+        """Yields the candidate after an edge. A subclass yields several if calls compete for it."""
         label, target = edge
         yield Link(self.graph.node(target), label, link, link.sent + label.sent, held)
 
@@ -180,7 +187,7 @@ class Candidates:
         self.links = kept
 
     def forget_sent(self) -> None:
-        """Begins a step of the code that is no step of the spec."""
+        """Clears the messages that the candidates have sent, before the code goes on by itself."""
         cleared = [Link(x.node, x.label, x.previous, (), x.held, x.calls) for x in self.links]
         self._merged.update((new, [old]) for old, new in zip(self.links, cleared))
         self.links = cleared
@@ -226,6 +233,10 @@ class Candidates:
         return situation
 
     def _stop_if_beyond(self, only_unknown: bool = False) -> None:
+        """Raises CannotFollow if a candidate has left the bound.
+
+        only_unknown: go on if its state is known, so that it can still be compared.
+        """
         for link in self.links:
             if is_within_bound(link) or (only_unknown and self.graph.spec.is_known(link.node.key)):
                 continue

@@ -1,4 +1,9 @@
-"""Inspects, copies and encodes the plain values that a driver gets and gives."""
+"""Inspects, copies and encodes the *plain* values that `drive` exchanges with the code under test.
+
+These are ordinary Python values, as opposed to those of the spec. The code may change them after it
+has passed them, so what is kept for later is a `snapshot` or a `fingerprint`. In an observed value,
+`...` stands for a part that is not to be compared.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +22,10 @@ OWN_FINGERPRINTS = frozenset({int, str, type(None)})  # no two of these types ha
 
 
 def fingerprint(value: Any) -> object:
-    """Equal for two plain values only if their parts also have equal types: True is not 1."""
+    """Returns an immutable stand-in for a plain value, by which it can be recognised later.
+
+    Two fingerprints are equal only if the parts of the values also have equal types: True is not 1.
+    """
     if type(value) in OWN_FINGERPRINTS:
         return value
     if type(value) is set and {str}.issuperset(map(type, value)):
@@ -48,7 +56,7 @@ def _are_plain(values: Collection[Any]) -> bool:
 
 
 def is_blank(given: Any) -> bool:
-    """Is it `...`, or a container or object with nothing else in it?"""
+    """Is a value `...`, or a container or object with nothing but `...` in it?"""
     parts: Collection[Any]
     if type(given) is dict:
         parts = given.values()

@@ -1,4 +1,16 @@
-"""Runs the machine code of a TLA+ model for one share."""
+"""Runs the compiled code of a TLA+ model for one machine of a distributed search.
+
+On one machine, `TlaDiskSearch` lets its threads turn ranges of stored states into *batches* of
+successors, and stores those that are new. In a cluster, another machine may have to decide what is
+new. So this subclass keeps the threads and the memory management, but stores nothing: it hands each
+batch to its `TlaShare` (share.py). It has three tasks:
+
+    expand   lists the successors of the states, each with its key, which identifies it
+    keys     lists the keys of the states themselves, to fill the sets of known keys
+    check    finds the first state that violates an invariant
+
+Invariants are a task of their own, since they are checked once it is known which states are new.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +35,7 @@ from spectrace.distributed.tla.levels import SharedLevels
 
 
 class Expander(TlaDiskSearch):
-    """The rounds of the search from disk. It gives their batches to `take`, in order."""
+    """Processes ranges of states in threads, and gives the batches to `take`, in order."""
 
     def __init__(
         self,
@@ -38,19 +50,23 @@ class Expander(TlaDiskSearch):
         clock = SearchClock(perf_counter(), time.process_time(), None)
         settings = Limits(), threads, memory, levels, counters, clock
         super().__init__(machine, kernel, *settings, lambda _: machine.optimise())
+        # Under a SYMMETRY, the least permutation of a state must not depend on the ids of values.
         machine.heap.words[h.EXACT_ORDER] = 1
         self.machine = machine
         self._take = take
         self._start_afresh()
 
     def forget_successors(self) -> None:
-        """Call it before states are expanded a second time."""
+        """Forgets the successors that the threads have seen, so states can be expanded again."""
         self._start_afresh()
 
     def process(
         self, task: Literal["expand", "keys", "check"], states: RecordFile, ids: range, end: float
     ) -> None:
-        """Performs a task on a range of states. Raises LimitReached or OSError."""
+        """Performs a task on the states with these ids, until the time `end` at most.
+
+        Raises LimitReached or OSError.
+        """
         work = {"expand": self._expand, "keys": self._list_keys, "check": self._check}[task]
         self.levels.states = states
         self._end = end

@@ -46,7 +46,7 @@ from spectrace.distributed.tla.worker import TlaWorker, pack_model
 from spectrace.distributed.worker import Workers, WorkerTask
 
 DICTIONARY_MEMORY = 512 << 20  # as for a search with this much; each checkpoint has the dictionary
-RESUMED_STATES = 1 << 15  # at once
+RESUMED_STATES = 1 << 15  # states of a checkpoint that are sent to the shares at once
 
 
 class DistributedTlaExploration(TlaExploration):
@@ -93,6 +93,7 @@ class DistributedTlaExploration(TlaExploration):
             counters = local.counters()
             serialiser = Serialiser(DICTIONARY_MEMORY, np.zeros(0, np.uint8), 0)
         reject_data(self.model)
+        # For each level, the number of its states that each share gets.
         counts = [divide(size, owners) for size in sizes]
         if saved and saved[1]["owners"] == owners:  # its copies will be written again
             counts = saved[1]["counts"]
@@ -101,6 +102,7 @@ class DistributedTlaExploration(TlaExploration):
             shares = self._start_shares(limits, folder)
             self._cleanup.callback(shares.close)
             records = SharedRecords(counts, shares.one)
+            # The shares are still empty. `add` sends them the states, starting from this number.
             records.count = 0
             settings = self._memory, SharedLevels(serialiser, records), counters, clock, None
             states = SharedStates(self.machine, kernel, limits, 1, *settings)

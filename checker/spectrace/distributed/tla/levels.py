@@ -1,4 +1,17 @@
-"""The serialised states of all shares, read and written as if they were in one file."""
+"""Presents the states of a distributed TLA+ search as if they were in one file.
+
+Each machine has a *share* of every level, and appends those states to its own file. The code of the
+search from disk expects a single `RecordFile`, in which states have consecutive numbers. So states
+are numbered by level, and within a level by share. With two shares and the counts
+`[[1, 1], [3, 2]]`:
+
+    number of the state        0  1  2  3  4  5  6
+    level                      0  0  1  1  1  1  1
+    share                      0  1  0  0  0  1  1
+    position in its file       0  0  1  2  3  1  2
+
+The counts alone determine this, so any machine can find a state without asking.
+"""
 
 from __future__ import annotations
 
@@ -22,11 +35,13 @@ def divide(total: int, parts: int) -> list[int]:
 
 
 class SharedRecords(RecordFile):
-    """States are numbered by level, and within a level by share."""
+    """Reads and adds states by their numbers, through calls of the shares that store them."""
 
     def __init__(self, counts: Counts, ask: Ask) -> None:
         table = np.array(counts, np.int64)
         self._owners = table.shape[1]
+        # Where the states of each level and share end: in the common numbering (a flat array), and
+        # in the share's own file (by level and share).
         self._ends = table.cumsum()
         self._own_ends = table.cumsum(axis=0)
         self._ask = ask

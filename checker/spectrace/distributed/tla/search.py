@@ -38,7 +38,12 @@ MAX_FETCHED = 1 << 16  # states that `thin_out` takes from the shares
 
 
 class TlaCoordinator(DistributedSearch):
-    """Runs the levels after those in `counts`, which the shares have. `machine` numbers atoms."""
+    """Runs the levels of a TLA+ search on the shares.
+
+    machine: the compiled model here, whose ids of atoms all shares have to use.
+    counts: for each level that the shares have already, the number of states that each stores.
+    dictionary: the frozen dictionary with which all shares compress values.
+    """
 
     def __init__(
         self, machine: Machine, counts: Counts, dictionary: tuple[str, int], *settings: Any
@@ -57,12 +62,16 @@ class TlaCoordinator(DistributedSearch):
         return findings
 
     def _distribute_keys(self) -> None:
-        """Has the keys computed at the start and after a loss, since they are not saved."""
+        """Lets the shares compute the keys of their stored states, and pass them to their owners.
+
+        That is needed at the start and after the loss of a share, since keys are not saved.
+        """
         if not self._has_keys:
             self._run_phases("list_keys", self.dictionary)
             self._has_keys = True
 
     def _run_phases(self, first: str, *args: Any) -> list[LevelFindings]:
+        """Runs the phase `first` until all shares agree on the ids of atoms, then the other two."""
         agreed = [False]
         while not all(agreed):
             self._run_phase(first, self.counts, list_atoms(self._machine), *args)
@@ -72,8 +81,10 @@ class TlaCoordinator(DistributedSearch):
 
     def _collect_events(self, findings: list[LevelFindings], level: int) -> None:
         for index in sorted({index for one in findings for index in one.events}):
+            # The first share has the earliest state, which one machine would have reported.
             share = next(n for n, one in enumerate(findings) if index in one.events)
             (state,) = findings[share].events[index]
+            # A violated invariant comes with a position in the share's file, instead of an id.
             if index == k.PREDICATES:
                 state = self.records.find_id(share, state)
             self._findings.add(index, state, level)
@@ -104,7 +115,10 @@ class TlaCoordinator(DistributedSearch):
 
 
 class SharedStates(TlaDiskSearch):
-    """The states of all shares: it hands the first ones over, and serves traces and the audit."""
+    """The states of all shares, with the interface of a search on one machine.
+
+    It sends the first levels to the shares. After the search, traces and the audit read from it.
+    """
 
     sample_runs = 64
     coordinator: TlaCoordinator
@@ -122,7 +136,10 @@ class SharedStates(TlaDiskSearch):
         self._start_afresh()
 
     def _find_numbers(self, rows: Rows) -> tuple[Cells, Cells]:
-        """The owner of each key, and its number there."""
+        """Returns the owner of each state's key, and the key's number there, or a negative one.
+
+        The number has the share that stores the state above SHARE_SHIFT, and a serial number below.
+        """
         with self._machine.borrow() as context:
             keys = self._write_keys(rows, context)
         owners = find_owners(keys, self.coordinator.shares.count)
@@ -144,7 +161,7 @@ class SharedStates(TlaDiskSearch):
         return self.coordinator.records.find_id(share, position)
 
     def thin_out(self, stride: int) -> Iterator[Rows]:
-        """A sample, since fetching all states would take long."""
+        """Yields a sample in place of every `stride`-th state, since fetching all takes long."""
         yield self.sample(min(MAX_FETCHED, -(-self._distinct // stride)))
 
     def states(self) -> Iterator[Rows]:

@@ -1,8 +1,25 @@
-"""What one machine has of a TLA+ search: some states of each level, and the keys that it owns.
+"""One machine's part of a distributed TLA+ search: some states of each level, and some keys.
 
-A level has three phases. In `expand`, each share spools the successors of its part of the level. In
-`exchange`, the owner of each key, which its hash determines, decides whether it is new. In
-`end_level`, each share stores its new successors. So only keys travel to remove duplicates.
+The *key* of a state is the bytes by which it is recognised: those of its VIEW, if there is one. A
+state is stored by the *share* (machine) that found it, but its key belongs to the share that the
+key's hash selects, its *owner*. The coordinator (search.py) calls three phases for each level, with
+a barrier after each:
+
+1. `expand`: each share expands an equal range of the level, in *batches* of states. It writes the
+   successors, and their keys by owner, to a scratch file, the *spool*.
+2. `exchange`: each owner fetches its keys from all spools, adds them to its `KeySet`, and notes a
+   bit for each: was it new? It takes the shares in order, as one machine would meet the keys.
+3. `end_level`: each share fetches these bits, stores its new successors, and checks the invariants.
+
+So only keys travel to remove duplicates.
+
+To find a state from its key later, the owner numbers the new keys of each share consecutively, and
+that share lists the positions of their states in the same order. If the fifth new key that owner 0
+got from share 2 has the state at position 17, then owner 0 has the number `2 << SHARE_SHIFT | 4`
+for it, and entry 4 of `_positions[0]` in share 2 is 17.
+
+*Atoms* are strings and numbers, which get ids as they occur. Keys contain these ids, so every share
+first adopts those of the coordinator.
 """
 
 from __future__ import annotations
@@ -41,16 +58,17 @@ from spectrace.distributed.tla.levels import (
     divide,
 )
 
-FETCHED_BYTES = 4 << 20  # of keys at once
+FETCHED_BYTES = 4 << 20  # about the most bytes of keys that one call of `read_keys` returns
 SHARE_SHIFT = 44  # the number of a key is (share with its state << SHARE_SHIFT | serial number)
 
 
 def find_owners(keys: Records, owners: int) -> Cells:
-    """By bits of the hash that `KeySet` does not use."""
+    """Returns the share that owns each key, by bits of the hash that `KeySet` does not use."""
     return (keys.hashes >> 13 & 0xFFFF) % owners
 
 
 def reject_data(model: Model) -> None:
+    """Raises UsageError if the spec has read outside data, which may differ between machines."""
     if name := next(iter(model.data_hashes), None):
         raise UsageError(
             f"--ray: the spec reads {name}, which may differ between the machines",
@@ -59,7 +77,10 @@ def reject_data(model: Model) -> None:
 
 
 class TlaShare:
-    """Share `me` out of `owners`. `ask` calls the methods that answer other shares."""
+    """Share `me` out of `owners`.
+
+    ask: calls a method of any share, as `ask(share, method, *arguments)`.
+    """
 
     def __init__(
         self,
@@ -97,12 +118,16 @@ class TlaShare:
         self._spool.truncate()
         # For each batch, the bounds in the spool of each owner's keys, and then of the successors.
         self._batches: list[list[int]] = []
+        # The transitions, those that a constraint has cut, and then the transitions by action.
         self._counters = np.zeros(3 + len(self._model.actions), np.int64)
         self._events: dict[int, int] = {}
         self._unexpanded = 0
 
     def _prepare(self, atoms: Atoms) -> Expander:
-        """Compiles the model, unless its code has the ids of these atoms, or can get them."""
+        """Returns an expander whose code uses the coordinator's ids for the atoms.
+
+        The model is compiled at first, and again if this share has given one of them another id.
+        """
         if self._expander and adopt_atoms(self._expander.machine, atoms):
             return self._expander
         if self._expander:
@@ -136,11 +161,16 @@ class TlaShare:
     def list_keys(
         self, counts: Counts, atoms: Atoms, dictionary: tuple[str, int], seconds: float | None
     ) -> StopCause | None:
-        """Begins anew with these levels. It takes the place of `expand`."""
+        """Rolls back to the levels in `counts`, and spools the keys of this share's own states.
+
+        It takes the place of `expand` at the start and after a loss. The other two phases then fill
+        the sets of keys, which no checkpoint has.
+        """
         self._dictionary = dictionary
         self._states.truncate(sum(level[self._me] for level in counts))
         self._keys.remove()
         self._keys = KeySet(self._folder, int(KEY_SHARE * self._memory), len(self._states))
+        # For each share, the number for the next new key that comes from it.
         self._numbers = [share << SHARE_SHIFT for share in range(self._owners)]
         for file in self._positions:
             file.truncate()
@@ -165,6 +195,7 @@ class TlaShare:
         return self._run_within(seconds, lambda: expander.process("expand", states, ids, self._end))
 
     def _take(self, batch: Batch) -> None:
+        """Spools a batch of the expander: the keys for each owner, and then the successors."""
         self._check_time()
         self._events = batch.events | self._events
         if batch.keys is None:
@@ -196,7 +227,11 @@ class TlaShare:
                     bits.append(np.packbits(is_new).tobytes())
 
     def end_level(self, seconds: float | None) -> LevelFindings:
-        """An event is the id of its source, or for an invariant the position in this share."""
+        """Stores and checks the new successors, and returns what the level has found.
+
+        An event, such as a deadlock, comes with the id of the expanded state. A violated invariant
+        comes with the position of the new state in this share's file.
+        """
         known = len(self._states)
         stopped = self._run_within(seconds, self._store_new)
         transitions, cut = self._counters[:2].tolist()
@@ -215,6 +250,7 @@ class TlaShare:
                 owned = np.flatnonzero(owners == owner)
                 is_new[owned] = np.unpackbits(np.frombuffer(bits, np.uint8), count=len(owned))
             new = np.flatnonzero(is_new)
+            # After `list_keys` there are none: the keys are those of the states from `first` on.
             if successors:
                 first = len(self._states)
                 self._states.add(successors[0].select(new), successors[1][new])
@@ -232,6 +268,7 @@ class TlaShare:
         return self._states.read(first, last)
 
     def read_keys(self, owner: int, first_batch: int) -> list[bytes]:
+        """Returns the pickled keys for an owner from the next batches; none after the last."""
         pieces = []
         size = 0
         for bounds in self._batches[first_batch:]:
@@ -242,6 +279,7 @@ class TlaShare:
         return pieces
 
     def list_new(self, share: int) -> list[bytes]:
+        """Returns, for each batch of a share, a bit for each key owned here: was it new?"""
         return self._new_bits[share]
 
     # -- answers to the coordinator
@@ -269,7 +307,7 @@ class TlaShare:
         flush(self._states.links.descriptor)
 
     def load(self) -> ShareLoad:
-        """Thread-safe."""
+        """Returns the share's progress and resource usage. Thread-safe."""
         memory = self._keys.used_bytes
         if expander := self._expander:
             memory += expander.used_bytes + expander.machine.used_bytes

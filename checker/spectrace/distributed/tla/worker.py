@@ -1,4 +1,8 @@
-"""Runs a share of a TLA+ search as a Ray actor. The modules are sent as their texts."""
+"""Runs one machine's part of a distributed TLA+ search, a `TlaShare`, as a Ray actor.
+
+The model is sent as the texts of its files and the options that loaded them. The worker writes the
+files into a temporary folder and loads them again, so the machines need no common file system.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +53,11 @@ def unpack_model(data: bytes) -> Model:
 
 
 class TlaWorker(ShareWorker):
-    """The coordinator tells the share which levels to keep, so it stays open after a loss."""
+    """The worker for a TLA+ model.
+
+    Its share stays open when another worker is lost, since the coordinator tells it which levels to
+    keep.
+    """
 
     copied_files = RECORD_FILES
 

@@ -1,9 +1,25 @@
-"""Collects the exceptions that no call of a driver raises: those of threads, executors, event
-loops and finalizers.
+"""Collects the exceptions that the code under test raises outside the calls that `drive` makes.
 
-Python only prints them, through hooks that all threads share. But a driver must answer only for its
-own. So a thread belongs to the behaviour whose code has started it, and everything else belongs to
-the thread in which it happens.
+An exception in a thread, in a job of an executor, in another event loop or in a finalizer has to
+fail the test too, and so has a coroutine that is never awaited. Python only prints these, through
+hooks that all threads share. `_install_hooks` wraps those, and the functions that start threads and
+jobs, while any run is active.
+
+But a test must answer only for its own errors, and name the *behaviour* that has caused one: a
+sequence of steps on fresh objects of the code. So each behaviour has a `Scope`, which a
+thread-local variable points to. A thread inherits the scope of the code that has started it, and
+everything else belongs to the thread in which it happens. `Background` has the scopes of one run.
+
+Two cases are less clear:
+
+- The exception of a job stays in its future, where the code may read it in a later step, or the
+  behaviour may end first. So it is a failure only if the code never reads one of its *kind*, which
+  is the step that started the job together with the class of the exception.
+- The garbage collector runs finalizers in any thread. Their errors are failures only if no foreign
+  thread can have made the garbage, and otherwise warnings.
+
+An error is *timely* if the same steps raise it at the same moment. For any other, shrinking has to
+wait for the background after each trial.
 """
 
 from __future__ import annotations
@@ -63,15 +79,15 @@ class Background:
         self.failed: list[Scope] = []
         """The behaviours with an error. It may come long after their end."""
         self.warnings: dict[str, str] = {}
-        """The first one of each kind."""
+        """The text of the first warning for each circumstance."""
         self.running: dict[Work, str | None] = {}
         """Threads and jobs of executors, with the step that has started each."""
         self.finished: set[str | None] = set()
         """The steps of which a thread or a job has ended."""
         self.failed_jobs: dict[tuple[str | None, type], _Job] = {}
-        """The first one of each kind."""
+        """The first job of each kind that has failed."""
         self.read_kinds: set[tuple[str | None, type]] = set()
-        """The kinds of which the code has read an exception."""
+        """The kinds of failed jobs of which the code has read an exception."""
 
     def __enter__(self) -> None:
         self._outer = _local.scope
@@ -163,7 +179,10 @@ class Scope:
         return isinstance(error, tuple(self.list_allowed()))
 
     def add(self, error: BaseException, is_timely: bool = False) -> bool:
-        """Whether the error is a failure. `is_timely`: the same steps raise it at the same time."""
+        """Records an error of the code, and returns whether it is a failure.
+
+        is_timely: the same steps raise it at the same time.
+        """
         if self.allows(error):
             return False
         if self.background.is_over:  # if it has failed, this is most likely the same error again
@@ -204,7 +223,10 @@ def _find_scope() -> Scope | None:
 
 
 def _find_starter() -> Scope | None:
-    """Like `_find_scope`, but None while the spec runs, whose compiler has threads, too."""
+    """Returns the behaviour that is to own a thread or job which is started now, if any.
+
+    There is none while the spec runs, whose compiler has threads, too.
+    """
     scope = _find_scope()
     if scope is None or not scope.background.follows_threads:
         return None
@@ -219,7 +241,7 @@ def _is_called_by_executor() -> bool:
 
 
 def _only_prints(hook: Any) -> bool:
-    """Is it the hook of Python or pytest? It would repeat the report for each try at shrinking."""
+    """Is a hook that of Python or pytest? It would repeat the report for each try at shrinking."""
     hook = getattr(hook, "__wrapped__", hook)
     module = getattr(getattr(hook, "func", hook), "__module__", None)
     return str(module).partition(".")[0] in PRINTING_HOOKS
@@ -245,7 +267,7 @@ def _run_in_scope(scope: Scope, run: Callable[[], object], get_hook: Callable[[]
 
 
 def _start_raw_thread(start: Callable[..., int], function: Any, args: Any, *kwargs: Any) -> int:
-    """For `_thread.start_new_thread`, whose threads cannot be joined."""
+    """Wraps `_thread.start_new_thread`. Its threads cannot be joined, so a future marks the end."""
     scope = _find_starter()
     if scope is None:
         return start(function, args, *kwargs)
@@ -340,7 +362,10 @@ def _create_future(initialize: Callable[..., None], future: Any, *args: Any, **k
 def _create_pool_result(
     initialize: Callable[..., None], result: Any, pool: Any, callback: Any, error_callback: Any
 ) -> None:
-    """For the pools of `multiprocessing`. A `_Job` stands in for the exception of their result."""
+    """Wraps the creation of a result in a pool of `multiprocessing`.
+
+    A `_Job` stands in for its exception, to note whether the code reads that.
+    """
     scope = _find_starter()
     if scope is None or error_callback is not None:
         initialize(result, pool, callback, error_callback)
@@ -357,10 +382,10 @@ def _create_pool_result(
 
 
 def find_loop_error(scope: Scope, context: dict[str, Any]) -> BaseException | None:
-    """The error that asyncio would log, if it is a failure.
+    """Returns the error that asyncio would log for this context, if it is a failure.
 
-    That of a plain future is none, unlike that of a task or a `gather`: code often leaves one there
-    for waiters that may not exist.
+    The error of a plain future is no failure, unlike that of a task or a `gather`: code often
+    leaves one there for waiters that may not exist.
     """
     error: BaseException | None = context.get("exception")
     if error is None or isinstance(error, asyncio.CancelledError):
@@ -375,7 +400,7 @@ def find_loop_error(scope: Scope, context: dict[str, Any]) -> BaseException | No
 def _handle_loop_error(
     handle: Callable[..., None], loop: asyncio.AbstractEventLoop, context: dict[str, Any]
 ) -> None:
-    """For the loops that the code runs itself."""
+    """Wraps `call_exception_handler` of the event loops that the code runs itself."""
     scope = _find_scope()
     is_taken = False
     if scope and (error := find_loop_error(scope, context)) is not None:
@@ -390,9 +415,10 @@ def _log_shielded(log: Callable[[Any], None], future: Any) -> None:
 
 
 def _leave_shielded_errors() -> AbstractContextManager[object]:
-    """Python 3.14 logs the exception behind a cancelled `shield`, even if another waiter gets it.
+    """A context in which asyncio does not log the exception behind a cancelled `shield`.
 
-    Without that, it is a failure only if nothing retrieves it, as in the other versions.
+    Python 3.14 does that even if another waiter gets the exception. Without it, that is a failure
+    only if nothing retrieves it, as in the other versions.
     """
     if hasattr(asyncio.tasks, "_log_on_exception"):
         return wrapping(asyncio.tasks, "_log_on_exception", _log_shielded)
@@ -412,12 +438,16 @@ def _handle_unraisable(hook: Callable[[Any], object], unraisable: Any) -> None:
 
 
 def _is_of_coroutine(unraisable: Any) -> bool:
-    """A coroutine is finalized while it waits only if its task has outlived the loop."""
+    """Does an unraisable error come from finalizing a coroutine?
+
+    A coroutine is finalized while it waits only if its task has outlived the loop.
+    """
     is_named = "<coroutine object" in str(unraisable.err_msg)  # from Python 3.14 on
     return is_named or type(unraisable.object) is CoroutineType
 
 
 def _add_never_awaited(scope: Scope, warning: RuntimeWarning) -> bool:
+    """Records a coroutine that was never awaited, and returns whether that is dealt with."""
     if scope.allows(warning):
         return True
     if _is_collecting() and not scope.background.is_alone():
@@ -432,6 +462,10 @@ def _add_never_awaited(scope: Scope, warning: RuntimeWarning) -> bool:
 
 
 def _add_unless_foreign(scope: Scope, error: BaseException) -> bool:
+    """Records an error, unless it may come from another thread's garbage; then it warns.
+
+    Returns whether the error was taken as a failure.
+    """
     if not _is_collecting():
         return scope.add(error, is_timely=True)
     if scope.background.is_alone():

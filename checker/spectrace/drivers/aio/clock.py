@@ -1,4 +1,8 @@
-"""Makes the functions of the module `time` follow the virtual clock."""
+"""Makes the functions of the module `time` follow the virtual clock of `drive`'s event loop.
+
+A driver asks for this with `patch_time`, for code that calls `time.time` or `time.sleep`. The patch
+is global, so each call checks whether it comes from the code under test.
+"""
 
 from __future__ import annotations
 
@@ -14,12 +18,16 @@ from spectrace.drivers.aio.patches import SharedContext, wrapping
 
 EPOCH = 1_700_000_000.0  # what `time.time()` returns when the virtual clock shows 0
 
-_clocks: dict[int, tuple[VirtualLoop, Callable[[], bool]]] = {}  # by thread
+# For the id of each thread with a patch: its loop, and whether it runs the code under test now.
+_clocks: dict[int, tuple[VirtualLoop, Callable[[], bool]]] = {}
 
 
 @contextmanager
 def virtual_time(loop: VirtualLoop, is_in_code: Callable[[], bool]) -> Iterator[None]:
-    """Other threads, and this one while `is_in_code` is false, still get the real time."""
+    """A context in which the code under test gets the time of this loop.
+
+    Other threads, and this one while `is_in_code` is false, still get the real time.
+    """
     _clocks[get_ident()] = (loop, is_in_code)
     try:
         with _PATCHED:

@@ -1,4 +1,11 @@
-"""The methods with which a driver controls async code."""
+"""The methods with which a driver controls async code.
+
+A *driver* is the user's class through which `drive` takes the steps of a spec in real code. It
+inherits `AsyncControls`, so its steps can start and cancel tasks, crash processes and move time.
+For each *behaviour*, one sequence of steps, it gets a new `Scheduler`. That has an event loop with
+a virtual clock, which runs one *turn* at a time: the callbacks that are ready. A *gate* is a
+stand-in for I/O: a coroutine that waits until a step releases it.
+"""
 
 from __future__ import annotations
 
@@ -43,6 +50,7 @@ class Scheduler:
         ]
 
     def settle(self, max_turns: int) -> None:
+        """Runs the loop until nothing is ready. Raises Malfunction after `max_turns` turns."""
         for _ in range(max_turns):
             if not self.loop.has_ready:
                 return
@@ -52,7 +60,10 @@ class Scheduler:
         )
 
     def move_clock(self, seconds: float | None, max_turns: int) -> None:
-        """Runs the timers before the new time, but not yet those that are due then."""
+        """Moves the clock by some seconds, or to the next timer if that is None.
+
+        It runs the timers before the new time, but not yet those that are due then.
+        """
         loop = self.loop
         self.settle(max_turns)
         end = loop.next_timer() if seconds is None else loop.now + seconds

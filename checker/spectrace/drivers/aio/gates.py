@@ -1,4 +1,10 @@
-"""Stand-ins for I/O: coroutines that wait until a step releases them."""
+"""Stand-ins for I/O in `drive`: coroutines that wait until a step of the test releases them.
+
+A spec may have one step that starts to load a value, and another in which the value arrives. To
+stop the code between the two, the user's driver gives it `self.gated("load")` in place of its real
+store. `await store.load(key)` then waits as a `HeldCall`, until the method of the second step calls
+`self.release("load", key, result=value)`. So the test decides the order in which such calls end.
+"""
 
 from __future__ import annotations
 

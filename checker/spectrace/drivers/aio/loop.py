@@ -1,11 +1,17 @@
 """An asyncio event loop with a virtual clock and no I/O, which runs one turn at a time.
 
-It keeps its callbacks itself, and uses of asyncio only what that exports for other event loops.
+`drive` runs the code under test on it, so that the steps of the spec decide what happens when, and
+a failure can be repeated. A *turn* runs the callbacks that are ready. The loop keeps its callbacks
+itself, and uses of asyncio only what that exports for other event loops.
 
-A step must decide when time passes, run a single turn, and know whether anything is ready. The
-clocks of async-solipsism and looptime jump whenever the loop is idle, so every timeout would fire
-before the next step. Also, the first is under the GPL, and the second opens sockets for each loop,
-while a run needs thousands of loops a second.
+A process of the spec may crash. Tasks and timers inherit an `Incarnation` of their process through
+a context variable. `kill` cancels its timers, and *parks* its callbacks, so that not even a
+`finally` block runs. Only the clean-up after the test revives them.
+
+Existing loops do not fit. A step must decide when time passes, run a single turn, and know whether
+anything is ready. The clocks of async-solipsism and looptime jump whenever the loop is idle, so
+every timeout would fire before the next step. Also, the first is under the GPL, and the second
+opens sockets for each loop, while a run needs thousands of loops a second.
 """
 
 from __future__ import annotations
@@ -55,7 +61,7 @@ class _Timer(asyncio.TimerHandle):
 
 
 class _ExecutorFuture(asyncio.Future[Any]):
-    """Unlike that of a plain future, its error has to be retrieved."""
+    """The future of `run_in_executor`. Unlike a plain future's, its error has to be retrieved."""
 
 
 class VirtualLoop(asyncio.BaseEventLoop):

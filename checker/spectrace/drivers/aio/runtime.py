@@ -1,4 +1,14 @@
-"""Calls the methods of a driver, and runs the tasks that they start.
+"""Calls the methods of a driver for `drive`, and runs the async tasks that they start.
+
+A *driver* is the user's class that takes the steps of a spec in real code. Each *behaviour*, one
+sequence of steps, gets a new driver and a new event loop with a virtual clock (loop.py). After a
+call, the loop is *settled*: it runs until nothing is ready, unless the driver has turned that off.
+Then the first error of any task, callback or thread is raised, as if the call had raised it. A
+watchdog interrupts calls that hang.
+
+An async step need not finish. While its task is in `asyncio.sleep`, virtual time passes. If it
+waits for anything else, such as a lock, the step is over, and the task goes on in later steps.
+`setup`, `observe` and `teardown` do have to finish.
 
 Two questions have no public answer in asyncio, so private attributes are read where they exist.
 Without the one that says whether a task's exception was retrieved, it is reported when the task is
@@ -94,7 +104,7 @@ class Runtime:
 
     @property
     def holds_calls(self) -> bool:
-        """Does the code wait in a gate?"""
+        """Does the code wait in a gate, a stand-in for I/O that a step has to release?"""
         return self._scheduler.gates.has_waiting
 
     @property
@@ -109,12 +119,12 @@ class Runtime:
 
     @property
     def at_rest(self) -> bool:
-        """Nothing runs until a step or a timer wakes it."""
+        """Is nothing ready to run until a step or a timer wakes it?"""
         return not self._loop.has_ready
 
     @property
     def idle(self) -> bool:
-        """Nothing runs until a step wakes it."""
+        """Is the loop at rest and without timers, so that only a step can wake it?"""
         return self.at_rest and not self.has_timers
 
     def act_as(self, process: Hashable | None) -> None:
@@ -230,7 +240,10 @@ class Runtime:
         return task
 
     def _adopt(self, future: asyncio.Future[Any]) -> asyncio.Future[Any] | None:
-        """A future that a method returns stands for its call, unless it comes from `spawn`."""
+        """Returns a future that a method has returned, if it stands for the method's call.
+
+        One from `spawn`, or of another loop, does not.
+        """
         if future.get_loop() is not self._loop or self._scheduler.is_named(future):
             return None
         if future not in self._loop.tasks:
@@ -350,6 +363,7 @@ async def _await(awaitable: Any) -> Any:
 
 
 def refuse_generator(result: Any) -> None:
+    """Raises DriverError if a method has returned a generator, whose body would never run."""
     is_context = type(result).__module__ == "contextlib"
     generator = getattr(result, "gen", None) if is_context else result
     is_new = type(generator) is GeneratorType and not generator.gi_suspended and generator.gi_frame

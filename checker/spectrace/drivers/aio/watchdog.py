@@ -1,4 +1,4 @@
-"""Interrupts a call of the code under test that does not return.
+"""Interrupts a call of the code that `drive` tests if it does not return, so that a hang fails.
 
 A call costs the watched thread only the assignment of its number to `Watchdog.call`. A second
 thread polls that. If it sees the same number for too long, it records the stack and raises
@@ -21,7 +21,7 @@ from spectrace.core.interface.runtime import WAKE_UP, handle_signal, perf_counte
 from spectrace.drivers.aio.background import OWN_MARK
 
 POLL_SECONDS = 0.05
-DEFER_SECONDS = 5.0
+DEFER_SECONDS = 5.0  # the longest that `deferring_interrupt` delays an interrupt
 DEBUGGERS = ("bdb", "pdb", "_pydevd_bundle")
 
 Stack = list[tuple[CodeType, int]]  # the code and line of each frame, the outermost first

@@ -1,8 +1,10 @@
 """Tells a guard that only keeps a model finite from one that the code has, too.
 
-`require version < most` stops the search, but real code counts on. The settings say so with
-`most = "unbounded"` under `[sizes]`. So an action that is disabled, but enabled in the same state
-with a larger `most`, is not one that the code has to hold back.
+`drive` also gives the code requests and timers that the spec disables, and expects it to hold them
+back (../refusals.py). But `require version < most` only stops the search, and real code counts on.
+The settings in the spec's `.run.toml` say so with `most = "unbounded"` under `[sizes]`. So an
+action that is disabled, but enabled in the same state with a larger `most`, is not one that the
+code has to hold back.
 """
 
 from __future__ import annotations
@@ -20,7 +22,7 @@ MARGIN = 16  # by which a bound is raised, after it is doubled
 
 
 class ModelBounds:
-    """The parameters of an instance that its settings lift."""
+    """Asks whether an action would be enabled if the unbounded parameters were larger."""
 
     def __init__(self, receivers: Receivers) -> None:
         self.receivers = receivers
@@ -29,6 +31,7 @@ class ModelBounds:
 
     @cached_property
     def _larger(self) -> SpecMachine | None:
+        """The spec with each unbounded parameter raised; None if there is no such instance."""
         instance = self.spec.instance
         sizes = read_run_table(instance.model.source.name, "sizes")
         bounds = {n: x for n, x in self.spec.params.items() if sizes.get(n) == "unbounded"}

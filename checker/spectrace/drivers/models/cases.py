@@ -1,6 +1,7 @@
 """Sorts the steps of a spec into cases, which wrong code may treat differently.
 
-Branch coverage is too coarse for that. `if (t, i) >= (term, index)` has two branches, but code that
+When `drive` tests code with a large spec, it prefers the steps whose cases it has seldom met.
+Branch coverage is too coarse a guide. `if (t, i) >= (term, index)` has two branches, but code that
 gets this order wrong may fail only if `t > term` and `i < index`. Likewise, a forgotten assignment
 shows only if it would have changed the variable. Transitions, in turn, are too many to try.
 
@@ -107,7 +108,10 @@ class _Tracer:
 
 
 def _relate(left: Value, right: Value) -> Hashable:
-    """How two values differ, without the values themselves."""
+    """Describes how two values differ, without the values themselves.
+
+    For example, 3 and 5 give the same result as 0 and 1. Maps and tuples are related part by part.
+    """
     if left == right:
         return "equal"
     if type(left) is not type(right):

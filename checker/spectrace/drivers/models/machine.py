@@ -1,6 +1,13 @@
-"""A model as a driver sees it: its names, and the shapes that convert its values for the code.
+"""`DrivenModel`: a spec of either language, as `drive` needs it to take its steps in real code.
 
-The steps come from a `StepTable`. `make_label` describes each of its labels once.
+The states and steps come from a `StepTable`, which identifies a state by a compact *key*, and
+numbers the steps. This module adds what the user's *driver* class needs to take such a step:
+
+    Signature   a kind of step, for which the driver has a method: the action `Take`
+    Label       a step without its two states: `Take(w1)` with the choice `job = j2`
+    Shape       converts the values of one type to and from *plain* Python values (shapes.py)
+
+`make_label` describes each label of the table once. spec.py and tla.py have the subclasses.
 """
 
 from __future__ import annotations
@@ -56,7 +63,7 @@ class MessageKind:
     sender: Shape | None
     """None if the spec does not keep the sender."""
     receivers: tuple[Value, ...]
-    """All that can be addressed."""
+    """All processes to which it can be addressed."""
     channel: str
     """In a fifo network, messages can overtake those of another channel."""
 
@@ -68,7 +75,7 @@ class Signature:
     kind: str
     """"action", "handler", "crash", "stop", "loss", "duplication", "byzantine" or "request"."""
     name: str
-    """That of the action or the message; for a fault, its kind."""
+    """The name of the action or the message; for a fault, its kind."""
     process: str | None = None
     has_identity: bool = False
     """Are there several processes of this kind?"""
@@ -102,7 +109,7 @@ class Label:
 
 
 class DrivenModel(ABC):
-    """Drivers read its attributes as `self.spec`."""
+    """A spec with its instance or configuration. Drivers read its attributes as `self.spec`."""
 
     actions: Sequence[Signature]
     variables: Mapping[str, Variable]
@@ -135,7 +142,8 @@ class DrivenModel(ABC):
         return self.presenter.omissions
 
     def is_known(self, key: Key) -> bool:
-        """False for a state beyond the bound whose values are not the true ones."""
+        """Are the values of a state the true ones? For a state beyond the bound, they may not
+        be."""
         return True
 
     def has_values(self, key: Key, values: State) -> bool:

@@ -1,4 +1,4 @@
-"""Loads a model of either language as a `DrivenModel`."""
+"""Loads a `.spec` file or a TLA+ module as a `DrivenModel`, the form that `drive` works with."""
 
 from __future__ import annotations
 

@@ -1,8 +1,10 @@
-"""Which messages of a `.spec` instance can arrive at which process, whatever its handlers say.
+"""Finds which messages of a `.spec` instance can arrive where, whatever its handlers say.
 
 The spec has a step only for a message that a handler accepts. But a real network also delivers a
-`Commit` too early, or a `Vote` of an old term, and ../refusals.py tests what the code does then.
-This module makes labels for such receipts, which the step table does not have.
+`Commit` too early, or a `Vote` of an old term, and `drive` tests what the code does then
+(../refusals.py). This module makes *labels*, descriptions of steps, for such receipts, since the
+spec's own table of steps has none. A *signature* stands for all handlers that one kind of process
+has for one message, and a *key* is a state in compact form.
 
 The body of a handler begins with *implicit guards*, which have no place in the source and say that
 its process is running. A message can arrive if these hold, whatever the handler's own guards say. A
@@ -75,7 +77,11 @@ class Receivers:
                     yield self.spec.make_receipt(action, signature, me, message)
 
     def can_arrive(self, label: Label, key: Key, is_gone: bool) -> bool:
-        """Is the receiver running? A message that `is_gone` from the network must be discarded."""
+        """Can a message reach the receiver of this label? The receiver must be running.
+
+        is_gone: the message was sent, but is not in the spec's network. It can then arrive only if
+        the handler's `discard` condition explains that.
+        """
         action = self.handlers[label.signature][0]
         running = _list_implicit_guards(action)
         if not all(self._holds(guard, action, label, key) for guard in running):
@@ -95,6 +101,8 @@ class Receivers:
         return all(self._holds(x, action, label, key) for x in _list_implicit_guards(action))
 
     def _holds(self, guard: ir.Require, action: Transition, label: Label, key: Key) -> bool:
+        """Evaluates a guard for a label, with a cache by the values of the variables that it
+        reads."""
         if id(guard) not in self._reads:
             self._reads[id(guard)] = sorted(reads(guard.cond))
         table = self.spec.table
@@ -139,6 +147,7 @@ def _is_guarded(action: Transition) -> bool:
 
 
 def bind_message(action: Transition, label: Label) -> Env:
+    """Returns the names that a handler's head binds: the fields, the sender and `self`."""
     env = {}
     if action.receive and label.message:
         env = dict(zip(action.receive.fields, label.message.values, strict=False))

@@ -1,4 +1,9 @@
-"""The spec of a record of `spectrace run` as a `DrivenModel`, with the sizes of that run."""
+"""Lets `drive --replay` take the steps that `spectrace run` has recorded, in the user's own code.
+
+`run` executes a spec as a real service, and can write its steps to a *record*. That run has its own
+sizes and faults, which no instance of the spec need have. So `DrivenRecord` presents the spec with
+those, and takes its steps from a machine that follows the record.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +20,10 @@ from spectrace.drivers.models.spec import DrivenSpec
 
 
 class DrivenRecord(DrivenSpec):
-    """run: the `RecordedMachine` of `spectrace_impl`, which drivers must not import."""
+    """The spec of a record, with the sizes of that run.
+
+    run: the `RecordedMachine` of `spectrace_impl`, which drivers must not import.
+    """
 
     def __init__(self, run: Any) -> None:
         super().__init__(run.instance, native=False, presenter=SpecPresenter(run))
@@ -36,14 +44,17 @@ class DrivenRecord(DrivenSpec):
         self.sorts = {**self.sorts, **members}
 
     def list_unrecorded_steps(self) -> Iterator[NotChecked]:
-        """A step with a spec fault ends the run, and is not in its record."""
+        """Yields an entry if a fault of the spec has ended the run, since that step is missing."""
         rejection = self.run.rejection
         if rejection and not rejection.property:
             remedy = "correct the spec, and record another run"
             yield NotChecked(Unchecked.ACTION, "last step", rejection.reasons[0], remedy)
 
     def record(self, source: Key, number: int) -> None:
-        """Asks the machine for the branches, as the interpreter would list whole types."""
+        """Adds a transition to the coverage.
+
+        It asks the machine for the branches, as the interpreter would list whole types.
+        """
         label = self.table.labels[number]
         action = self.machine.actions[label.action]
         for step in self.machine.distinct_steps(self.table.state(source)):
@@ -52,7 +63,8 @@ class DrivenRecord(DrivenSpec):
                 return
 
     def format_scenario(self, trace: Trace) -> None:
-        """No instance of the spec need have the sizes and faults of a run."""
+        """Gives no scenario, since no instance of the spec need have the sizes and faults of a
+        run."""
 
 
 def load_record(spec: Any, file: str, has_own_sizes: bool) -> DrivenRecord | None:

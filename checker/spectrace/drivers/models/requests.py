@@ -1,7 +1,10 @@
-"""The requests of a `.spec` instance as steps of a test.
+"""Turns the requests of a `.spec` instance into steps that `drive` can take in real code.
 
-Each call that a client can make, such as `write(Key1, Value2)` at Replica1, gets a label. Which
-steps of the spec it stands for depends on the state, since a node may compute some parameters.
+A *request* is what a client can ask of a process, its *node*. The spec's `.run.toml` declares it,
+with the action that it stands for, or with none if it only reads. Each *call* that a client can
+make, such as `write(Key1, Value2)` at Replica1, gets a *label*, as the steps of the spec have.
+Which of those steps it stands for depends on the state, since a node may compute some parameters of
+the action. `assign_steps` finds them, and ../serving.py follows the calls until their replies.
 """
 
 from __future__ import annotations
@@ -69,7 +72,7 @@ class DrivenRequests:
     def assign_steps(
         self, key: Key, edges: Sequence[tuple[Label, Key]]
     ) -> Iterator[tuple[Label, tuple[tuple[Label, Key], ...]]]:
-        """The calls that a node can take in a state, each with those of the edges that it causes.
+        """Yields the calls that a node can take in a state, each with the edges that it causes.
 
         A read causes no step, so it gets an edge with its own label that stays in the state.
         """

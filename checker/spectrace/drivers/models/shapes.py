@@ -1,4 +1,9 @@
-"""How the values of a spec look to the code under test."""
+"""How the values of a spec look to the code that `drive` tests.
+
+The code gets and gives *plain* values, such as `set`, `dict` and `str`. A *shape* converts between
+these and the spec's own values. spec_shapes.py and tla_shapes.py implement it for the two
+languages.
+"""
 
 from __future__ import annotations
 

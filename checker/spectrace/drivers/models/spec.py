@@ -1,12 +1,18 @@
-"""An instance of a `.spec` file as a `DrivenModel`.
+"""Presents an instance of a `.spec` file to `drive`, which takes its steps in real code.
 
-An instance has one action for each handler and fault, but a driver sees *signatures*
-(../__init__.py defines the terms). Two `on Vote` handlers of a process share one, since the code
-only gets the message, and decides by itself what to do with it.
+`DrivenSpec` implements `DrivenModel` (machine.py). It describes each step of the instance by a
+*label*, with its process, arguments and messages. It gives each type a *shape*, which converts its
+values to *plain* Python values. And it counts the coverage, and writes failures as scenarios.
+
+An instance has one action for each handler and fault, but the user's driver class sees
+*signatures*: the kinds of steps for which it has methods. Two `on Vote` handlers of a process share
+one, since the code only gets the message, and decides by itself what to do with it.
 
 A Byzantine process has no code. In a set network, its step only adds a message, and the driver is
 not called. In other networks, the message is forged and received in one step. The driver then sees
 an ordinary receipt, whose message is rebuilt from the parameters of that step.
+
+The values of a message are its fields, then its receiver and its sender, if the spec has them.
 """
 
 from __future__ import annotations
@@ -102,7 +108,7 @@ class DrivenSpec(DrivenModel):
         self.selection = {"instance": instance.name} if is_declared else {}
         self._unlisted: dict[tuple[str, str], Id] = {}  # see `TypedShape`
         self._shapes: dict[types.Type, TypedShape] = {}
-        self._recorded: set[int] = set()
+        self._recorded: set[int] = set()  # the labels whose branches the coverage has
         self._uncounted = [0] * len(instance.actions)  # transitions that the coverage lacks
         self.params = {n: x for n, x in instance.sizes.items() if n not in instance.sorts}
         self.sorts = self._list_identities()
@@ -199,7 +205,10 @@ class DrivenSpec(DrivenModel):
     def make_receipt(
         self, action: Transition, signature: Signature, me: Value, message: Rec
     ) -> tuple[Label, str]:
-        """A label that the table does not have, with its text. `me`: None for a single process."""
+        """Makes a label and a text for the receipt of a message that the spec refuses.
+
+        me: the receiver's identity; None for a single process.
+        """
         choices = () if me is None else (("self", me),)
         values = {n: Argument(x, self.find_shape(dict(action.params)[n])) for n, x in choices}
         actor = self._plain(action.process if me is None else me)
@@ -237,6 +246,7 @@ class DrivenSpec(DrivenModel):
         label.is_forged = True
 
     def _add_message(self, label: Label, message: Rec) -> None:
+        """Gives a label the sender of its message, and its fields or, for a fault, its receiver."""
         kind = self.messages[message.name]
         if kind.sender:
             label.sender = self._plain(message.values[-1])
@@ -286,7 +296,10 @@ class DrivenSpec(DrivenModel):
         return self._display.label(replace(step, choices=(*found.choices[:count], *chosen)))
 
     def encode_arguments(self, label: Label) -> dict[str, Any]:
-        """The parameters, choices and fields, and what the keywords of the language name."""
+        """Returns a step's parameters, choices and fields, and its `process`, `message` and `from`.
+
+        They are values of ITF. A name of the spec that clashes with these three gets an underscore.
+        """
         from spectrace.core.interface.diagrams import ItfCodec
 
         encode = ItfCodec(self.instance).encode

@@ -1,4 +1,4 @@
-"""Converts between the values of a typed spec and plain Python values.
+"""Converts between the values of a `.spec` file and the Python values of code that `drive` tests.
 
 A *shape* does that for one type. The code gets a `set` for a set, a `Counter` for a bag, a `dict`
 for a map, and a name for an identity. Elements of sets and keys of maps get hashable forms instead.
@@ -134,7 +134,11 @@ class SingleProcessShape:
 
 
 class _DriverReader(PlainReader):
-    """Also accepts `...` for a part, and some entries of a map with a huge range of keys."""
+    """Converts the code's values to the spec's.
+
+    Unlike its base class, it accepts `...` for a part, and some entries of a map with a huge range
+    of keys.
+    """
 
     is_strict = True
 

@@ -1,4 +1,8 @@
-"""A TLA+ module with its configuration as a `DrivenModel`."""
+"""Presents a TLA+ module with its configuration to `drive`, which takes its steps in real code.
+
+It implements `DrivenModel` (machine.py). Each action of `Next` is a kind of step for which the
+user's driver class has a method. TLA+ has no types, so one `TlaShape` converts all values.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,10 @@ from spectrace.drivers.models.tla_shapes import TlaShape
 
 
 class DrivenTla(DrivenModel):
-    """Messages are ordinary variables, and no output is fair."""
+    """A TLA+ model for `drive`.
+
+    Messages are ordinary variables, and no step that the code takes by itself is fair.
+    """
 
     network = "set"
 

@@ -1,4 +1,9 @@
-"""Converts between TLA+ values and the plain values of a driver."""
+"""Converts between TLA+ values and the plain Python values of the code that `drive` tests.
+
+Without types, a value of the code does not say which TLA+ value it stands for. But it is only
+needed for a comparison. So `from_plain` gets the expected value, `like`, and returns that if the
+two match, and otherwise a `Different`, which equals nothing.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""A child process that answers each line on its stdin with a line on its stdout."""
+"""A child process that answers each line on its stdin with a line on its stdout.
+
+It is the program that `spectrace drive SPEC -- COMMAND` tests, so it may hang, die or fill a pipe
+at any moment. Its pipes are therefore polled, each exchange has a deadline, and the end of its
+stderr is kept for the error message. protocol.py gives the lines their meaning.
+"""
 
 from __future__ import annotations
 
@@ -142,7 +147,7 @@ class Child:
     def stop(self, at_once: bool = False) -> str | None:
         """Closes the program's stdin, lets it end, and kills what is left.
 
-        Says how it has ended, if that was by itself and in failure.
+        Returns how the program has ended, if that was by itself and in failure.
         """
         if self.is_stopped:
             return None

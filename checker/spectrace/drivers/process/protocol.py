@@ -1,4 +1,11 @@
-"""The JSON-lines protocol of docs/reference/drive-protocol.md, and the driver that speaks it."""
+"""Lets `drive` test a program in any language, through lines of JSON on its stdin and stdout.
+
+The program gets `hello` once, `reset` before each sequence of steps, and then a request for each
+step of the spec. It answers each line with one that reports what the code has done: its variables,
+the messages sent, its own steps, and its replies. `Program` holds this conversation.
+`ProgramDriver` presents it as a `Driver`, the class that users write for Python code, so the rest
+of `drive` sees no difference. docs/reference/drive-protocol.md defines the protocol.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +26,7 @@ from spectrace.drivers.values import to_json
 
 VERSION = 1
 START_FACTOR = 6  # a program may take this many times the limit of a step to start
-MIN_SHORTENED_SECONDS = 0.5
+MIN_SHORTENED_SECONDS = 0.5  # the least limit of a step after the program has hung once
 SHOWN_CHARACTERS = 200
 PAGE = "see `spectrace docs drive-protocol`"
 
@@ -124,7 +131,7 @@ class Program:
         return greeting
 
     def stop(self, at_once: bool = False) -> str | None:
-        """Returns a warning if the program fails as it ends."""
+        """Ends the program. Returns a warning if it fails as it ends."""
         if self._child is None or not (ending := self._child.stop(at_once)):
             return None
         return f"the program {ending} after the last step{self._child.stderr_tail()}"
@@ -214,6 +221,7 @@ class ProgramDriver(Driver):
     """Passes each step on to `program`, and takes from its answer what the code has done."""
 
     program: ClassVar[Program]
+    # the variables whose initial values the test decides; None for all
     dictated: ClassVar[Sequence[str] | None]
     event_loop = False
     checks_itself = False

@@ -1,7 +1,9 @@
-"""Completion (visible names, fields, keywords) and signature help.
+"""Completion and signature help for `.spec` files in the language server.
 
-The cursor's line often does not parse, so it is analysed by its tokens. Everything else comes from
-the front end.
+The cursor's line often does not parse, so it is analysed by its words: after `send` come messages,
+after `forall x:` types, after a dot fields, and so on. The enclosing blocks are found by their
+indentation. Names and types come from the document's *reading*, which is what the parser and the
+type checker have made of the text, in spite of its errors.
 """
 
 from __future__ import annotations
@@ -342,7 +344,11 @@ def _value_items(cursor: CursorContext) -> Iterator[Item]:
 
 
 def _find_locals(cursor: CursorContext) -> dict[str, Type]:
-    """Parameters, names of `let`, `choose` and `for`, and what the line binds before the cursor."""
+    """Returns the local names that are visible at the cursor, with their types.
+
+    These are parameters, names of `let`, `choose` and `for`, and what the line binds before the
+    cursor.
+    """
     source = cursor.document.source
     indent = indent_of(cursor.before)
     local_types: dict[str, Type] = {}

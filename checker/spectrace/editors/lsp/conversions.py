@@ -1,4 +1,4 @@
-"""Converts spans, diagnostics, declarations and completions to the types of the protocol."""
+"""Converts spans, diagnostics, declarations and completions to the types of LSP."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from spectrace.editors.lsp.completion import Item, Signature
 from spectrace.editors.lsp.document import Declared, Document
 from spectrace.editors.lsp.positions import Place, PositionConverter
 
-UNUSED_CODES = ("W601", "W603")
+UNUSED_CODES = ("W601", "W603")  # warnings that are tagged as unnecessary code
 SYMBOL_KINDS = {
     "protocol": lsp.SymbolKind.Module,
     "sort": lsp.SymbolKind.Class,

@@ -1,4 +1,12 @@
-"""A spec in an editor: its text, what the front end knows of it, and where its names are."""
+"""A `.spec` file in the language server: its text, its errors, and where its names are declared.
+
+A `Document` analyses one version of the text, for hovers, renaming and the other features. Its
+*reading* is what the parser and the type checker have made of it: the syntax tree, the resolved
+names and the model. That exists even if the text has errors, as it mostly has while the user types.
+
+A name is identified by its `Span`, in the parser's lines and columns. A `Place` is a position as
+the editor counts it, and `places` converts between the two.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +43,11 @@ class Declared:
 
 
 class Document:
-    """One text. `reading` is None if it is nested too deeply to be read."""
+    """One version of a text. `reading` is None if it is nested too deeply to be read.
+
+    load: returns the model of a spec that this one refines.
+    module: returns the text of an imported module.
+    """
 
     def __init__(
         self,

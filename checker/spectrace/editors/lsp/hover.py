@@ -1,4 +1,8 @@
-"""Hover text: a declaration with its type and comment, an operator, or a keyword."""
+"""The text that the language server shows when the mouse is over a word of a `.spec` file.
+
+For a name, that is its declaration with its type and comment. For an operator or a keyword, it is
+the entry of the manual.
+"""
 
 from __future__ import annotations
 

@@ -2,7 +2,10 @@
 
 An editor counts lines from 0, and characters in code units: in UTF-16, the default, an emoji is
 two. The parser reads a text in which pasted characters are replaced
-(spec/language/parsing/pasted.py) and tabs are expanded.
+(core/spec/language/parsing/pasted.py) and tabs are expanded, and counts lines and columns from 1.
+
+So a position is converted to an offset in its text, through one `Shift` for each pass of
+replacements, and back to a line and column in the other text.
 """
 
 from __future__ import annotations
@@ -27,7 +30,11 @@ class Place(NamedTuple):
 
 
 class Shift:
-    """Maps offsets between a text and the same text after replacements."""
+    """Maps offsets between a text and the same text after replacements.
+
+    `before` and `after` list corresponding offsets: 0, and both ends of each replacement that
+    changes the length. If a tab at offset 0 becomes four spaces, they are [0, 0, 1] and [0, 0, 4].
+    """
 
     def __init__(self) -> None:
         self.before = [0]
@@ -89,6 +96,7 @@ class PositionConverter:
     def __init__(self, text: str, encoding: str = "utf-16", is_verbatim: bool = False) -> None:
         self.text = text
         self.encoding = encoding
+        # `starts` has the offsets of the lines in the editor's text, and `lines` those in `read`.
         self.starts = [0, *(m.end() for m in EDITOR_LINE_ENDS.finditer(text))]
         self.shifts: list[Shift] = []
         self.read = text

@@ -1,6 +1,9 @@
-"""Renames a declaration and its references.
+"""Renames a declaration and its references in `.spec` files, for the language server.
 
-The edited texts are loaded again. If any name then resolves differently, or there is a new error,
+`refines` and `import` map a name implicitly if both specs declare it. A rename on one side would
+break that, so it adds a line that maps the two names explicitly.
+
+The edited texts are then loaded again. If any name resolves differently, or there is a new error,
 the rename is refused.
 """
 
@@ -106,6 +109,7 @@ def apply_edits(text: str, edits: list[TextChange]) -> str:
 
 
 def _span_after_edits(span: Span, edits: list[TextChange]) -> Span:
+    """Returns where a span is after the edits of its file."""
     down = right = longer = 0
     for edit in edits:
         growth = len(edit.text) - (edit.span.end_column - edit.span.column)

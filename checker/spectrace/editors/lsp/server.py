@@ -1,4 +1,10 @@
-"""The language server: dispatches LSP requests to the other modules of this package."""
+"""The language server of `spectrace lsp`: dispatches an editor's requests to the other modules.
+
+It keeps the texts of the open files, and publishes their errors when typing pauses. `.spec` files
+have all features, through `Specs`. TLA+ modules have only errors, an outline and definitions
+(tla.py). A code lens above each instance of a spec starts a check, and shows its verdict
+(verdicts.py).
+"""
 
 from __future__ import annotations
 
@@ -148,7 +154,7 @@ class SpecServer(LanguageServer):
         return self.tla_documents[path]
 
     def answer_for_tla(self, method: str, params: Any) -> Any:
-        """The other requests have no answer for TLA+."""
+        """Answers a request for the outline or a definition in TLA+. Any other gets None."""
         path = self.path(params.text_document.uri)
         if path not in self.tla_texts:
             return None

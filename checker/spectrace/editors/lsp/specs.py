@@ -1,6 +1,12 @@
-"""The specs that are open in an editor, and related ones on disk.
+"""The language server's view of all `.spec` files: those open in the editor, and related ones.
 
-An open buffer takes precedence over its file.
+A spec may import modules, and refine an *abstract* spec. So an edit of one file changes the errors
+of others, and a name may be declared or used in another file. `Specs` caches the analysed
+documents, drops those that an edit affects, and follows names across files. An open buffer takes
+precedence over its file.
+
+The dependencies of a file are found by a regular expression, so they need no parsing. Its
+dependents are looked for in its folder and in the workspace.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""The verdicts of instances, found in the background."""
+"""Checks the instances of specs for the language server, and remembers their verdicts.
+
+The editor shows a verdict above each instance. A check runs in a process of its own (worker.py), so
+the server stays responsive, and an edit can cancel it. Each verdict keeps the texts that it was
+computed from, which tell whether it is out of date.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,8 @@
-"""Checks one instance in a process of its own, which an edit or a time limit can end.
+"""Checks one instance of a spec for the language server, in a process that an edit can end.
 
-It gets a JSON object on stdin, with the texts of all open files, and writes one on stdout."""
+verdicts.py starts it. It gets a JSON object on stdin, with the texts of all open files and a time
+limit, and writes one with the result on stdout.
+"""
 
 from __future__ import annotations
 

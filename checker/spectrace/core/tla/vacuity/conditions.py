@@ -1,6 +1,12 @@
-r"""Turns a route into a state predicate that is cheap to evaluate, and has no effects.
+r"""Makes the state predicates that show whether a TLA+ search has used a part of the model.
 
-For an action, that is ENABLED without the assignments that cannot disable it:
+After a search that passes, `check` lists the branches of `Next` that were never taken, and the
+premises of properties that were never true. parts.py gives each such *part* a *route*: a formula
+that is true when the part is used. A route may be an action or a temporal formula, but the search
+has stored only states. So this module turns it into a state predicate that is cheap to evaluate,
+and has no effects. A stored state that satisfies the predicate is a *witness*.
+
+For an action, the predicate is ENABLED without the assignments that cannot disable it:
 
     x < 3 /\ x' = x + 1 /\ y' = x        becomes    x < 3
     x' = x + 1 /\ UNCHANGED <<x, y>>     becomes    ENABLED (x' = x + 1 /\ x' = x)
@@ -27,7 +33,7 @@ from spectrace.core.tla.semantics.symmetry import Canonicalizer, permute
 from spectrace.core.tla.semantics.terms import TRUE, Kind, Level, Term, conjuncts, make, walk
 from spectrace.core.tla.semantics.values import LazySet
 
-CONSTANT_UNITS = 20_000  # of work, for the value of a constant
+CONSTANT_UNITS = 20_000  # the most work that evaluating one constant expression may take
 
 
 class Conditions:
@@ -47,7 +53,11 @@ class Conditions:
         return guards[0] if len(guards) == 1 else make(Kind.AND, *guards)
 
     def _relax_anew(self, term: Term, shared: frozenset[Term]) -> Term:
-        """A formula that the term implies. shared: the NEXT terms that other conjuncts mention."""
+        """Returns a formula that the term implies, without assignments and inexact conditions.
+
+        shared: the primed variables that other conjuncts mention. An assignment to one of these
+        stays, since it may contradict them.
+        """
         kind = term.kind
         operands = term.operands
         if term.level <= Level.STATE and kind is not Kind.ACTION and self._is_exact(term):
@@ -74,6 +84,7 @@ class Conditions:
         return term if self._is_exact(term) else TRUE
 
     def _is_exact(self, term: Term) -> bool:
+        """Can a condition stay as it is? The module's docstring lists those that cannot."""
         if term.has_effects or term.level is Level.TEMPORAL or term.kind is Kind.COMPOSE:
             return False
         return self.is_symmetric(term)
@@ -88,6 +99,7 @@ class Conditions:
                 if not isinstance(value, LazySet):
                     return all(permute(value, each, {}) == value for each in self._permutations)
         operands = list(term.operands)
+        # The body of a called function is no operand, so its constant subterms are added here.
         if term.kind is Kind.CALL:
             open_terms = [part for part in walk([term.data.body]) if part.free]
             constants = [x for part in open_terms for x in part.operands if not x.free]
@@ -96,7 +108,11 @@ class Conditions:
 
 
 def _drop_time(route: Term) -> Term:
-    """A premise such as `[]<>P` needs P in some state. Of several such conjuncts, one is kept."""
+    """Weakens a temporal route to a condition on one state, or to TRUE.
+
+    A premise such as `[]<>P` needs P in some state. Of several such conjuncts only the first is
+    kept, since they may be true in different states.
+    """
     if route.level is not Level.TEMPORAL:
         return route
     operands = route.operands

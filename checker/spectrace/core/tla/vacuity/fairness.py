@@ -1,11 +1,15 @@
-r"""Tells whether the fairness of a spec may rule out behaviours that `Next` allows.
+r"""Tells whether the fairness of a TLA+ spec may rule out behaviours that `Next` allows.
 
-If it consists of WF and SF for actions of `Next`, every finite behaviour can be continued to a fair
-one: the spec is machine closed (Abadi and Lamport, 1991). Otherwise a temporal property may hold
-only because no fair behaviour is left, and a further search for cycles has to decide that.
+If the fairness consists of WF and SF for actions of `Next`, every finite behaviour can be
+continued to a fair one: the spec is machine closed (Abadi and Lamport, 1991). Otherwise a temporal
+property may hold only because no fair behaviour is left. To find that out,
+core/checking/tla/temporal.py searches for cycles once more, with the property's goal replaced by
+FALSE (`drop_goal`).
 
 The test compares text, so that the usual spec does without this search. Two actions count as the
 same if they are written at one place, and have the same constants, variables and quantified sets.
+With `Next == \E n \in S : Send(n)`, the condition `\A n \in S : WF_vars(Send(n))` passes, although
+its n is another bound name. With another set in place of S, it is *doubtful*.
 """
 
 from __future__ import annotations
@@ -26,7 +30,10 @@ def list_doubtful_properties(model: Model) -> list[Formula]:
 
 
 def _has_temporal_premise(term: Term) -> bool:
-    """Is it like `<>[]P => Q`? A state with P does not show that a fair behaviour stays there."""
+    """Is a property like `<>[]P => Q`?
+
+    A state with P does not show that a fair behaviour stays there.
+    """
     if term.kind is Kind.IMPLIES:
         premise, claim = term.operands
         is_temporal = any(x.kind in (Kind.ALWAYS, Kind.EVENTUALLY) for x in walk([premise]))
@@ -36,10 +43,14 @@ def _has_temporal_premise(term: Term) -> bool:
 
 
 def list_doubtful_fairness(model: Model) -> list[Formula]:
-    """The conditions that are not plainly WF or SF of actions of `Next`."""
+    """Returns the fairness conditions that are not plainly WF or SF of actions of `Next`."""
     strip = location_stripper()
 
     def list_actions(term: Term, domains: dict[Term, Term]) -> Iterator[Hashable]:
+        """Yields a key for each disjunct of an action, by which it is compared with others.
+
+        domains: the set of each name that the quantifiers around the term bind.
+        """
         if term.kind in (Kind.OR, Kind.ACTION):
             for operand in term.operands if term.kind is Kind.OR else term.operands[:1]:
                 yield from list_actions(operand, domains)
@@ -57,6 +68,7 @@ def list_doubtful_fairness(model: Model) -> list[Formula]:
             return is_about_next(term.operands[1], domains | {term.data: term.operands[0]})
         if term.kind not in (Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS):
             return False
+        # The operands of WF_v(A) and SF_v(A) are `ENABLED <<A>>_v` and `<<A>>_v`. This is A.
         action = term.operands[1].operands[0]
         # A further conjunct, as in PlusCal's `pc[self] # "idle" /\ P(self)`, only removes steps.
         weaker = [action, *(action.operands if action.kind is Kind.AND else ())]
@@ -67,7 +79,10 @@ def list_doubtful_fairness(model: Model) -> list[Formula]:
 
 
 def drop_goal(formula: formulas.Formula) -> formulas.Formula:
-    """`P ~> FALSE` for `P ~> Q`, and FALSE for `<>Q`. If that holds, Q does not matter."""
+    """Replaces the goal of a property by FALSE: `P ~> Q` gives `P ~> FALSE`, and `<>Q` FALSE.
+
+    If the result holds too, then Q does not matter, and the property is vacuous.
+    """
     match formula:
         case formulas.And(operands):
             return formulas.And(tuple(map(drop_goal, operands)))

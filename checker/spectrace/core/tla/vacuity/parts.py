@@ -1,15 +1,27 @@
-r"""Divides `Next` into branches, and finds the premises of a property.
+r"""Divides `Next` and the properties of a TLA+ model into the parts that a search may leave unused.
 
-The *route* to a part is a formula that is true when the part is used:
+A `holds` says little if a branch of `Next` is never taken, or if `P => Q` holds only because P is
+never true. So after a search that passes, core/checking/tla/vacuity.py looks for a state that uses
+each part, and reports the parts without one. This module finds the parts, and the *route* to each:
+a formula that is true when the part is used.
 
-    formula                               part    route
-    \E n \in S : up[n] /\ (A \/ B)        B       \E n \in S : up[n] /\ B
-    IF full THEN Drop ELSE Put            Put     ~full /\ Put
-    \A n \in S : P(n) => Q(n)             Q(n)    \E n \in S : P(n)
-    P ~> Q                                <>Q     P /\ ~Q
+    class        formula                               part       route
+    Branches     \E n \in S : up[n] /\ (A \/ B)        B          \E n \in S : up[n] /\ B
+    Branches     IF full THEN Drop ELSE Put            Put        ~full /\ Put
+    Premises     \A n \in S : P(n) => Q(n)             Q(n)       \E n \in S : P(n)
+    Premises     P ~> Q                                <>Q        P /\ ~Q
+    Spellings    pc # "CS"                             pc = "CS"  pc = "CS"
+    Subscripts   [][A]_v                               v          v' # v
 
-A part is a piece of text. If its definition is used in several places, its route is the disjunction
-of the routes through them, since a helper need not take each of its branches for each caller.
+Routes are built from the inside out. `_end_route` says what the part itself needs, and each
+operator around it adds its own condition in `_extend_route`.
+
+The formulas are `Term`s (../semantics/terms.py), in which definitions are expanded. The operands
+of a quantifier are its set and its body, and those of IF are the condition, THEN and ELSE.
+
+A part is a piece of text. If its definition is used in several places, its route is the
+disjunction of the routes through them, since a helper need not take each of its branches for each
+caller.
 """
 
 from __future__ import annotations
@@ -35,6 +47,7 @@ from spectrace.core.tla.semantics.terms import (
     with_operands,
 )
 
+# `Spellings` does not look into these operators.
 _WITHOUT_ROUTES = (
     Kind.LAMBDA,
     Kind.ENABLED,
@@ -47,11 +60,13 @@ _WRITTEN_OUT = (Kind.RECORD, Kind.TUPLE, Kind.SET)
 
 @dataclass(eq=False)
 class Part:
+    """An operand in the text of the model that a search may never use."""
+
     location: Location
     parent: Term
-    """The operator around it."""
+    """The term of which the part is an operand."""
     uses: list[Term] = field(default_factory=list)
-    """What it stands for in each use of its definition."""
+    """The term that the part stands for in each use of the definition that contains it."""
     route: Term = FALSE
 
 
@@ -68,7 +83,7 @@ class Parts(ABC):
         """All parts, from left to right."""
 
     def list_outermost(self, terms: Sequence[Term]) -> list[Part]:
-        """The parts within some terms that are inside no other part there."""
+        """Returns the parts within the given terms that are inside no other part there."""
         parts = (
             self._by_place[location, term.kind]
             for term in self.list_unconditional(terms)
@@ -78,7 +93,7 @@ class Parts(ABC):
         return list(dict.fromkeys(parts))
 
     def list_unconditional(self, terms: Sequence[Term]) -> list[Term]:
-        """Some terms and their subformulas, down to the next parts."""
+        """Returns the terms and their subformulas, without descending into any part."""
         found: dict[Term, None] = {}
         pending = list(reversed(terms))
         while pending:
@@ -89,6 +104,7 @@ class Parts(ABC):
         return list(found)
 
     def _find_routes(self, term: Term) -> dict[Part, Term]:
+        """Returns the route from a term to each part within it, and registers these parts."""
         ways: dict[Part, list[Term]] = {}
         for position in self.list_positions(term):
             operand = term.operands[position]
@@ -131,6 +147,7 @@ class Branches(Parts):
         ]
         self._opaque = {x.location for x in walk(opaque) if x.location and x.level is Level.ACTION}
         location = relation.location or model.actions[0].location
+        # A disjunction with one operand makes the whole of `Next` a part, too.
         whole = replace(location, parts=(location,))
         super().__init__(make(Kind.OR, relation, location=whole))
 
@@ -147,6 +164,7 @@ class Branches(Parts):
             return None
         if any(map(_is_failure, conjuncts(operand))):
             return None
+        # A CASE has become nested IFs with one location, so this ELSE holds its further arms.
         is_next_arm = operand.kind is Kind.IF and operand.location is term.location
         # The syntax demands an ELSE, also where there is nothing to do.
         if position == 2 and term.kind is Kind.IF and (is_next_arm or does_nothing(operand)):
@@ -211,6 +229,7 @@ class Premises(Parts):
             return None
         if term.level is Level.CONSTANT and term.free.isdisjoint(self._varying):
             return None  # it claims nothing about states
+        # `\A m, n \in S : P` has become two quantifiers with one location, and is one part.
         has_more_names = claim.kind is Kind.FORALL and claim.location is term.location
         return None if has_more_names else term.location
 
@@ -219,6 +238,8 @@ class Premises(Parts):
 
     def _extend_route(self, term: Term, position: int, route: Term) -> Term:
         operand = term.operands[position]
+        # The route is still TRUE if the operand is itself the part. `<>Q` then needs a state with
+        # ~Q, and `\E n \in S : P => Q` one with P for all n.
         if route is TRUE and term.kind is Kind.EVENTUALLY:
             return make(Kind.NOT, operand)
         if route is TRUE and term.kind is Kind.EXISTS:
@@ -249,7 +270,10 @@ class Spellings(Parts):
         super().__init__(root)
 
     def list_strings(self, comparison: Term) -> list[str]:
-        """Its unknown strings, also in the records, tuples and sets that it writes out."""
+        """Returns the strings in a comparison that `Init` and `Next` do not mention.
+
+        It also looks into the records, tuples and sets that the comparison writes out.
+        """
         return [string for side in comparison.operands for string in self._list_unknown(side)]
 
     def _list_unknown(self, value: Term) -> list[str]:
@@ -287,7 +311,8 @@ class Spellings(Parts):
 class Subscripts(Parts):
     """The v of each `[][A]_v` in one property. If v never changes, A is never asked.
 
-    That is how a refinement holds when its mapping stands still.
+    That is how a refinement holds when its mapping stands still. As a term, `[A]_v` is the
+    disjunction of A and `v' = v`, so the part is the second operand of an OR.
     """
 
     def list_positions(self, term: Term) -> Sequence[int]:
@@ -321,7 +346,8 @@ def locate_operands(term: Term) -> Sequence[Location | None]:
 
 
 def list_actions(term: Term) -> Iterator[Term]:
-    """The leaves of `Model.next` that are within a branch."""
+    """Yields the actions of `Model.next` that are within a branch. The search counts their
+    steps."""
     if isinstance(term.data, Term) and term.kind is Kind.ACTION:
         yield term.data
     elif term.kind in (Kind.OR, Kind.EXISTS, Kind.ACTION):
@@ -330,21 +356,24 @@ def list_actions(term: Term) -> Iterator[Term]:
 
 
 def is_unchanged(term: Term) -> bool:
-    """Has it the form `x' = x`?"""
+    """Does a term have the form `x' = x`?"""
     kinds = [term.kind, *(operand.kind for operand in term.operands)]
     is_equation = kinds == [Kind.EQUAL, Kind.NEXT, Kind.VARIABLE]
     return is_equation and term.operands[0].data is term.operands[1].data
 
 
 def is_denial(claim: Term) -> bool:
-    """Does it only say that its premise is never true, as in `P => FALSE` and `P ~> FALSE`?"""
+    """Does a conclusion only say that its premise is never true?
+
+    That is so in `P => FALSE` and `P ~> FALSE`, where a P without a witness is intended.
+    """
     if claim.kind is Kind.EVENTUALLY:
         return is_denial(claim.operands[0])
     return any(each is FALSE or _is_failure(each) for each in conjuncts(claim))
 
 
 def is_placeholder(claim: Term) -> bool:
-    """Does a property that holds read no variable, or end in `=> TRUE`?"""
+    """Does a property that holds claim nothing, as it reads no variable or ends in `=> TRUE`?"""
     if claim.kind is Kind.IMPLIES and claim.free:
         conclusion = locate_operands(claim)[1]  # as written, since a constant may be TRUE too
         return conclusion is not None and conclusion.text == "TRUE"
@@ -355,7 +384,10 @@ def is_placeholder(claim: Term) -> bool:
 
 
 def cut_body(quantifier: str) -> str:
-    r"""`\A n \in S` for the text `\A n \in S : P`, where S may have colons of its own."""
+    r"""Cuts the body off a quantifier's text: `\A n \in S : P` gives `\A n \in S`.
+
+    S may have colons of its own.
+    """
     quantifier = quantifier.removeprefix("{")  # a filter
     depth = 0
     for position, character in enumerate(quantifier):
@@ -413,7 +445,7 @@ def _find_negated(claim: Term) -> set[Term]:
 
 
 def _is_refined_action(term: Term) -> bool:
-    """Is it like the `Next` of a refined spec, whose guards claim nothing?"""
+    """Is a term of a property like the `Next` of a refined spec, whose guards claim nothing?"""
     return term.kind in (Kind.OR, Kind.EXISTS) and term.level is Level.ACTION
 
 
@@ -422,12 +454,13 @@ def does_nothing(action: Term) -> bool:
 
 
 def _is_goal(term: Term) -> bool:
+    """Is a term `<>Q` for a state predicate Q other than FALSE?"""
     is_about_state = term.kind is Kind.EVENTUALLY and term.operands[0].level <= Level.STATE
     return is_about_state and not is_denial(term)
 
 
 def _is_escapable(term: Term) -> bool:
-    r"""Is it `\E n \in S : P => Q`, which any n with a false P satisfies?"""
+    r"""Is a term like `\E n \in S : P => Q`, which any n with a false P satisfies?"""
     if term.kind is not Kind.EXISTS or term.level is not Level.STATE:
         return False
     body = term.operands[1]
@@ -442,7 +475,7 @@ def _is_implication(term: Term) -> bool:
 
 
 def _is_failure(term: Term) -> bool:
-    """`Assert(FALSE, …)`, `Print(…, FALSE)` and `~PrintT(…)` are meant never to be reached."""
+    """Is a term meant never to be reached: `Assert(FALSE, …)`, `Print(…, FALSE)`, `~PrintT(…)`?"""
     if term.kind is Kind.NOT:
         return bool(term.operands[0].data == "TLC!PrintT")
     if term.data == "TLC!Print":
@@ -451,7 +484,7 @@ def _is_failure(term: Term) -> bool:
 
 
 def _drop_stuttering(step: Term) -> Term:
-    """A for `[A]_v`, also below quantifiers."""
+    """Returns A for `[A]_v`, also below quantifiers."""
     if step.kind is Kind.FORALL:
         return with_operands(step, [step.operands[0], _drop_stuttering(step.operands[1])])
     return step.operands[0]

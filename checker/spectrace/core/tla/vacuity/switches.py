@@ -1,6 +1,12 @@
-r"""Finds the constant that switches off a part of a model, which is known to be unused.
+r"""Finds the constant that explains why a search has never used a part of a TLA+ model.
 
-A route is switched off if each of its ways has a false condition of one of these kinds:
+`check` lists the branches of `Next` and the premises of properties that no state uses. Often the
+configuration wants that: with `Lossy = FALSE`, no message is lost. The report then names the
+condition, here `Lossy`, as the *switch* of that part. A switch is passed around as its source
+text.
+
+The input is the *route* to the part: a formula that is true when the part is used (parts.py). A
+route is switched off if each way to satisfy it has a false condition of one of these kinds:
 
 1. It depends only on constants: `Lossy`, `Mode = "fast"`, `n \in Faulty`, `\E n \in Faulty`.
 2. It tests a budget that is spent from the start: `crashes < MaxCrashes`, or `left > 0` after
@@ -11,6 +17,9 @@ A route is switched off if each of its ways has a false condition of one of thes
 
 A threshold that is never reached, such as `votes >= Quorum`, is no switch. It may be the bug.
 So may some conditions of the first kind: see `_may_be_mistake`.
+
+Terms have the values of constants in place of their names. So it takes the source text of a
+condition to tell `crashes < MaxCrashes` from `crashes < 0`.
 """
 
 from __future__ import annotations
@@ -26,20 +35,26 @@ from spectrace.core.tla.semantics.terms import Kind, Level, Location, Term, conj
 from spectrace.core.tla.semantics.values import Value, boolean
 from spectrace.core.tla.vacuity.parts import cut_body, is_unchanged, locate_operands
 
-ROUTE_UNITS = 50_000  # of work, for one route
-_ORDERS = {"Naturals!<": 1, "Naturals!<=": 1, "Naturals!>": 0, "Naturals!>=": 0}  # the greater side
+ROUTE_UNITS = 50_000  # the most work that the evaluator may spend on one route
+# For each comparison, the position of the operand that is the greater one if it is true.
+_ORDERS = {"Naturals!<": 1, "Naturals!<=": 1, "Naturals!>": 0, "Naturals!>=": 0}
 _LABELS = (Kind.STRING, Kind.MODEL_VALUE)
 
 Values = dict[Term, Value]
 
 
 class Switches:
-    """taken: the conjuncts of `Next` that some step may have satisfied."""
+    """Finds the switches of one model after its search.
+
+    taken: the conjuncts of `Next` that some step may have satisfied.
+    """
 
     def __init__(self, evaluator: Evaluator, taken: Iterable[Term]) -> None:
         self._evaluator = evaluator
         init = evaluator.model.init
         assert init
+        # The variables that the steps may have changed, and the strings and model values that they
+        # or the initial predicate may have written.
         self._written = {*_list_written(taken), *(x for x in walk([init]) if x.kind in _LABELS)}
         self._causes: dict[Term, str] = {}  # the switch for what only unused actions write
         self._fixed: Values = {}  # the variables that keep their only initial value
@@ -57,23 +72,29 @@ class Switches:
                 self._budgets.add(variable)
 
     def is_fixed(self, variable: Term) -> bool:
-        """Does it keep its only initial value?"""
+        """Does a variable have a single initial value, which no step changes?"""
         return variable in self._fixed
 
     def find(self, route: Term, at: Location | None = None) -> str | None:
-        """The text of the condition that switches a route off. at: where its part is written."""
+        """Returns the text of the condition that switches a route off, or None.
+
+        at: where the route's part is written.
+        """
         with suppress(EvaluationError, WorkLimitExceeded), Meter(ROUTE_UNITS).running():
             return self._refute(route, True, at, self._fixed)
         return None
 
     def switch_off(self, actions: Iterable[Term], switch: str) -> None:
-        """Notes that these are switched off, so that `find` also explains what waits for them."""
+        """Notes the switch of some actions, so that `find` also explains what waits for them."""
         for name in _list_written(walk(actions)):
             if name not in self._written:
                 self._causes.setdefault(name, switch)
 
     def _refute(self, term: Term, wanted: bool, at: Location | None, values: Values) -> str | None:
-        """The switch that keeps a formula from having the wanted value. at: where it is written."""
+        """Returns the switch that keeps a formula from having the wanted truth value, or None.
+
+        at: where the formula is written. values: those of the fixed variables and the bound names.
+        """
         kind = term.kind
         operands = term.operands
         if kind in (Kind.NOT, Kind.ACTION, Kind.ENABLED) and (wanted or kind is Kind.NOT):
@@ -85,6 +106,8 @@ class Switches:
             return next(filter(None, found), None) if needs_all else _refute_all(found)
         if kind is (Kind.EXISTS if wanted else Kind.FORALL):
             return self._refute_quantifier(term, wanted, values)
+        # Both branches must be ruled out: by the condition, or by the branch itself. A branch that
+        # is the opposite literal needs no switch, and gives the empty text.
         if kind is Kind.IF and term.free:
             place = locate_operands(term)[0]
             return _refute_all(
@@ -96,6 +119,11 @@ class Switches:
         return self._refute_atom(term, wanted, location.text if location else "", values)
 
     def _refute_quantifier(self, term: Term, wanted: bool, values: Values) -> str | None:
+        """Returns the switch that keeps a body from having the wanted value for any element.
+
+        It tries the body without a value for the bound name, then with each element of the set. An
+        empty set may be the switch itself.
+        """
         domain, body = term.operands
         if switch := self._refute(body, wanted, term.location, values):
             return switch
@@ -117,18 +145,24 @@ class Switches:
         return self._explain(domain, text) if is_empty is boolean(True) else None
 
     def _refute_atom(self, term: Term, wanted: bool, text: str, values: Values) -> str | None:
+        """Returns the switch for a condition that `_refute` cannot divide; `text` is its source."""
         if _may_be_mistake(term):
             return None
         is_refuted = self._evaluate(term, values) is boolean(not wanted)
         if term.kind is Kind.BUILTIN and term.data in _ORDERS:
+            # Look for a spent budget. `limit` is the side that has to be the greater one, and
+            # `written` its text. The pattern splits at the comparison, but not at `<<`, `>>`, `->`
+            # or `:>`.
             side = -1 if _ORDERS[term.data] == wanted else 0
             limit = term.operands[side]
             written = re.split(r"(?<!<)<(?!<)|(?<![->:])>(?!>)|\\[lg]eq|[≤≥]", text)[side]
             is_zero = self._evaluate(limit, values) == 0
             is_setting = limit.level is Level.CONSTANT and self._names_constant(written)
             is_strict = term.data.endswith("=") != wanted
+            # As `crashes < MaxCrashes`, where that constant is 0.
             if is_setting and (is_refuted or (is_zero and is_strict)):
                 return text
+            # As `left > 0`, where `left` starts as such a constant and never changes.
             is_countdown = limit.free & self._budgets and not self._names_constant(text)
             if is_countdown and is_refuted and is_zero:
                 return text
@@ -137,6 +171,7 @@ class Switches:
             return switch
         if is_refuted:
             return self._explain(term, text)
+        # As `role[n] = "crashed"`, where only an action that is switched off writes that string.
         if wanted and term.kind in (Kind.EQUAL, Kind.IN) and term.level < Level.ACTION:
             records = [side for side in term.operands if side.kind in (Kind.RECORD, Kind.TUPLE)]
             expected = [*term.operands, *(part for side in records for part in side.operands)]
@@ -180,7 +215,10 @@ def _may_be_mistake(condition: Term) -> bool:
 
 
 def _refute_all(switches: Iterable[str | None]) -> str | None:
-    """The first switch, unless a case has None. A case that is plainly false has the empty text."""
+    """Returns the first switch of some cases that must all be refuted; None if one is not.
+
+    A case that is plainly false has the empty text as its switch.
+    """
     first = None
     for switch in switches:
         if switch is None:
