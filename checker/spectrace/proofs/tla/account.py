@@ -1,7 +1,17 @@
-"""What a proof has not checked of a TLA+ configuration: its entries, minus those of the theorem.
+"""Builds the "not checked" list in the report of `prove` on a TLA+ module.
 
-VIEW, SYMMETRY, ALIAS, and a constraint or an ASSUME that the proof ignores, are no entries: without
-them, it claims more.
+A user who reads `holds` will assume that it covers the whole `.cfg` file. But a proof by induction
+skips a liveness PROPERTY, for example, and a proof for any size does not look for deadlocks. So
+each such part gets an *entry* (`NotChecked`) with a reason and a remedy. The list is found by
+subtraction: all that the configuration has, minus what the `Theorem`, the statement of what was
+proved, mentions. An entry is *intended* if the user has asked for the omission.
+
+The gaps of two cross-checks are listed too: the *audit*, which compares the module with its
+translation for the prover on sample states (audit.py), and the files with which TLC tests the
+induction (tlc_check.py).
+
+VIEW, SYMMETRY, ALIAS, and a constraint or an ASSUME that the proof ignores, get no entry: without
+them, it claims more. A `Bridge` holds the module's constants and its translation.
 """
 
 from __future__ import annotations
@@ -30,6 +40,7 @@ NOT_REPEATED = NotChecked(
 
 
 def list_omissions(opened: OpenModel, bridge: Bridge, theorem: Theorem) -> list[NotChecked]:
+    """Returns an entry for each part of the configuration that the theorem does not cover."""
     model = opened.model
     entries = [*_list_unloaded(opened, bridge), *_list_unstated(opened, bridge, theorem)]
     account = Account()
@@ -60,7 +71,11 @@ def describe_named_set(name: str) -> NotChecked:
 
 
 def _list_unloaded(opened: OpenModel, bridge: Bridge) -> Iterator[NotChecked]:
-    """What `check` leaves out too, except for the assumptions that the proof has evaluated."""
+    """Yields what `check` leaves out too, except the assumptions that the proof has evaluated.
+
+    These are the ASSUMEs of instantiated modules. One counts as evaluated only if it holds in every
+    INSTANCE of its module.
+    """
     instantiated = list_instantiated_assumptions(opened.module)
     satisfied = bridge.constants.instantiated
     places = set(map(_locate_assumption, satisfied))
@@ -79,7 +94,7 @@ def _locate_assumption(symbol: syntax.Symbol) -> str:
 
 
 def _list_unstated(opened: OpenModel, bridge: Bridge, theorem: Theorem) -> Iterator[NotChecked]:
-    """The entries of CONSTANT that have an effect, and that the theorem neither has nor covers."""
+    """Yields the effective assignments under CONSTANT that the theorem neither has nor covers."""
     constants = bridge.constants
     own_names = [x for x, value in constants.values.items() if str(value) == x]
     stated = {*theorem.arbitrary, *theorem.fixed, *own_names}
@@ -97,7 +112,11 @@ def _list_unstated(opened: OpenModel, bridge: Bridge, theorem: Theorem) -> Itera
 def list_audit_gaps(
     opened: OpenModel, bridge: Bridge, audit: TranslationAudit, encoded: set[str] | None
 ) -> Iterator[NotChecked]:
-    """encoded: the actions that the audit of the encoding has reached, if there was one."""
+    """Yields entries for the constants and actions at which the translation was not compared.
+
+    `encoded` has the actions that the prover's own audit of its SMT encoding has reached, if there
+    was one. An action counts as covered only if both audits have taken it.
+    """
     has_sizes = bridge.constants.unbounded and bridge.translation.sizes
     gaps = {
         "at the configured constants": not audit.includes_configured,
@@ -125,6 +144,6 @@ def list_unexercised(opened: OpenModel, enabled: EnabledBranches) -> Iterator[No
 
 
 def _give_reason(untaken: Iterable[NotChecked], reason: str, remedy: str) -> Iterator[NotChecked]:
-    """An action that a constant switches off keeps that reason."""
+    """Sets the reason and remedy of entries, except for actions that a constant switches off."""
     for entry in untaken:
         yield entry if entry.intended else replace(entry, reason=reason, remedy=remedy)

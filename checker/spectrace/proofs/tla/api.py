@@ -1,11 +1,26 @@
-"""Proves a TLA+ module: translates it, runs the prover, and lets the TLA+ evaluator judge.
+"""Runs `prove` on a TLA+ module: translates it, calls the prover, and checks the answer.
 
-An `Attempt` is one translation into the typed language. The first is the easiest to prove: it
-guesses ranges from a type invariant, and may take bags as sets. If one of these may have caused a
-failure, the next attempt does without it.
+The prover only reads spectrace's typed language, that of `.spec` files. A translation into it may
+allow more than the module does. So the TLA+ evaluator (the interpreter of `check`) has the last
+word. `prove_module` takes these steps:
 
-A translation may allow more than the module does. So a counterexample counts only after the
-evaluator has replayed it, and the audit of a proof compares the two.
+1. `translate` makes an `Attempt`, which is one translation. The first is the easiest to prove: it
+   guesses the ranges of numbers from a type invariant, and may take bags as sets. If one of these
+   may have caused a failure, `_prove` makes another attempt without it.
+2. `Attempt.run` calls the prover. A counterexample, or a counterexample to induction (*CTI*),
+   counts only after the evaluator has replayed it. Otherwise the result gets a `doubt`: a text that
+   says why the verdict is `unknown`.
+3. `Attempt.complete` follows up. The prover was given *guesses*: facts about the constants that
+   hold in the configuration but that no ASSUME states, such as that quorums intersect
+   (assumptions.py). After a proof, it finds out which were needed, and *audits* the translation by
+   comparing it with the module on sample states (audit.py). After a failure, it looks for a real
+   violation at other sizes.
+4. With `--write`, found lemmas are stored, and files are written with which TLC tests the
+   induction.
+
+Throughout, *configured* means with the constants of the `.cfg` file, and *unbounded* means for all
+values of the constants that can be left arbitrary (constants.py). `result.translated` is the
+prover's own result, about the translation.
 """
 
 from __future__ import annotations
@@ -111,7 +126,10 @@ class Request:
 
 
 def open_request(tla: TlaOptions, invariants: Sequence[str], options: ProveArguments) -> Request:
-    """Raises UnsupportedError if there is nothing to prove, and the errors of loading."""
+    """Loads the module, its configuration and its stored lemmas.
+
+    Raises UnsupportedError if there is nothing to prove, and the errors of loading.
+    """
     if options.show:
         raise UsageError("--show does not work for TLA+")
     opened = OpenModel(tla, deadlock=options.deadlock)
@@ -151,6 +169,8 @@ class Attempt:
         self.request = request
         self.constants = constants
         problem = constants.make_problem(request.lemmas)
+        # An ASSUME that quorums intersect is not translated as a formula. It becomes a declaration
+        # on the prover's quorums, in `with_intersections` below.
         pairs = {x: read_intersection(x.term, problem.families) for x in problem.assumptions}
         others = [clause for clause, pair in pairs.items() if not pair]
         guesses = problem.type_invariants if guess_ranges else ()
@@ -158,6 +178,7 @@ class Attempt:
         self.translation = Translation(
             replace(problem, assumptions=others, type_invariants=guesses)
         )
+        # The elements of an arbitrary set must be interchangeable, so the spec may not build one.
         built = list_atoms(self.translation.rewritten)  # such as `"node" \o "1"`
         for x in request.module.model.constants:
             if not built.isdisjoint(constants.sorts.get(x.name, ())):
@@ -172,6 +193,7 @@ class Attempt:
         self.bridge = Bridge(
             constants, self.translation, request.opened.model.check_deadlock and is_exact
         )
+        # The theorem states the assumptions that the prover really gets.
         used = [*self.translation.assumed, *(clause for clause, pair in pairs.items() if pair)]
         used += [clause for clause in others if clause.term in problem.frozen.values()]
         orders = [guess.text for guess in self.guesses if guess.condition]
@@ -181,7 +203,10 @@ class Attempt:
         """The proof that did without some guesses, if one did."""
 
     def run(self, prover: Prover) -> TlaProof:
-        """Raises Untranslatable if the prover refuses the translation."""
+        """Runs the prover, writes its lemmas in TLA+, and replays its counterexample.
+
+        Raises Untranslatable if the prover refuses the translation.
+        """
         request = self.request
         restore = self.translation.restore_names
         options = replace(
@@ -213,7 +238,10 @@ class Attempt:
         return result
 
     def refute_unencoded(self) -> TlaProof | None:
-        """A result with a counterexample to induction, although the solver has had no query."""
+        """Looks for a CTI with the evaluator alone, after the encoding has run out of time.
+
+        Returns a result that shows it, or None if there is none.
+        """
         options = replace(self.request.options, spec=self.model, deadlock=False)
         plan = ProofPlan((), (), (), (), (), deadlock=False)
         proof = Proof(bind(self.model, "configured", {}), Settings(), plan, [], [], scope=())
@@ -245,6 +273,7 @@ class Attempt:
         self.request.progress(replace(progress, note=self.translation.restore_names(progress.note)))
 
     def _replay(self, result: TlaProof) -> None:
+        """Replays the prover's trace, and sets the result's `counterexample`, `cti` or `doubt`."""
         translated = result.translated
         if isinstance(translated, Bounded):
             report = translated.report
@@ -319,6 +348,7 @@ class Attempt:
                 self._replay(result)
 
     def _explain_doubt(self, failure: Result, is_from_start: bool, reason: str) -> str:
+        """Returns the likely reason why the evaluator has rejected a trace of the prover."""
         text = NOT_CONFIRMED if is_from_start else f"{NOT_CONFIRMED} to induction"
         if reason:
             return f"{text}, {reason}"
@@ -344,7 +374,10 @@ class Attempt:
         return f"{text}, {DEPENDS_ON_TOP}" if TOP in translation.sizes else text
 
     def complete(self, result: TlaProof, budget: Budget | None) -> None:
-        """Checks what a verdict `holds` of the prover leaves open. Raises AuditError."""
+        """Checks what a `holds` of the prover leaves open, or seeks a violation after a failure.
+
+        `budget` limits the audit, and None switches it off. Raises AuditError.
+        """
         translated = result.translated
         if isinstance(translated, Inductive) and result.verdict is Verdict.HOLDS:
             needed = self._find_needed_guesses(translated.proof)
@@ -355,6 +388,7 @@ class Attempt:
                 result.doubt = "the proof needs an assumption that the module does not make"
             elif unencoded := ", ".join(translated.proof.unencoded):
                 result.doubt = f"{result.restore_names(unencoded)} is not proved to be defined"
+        # Without an initial state, every invariant would hold vacuously.
         with suppress(EvaluationError, WorkLimitExceeded), Meter(SEARCH_UNITS).running():
             opened = self.request.opened
             inspector = Inspector(opened.model, opened.evaluator)
@@ -393,7 +427,7 @@ class Attempt:
             result.cti = None
 
     def _splice_cti(self, result: TlaProof, proof: Proof) -> None:
-        """If the solver has found no state to show, lets the evaluator look for one."""
+        """Lets the evaluator look for a CTI (splicing.py), if the solver has found none to show."""
         if result.cti or proof.is_inductive_as_configured:
             return
         end = self.request.options.end
@@ -430,7 +464,7 @@ class Attempt:
         return [*gaps, *list_audit_gaps(audit)]
 
     def _find_needed_guesses(self, proof: Proof) -> list[Guess]:
-        """Repeats the proof, with its lemmas, without each guess."""
+        """Returns the guesses that the proof needs, by repeating it without each in turn."""
         needed = list(self.guesses)
         end = self.request.options.end
         for guess in [guess for guess in needed if guess.pair or guess.condition]:
@@ -448,6 +482,7 @@ class Attempt:
         return needed
 
     def _print_lemmas(self, result: TlaProof) -> None:
+        """Sets `result.found_lemmas` to the lemmas in TLA+, and warns of unusable ones."""
         search = result.lemma_search
         module = self.request.module
         formulas = []
@@ -533,7 +568,10 @@ class Attempt:
         return "" if again.verdict is Verdict.HOLDS else again.lines()[1]
 
     def word_queries(self, missing: Sequence[str] = ()) -> Wording:
-        """missing: what the queries assume although the module does not."""
+        """Returns the title and names with which queries are written for another solver.
+
+        `missing` is what the queries assume although the module does not.
+        """
         theorem = self.theorem
         title = [f"{self.request.module.model.name}: {', '.join(theorem.properties)}"]
         title += [*theorem.list_scope(), *(f"assuming {text}, without ASSUME" for text in missing)]
@@ -558,7 +596,7 @@ class Attempt:
             result.omissions += [entry for entry in entries if entry not in result.omissions]
 
     def _find_refuted(self, formulas: Sequence[str]) -> str | None:
-        """Tests the text of lemmas in the model of `check`, which has all overrides."""
+        """Returns a lemma that a short search refutes in `check`'s model, with all overrides."""
         if not formulas:
             return None
         module = self.request.module
@@ -570,7 +608,11 @@ class Attempt:
 
 
 def translate(request: Request) -> Attempt:
-    """If the first choice of arbitrary constants fails, fixes those that are not just sizes."""
+    """Returns the first attempt that has a translation. Raises Untranslatable.
+
+    It tries with bags as sets, then with their counts, and then with the configured values for the
+    arbitrary constants that are not just sizes.
+    """
     unbounded = request.options.unbounded
     claims = [*request.invariants, *request.lemmas]
     with encoding_in_time(Settings(end=request.options.end)):
@@ -589,7 +631,7 @@ def translate(request: Request) -> Attempt:
 
 
 def _prove(first: Attempt, prover: Prover) -> tuple[Attempt, TlaProof]:
-    """If an abstracted bag may be what fails, tries again with its counts."""
+    """Runs an attempt, and another with the counts of bags if their abstraction may be at fault."""
     request = first.request
     attempt, result = _prove_with_guesses(first, prover)
     if attempt.translation.bags and result.doubt and result.exit != Exit.INTERRUPTED:
@@ -601,7 +643,7 @@ def _prove(first: Attempt, prover: Prover) -> tuple[Attempt, TlaProof]:
 
 
 def _prove_with_guesses(attempt: Attempt, prover: Prover) -> tuple[Attempt, TlaProof]:
-    """If a guessed range may be what fails, tries again without."""
+    """Runs an attempt, and another without guessed ranges if one of these may have failed."""
     if not attempt.translation.types.has_guessed:
         return attempt, attempt.run(prover)
     first = None
@@ -635,6 +677,7 @@ def _is_silent(result: TlaProof) -> bool:
 
 
 def _may_overflow(result: TlaProof) -> bool:
+    """Could the proof have failed because a value does not fit a guessed range?"""
     if result.counterexample or result.cti or isinstance(result.translated, Bounded):
         return bool(result.doubt)
     proof = result.translated.proof
@@ -643,7 +686,10 @@ def _may_overflow(result: TlaProof) -> bool:
 
 
 def prove_module(request: Request, prover: Prover, budget: Budget | None) -> TlaProof:
-    """Needs the lock on Z3. Raises UnsupportedError for what has no translation."""
+    """Proves the module, or checks it up to a bound, in the steps described above.
+
+    The caller must hold the lock on Z3. Raises UnsupportedError for what has no translation.
+    """
     first = None
     try:
         first = translate(request)
@@ -674,7 +720,10 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
 def export_module(
     request: Request, prover: Prover, seconds: float, warnings: list[str]
 ) -> dict[str, str]:
-    """The queries of the translation that `prove` ends with. Like `prove_module` otherwise."""
+    """Returns, by file name, the solver's queries for the translation that `prove` ends with.
+
+    It runs the prover to learn which that is. The lock and errors are as for `prove_module`.
+    """
     limit = request.options.time_limit
     first = replace(request.options, time_limit=(limit or seconds) / 2, max_states=1)
     try:

@@ -1,11 +1,11 @@
-"""Finds facts about constants that hold in the configuration, but that no ASSUME states.
+"""Finds facts about TLA+ constants that hold in the configuration, but that no ASSUME states.
 
-A proof for all sizes forgets the configured values, and so may lack a fact that the author took for
-granted. Such a fact is a *guess*. The proof uses all guesses, and api.py then finds out which it
-needs. A *sort* is a constant set of arbitrary size, such as `Node`, and a *family* is a constant
-set of its subsets, such as `Quorum`. There are three kinds of guesses:
+A proof for all sizes (`prove --unbounded`) forgets the configured values, and so may lack a fact
+that the author took for granted. Such a fact is a *guess*. The proof uses all guesses, and api.py
+then finds out which it needs. A *sort* is a constant set of arbitrary size, such as `Node`, and a
+*family* is a constant set of its subsets, such as `Quorum`. There are three kinds of guesses:
 
-- A family contains only subsets of its sort. The translation itself relies on this.
+- A family contains only subsets of its sort. The translation for the prover relies on this.
 - Any two sets of one family, or of two families, intersect.
 - Two numbers are in their configured order, such as `Low <= High`.
 
@@ -42,7 +42,10 @@ class Guess(NamedTuple):
 
 
 def read_intersection(clause: Term, families: Mapping[str, str]) -> Pair:
-    """Recognises `\\A a \\in F, b \\in G : a \\cap b # {}`, also if it is written with `\\E`."""
+    r"""Returns the pair of families if a clause says `\A a \in F, b \in G : a \cap b # {}`.
+
+    The clause may also be written with `\E`. For any other, the result is `()`.
+    """
     if clause.kind is not Kind.FORALL or (inner := clause.operands[1]).kind is not Kind.FORALL:
         return ()
     pair = tuple(sorted(symbol_name(term.operands[0]) for term in (clause, inner)))
@@ -92,8 +95,10 @@ def list_guesses(
 def _list_ordered_bounds(
     translation: Translation, numbers: list[str]
 ) -> Iterator[tuple[Linear, Linear]]:
-    """The constant ends of a range, and two constants that one variable is compared with or set to,
-    in their configured order."""
+    """Yields pairs of constant expressions whose order may matter, in their configured order.
+
+    They are the ends of a range, or two constants that one variable is compared with or set to.
+    """
     sizes = translation.problem.sizes
 
     def read(term: Term) -> list[Linear]:

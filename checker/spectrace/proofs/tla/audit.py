@@ -1,8 +1,21 @@
-"""Compares a translation with the TLA+ evaluator, at the configured size and at others.
+"""Tests the translation of a TLA+ module after a proof, so that a bug in it gives no false `holds`.
+
+`prove` works on a translation of the module into spectrace's typed language. Here both are run side
+by side: the translation by the interpreter of that language, and the module by the TLA+ evaluator.
+`Decoder` turns a state of the first (a `TypedState`) into one of the second. This is done with the
+configured constants and at other sizes, and a difference raises AuditError.
 
 Random walks compare the initial states, all successors and the properties. Proved properties are
-true in all those states, which says little about their translation. So states that are spliced from
-the variables of several are compared as well.
+true in all those states, which says little about their translation. So states that mix the
+variables of several visited ones are compared as well.
+
+The translation may never lack a state or step of the module. It may have more only if it is
+*loosened*, which lets a CHOOSE take any candidate, or if it takes bags as sets. Two more of its
+devices appear here. A *frozen* constant is a variable that never changes, and TOP is the number at
+which `Nat` is cut off. The module is loaded in two ways that are independent of the translation
+(witnesses.py): as configured, and from the printed theorem.
+
+A `Meter` limits each comparison by counting units of the interpreters' work.
 """
 
 from __future__ import annotations
@@ -57,12 +70,12 @@ from spectrace.proofs.tla.translation.forms import symbol
 from spectrace.proofs.tla.witnesses import Witnesses
 
 TypedState = dict[str, Any]
-INITIAL_STATES = 8  # from each side
+INITIAL_STATES = 8  # the most that are taken from each side
 INITIAL_UNITS = 20_000  # of work, after which no further ones are taken
 FIRST_STATE_FACTOR = 40  # the budget is stretched by this much until one state is compared
 UNITS_PER_VALUE = 50  # for decoding one
-ACTIONS_FACTOR = 3  # and by this much until a step of every action is
-SPARE_SIZES = 6
+ACTIONS_FACTOR = 3  # the budget is stretched by this much until every action is compared
+SPARE_SIZES = 6  # further instances to try if fewer than two sizes could be compared
 BUDGET_FACTOR = 2  # two interpreters share it
 
 
@@ -76,7 +89,7 @@ class TranslationAudit:
     includes_theorem: bool = False
     """Was a model compared that was loaded from the text of the theorem?"""
     actions: list[str] = field(default_factory=list)
-    """Those of which a step was compared."""
+    """The actions of which a step was compared."""
 
 
 class RealFailure(Exception):
@@ -95,6 +108,7 @@ def audit_translation(
     all_actions = {action.name for action in bridge.constants.model.actions}
 
     def compare(instance: Instance, load: Loader | None, is_configured: bool = False) -> bool:
+        """Compares one instance, and adds to `audit`. Returns whether any state was compared."""
         meter = Meter(units * FIRST_STATE_FACTOR)
         comparison = _Comparison(Decoder(bridge, instance), load, meter, is_configured)
         limit = enforce_deadline(deadline(meter.limit, end))
@@ -127,7 +141,7 @@ def audit_translation(
 
 
 def _list_instances(bridge: Bridge, model: Model) -> list[Instance]:
-    """The configured one with its own families, the smallest one, and one more."""
+    """Returns the configured instance with its own quorums, the smallest other, and one more."""
     model = replace(model, capacities=UNLIMITED_CAPACITIES)
     given = bind(with_configured_families(bridge, model), "configured", {})
     others = []
@@ -141,7 +155,10 @@ def _list_instances(bridge: Bridge, model: Model) -> list[Instance]:
 def _list_spares(
     model: Model, usual: list[Instance], audit: TranslationAudit
 ) -> Iterator[Instance]:
-    """Further sizes until two are compared: the usual ones may have no initial state."""
+    """Yields further instances until two sizes are compared.
+
+    The usual ones may have no initial state.
+    """
     with suppress(BindError):
         given = replace(usual[0], model=replace(model, capacities=UNLIMITED_CAPACITIES))
         others = chain(islice(small_instances(given.model, given), LEVELS), vary_sizes(given))
@@ -152,7 +169,10 @@ def _list_spares(
 
 
 class _Comparison:
-    """is_configured: must all constants have their configured values?"""
+    """Runs one instance of the translation beside the module with the same constants.
+
+    `is_configured` says that all constants, also frozen ones, must have their configured values.
+    """
 
     def __init__(
         self, decoder: Decoder, load: Loader | None, meter: Meter, is_configured: bool
@@ -171,7 +191,7 @@ class _Comparison:
         self.configured = {frozen[symbol(x)]: values[x] for x in self.translation.problem.frozen}
 
     def run(self) -> Iterator[None]:
-        """Yields after each state."""
+        """Walks through the states, mostly depth first, and yields after comparing each."""
         try:
             starts = self._compare_initial_states()
         except (BindError, EvaluationError, SpecErrors):
@@ -215,6 +235,10 @@ class _Comparison:
         return next(initial_states(self.decoder.instance, pick), None)
 
     def _compare_initial_states(self) -> list[TypedState]:
+        """Loads the module as `self.tla`, compares initial states, and returns those to start from.
+
+        The list is empty if nothing can be compared at this size.
+        """
         translation = self.translation
         example = None
         if translation.problem.frozen and (TOP in translation.sizes or not self.is_configured):
@@ -222,6 +246,7 @@ class _Comparison:
             if example is None:
                 return []
         self.tla = TlaInstance(self.decoder.bridge, self.decoder.read_symbols(example), self.load)
+        # Does the theorem cover these constants? Only then is an evaluation error a real failure.
         self.is_claimed = self.is_configured or translation.problem.unbounded
         if not self.tla.satisfies_assumptions():
             self.is_claimed = False
@@ -249,6 +274,7 @@ class _Comparison:
         return list(starts.values())
 
     def _compare_reached(self, path: list[TypedState]) -> dict[State, TypedState]:
+        """Compares the last state of a path. Raises RealFailure for an error of the module."""
         try:
             return self._compare(path[-1])
         except EvaluationError:
@@ -258,7 +284,11 @@ class _Comparison:
             return {}
 
     def _compare(self, typed: TypedState) -> dict[State, TypedState]:
-        """Returns the successors. Where the translation has an error, it claims nothing."""
+        """Compares the properties and steps of a state, and returns the module's successors.
+
+        Each is mapped to its typed form. Where the translation has an error, it claims nothing, and
+        no successors are returned.
+        """
         state = self._draw_counts(self.decoder.state(typed))
         self._compare_properties(None, typed)
         steps = list(self.machine.steps(typed))
@@ -266,6 +296,7 @@ class _Comparison:
             return {}
         self.meter.spend(UNITS_PER_VALUE * (len(steps) + 1) * len(typed))
         successors = {self.decoder.state(step.state): step.state for step in steps if step.state}
+        # The name of the variable which says that an ACTION_CONSTRAINT has rejected the last step.
         cut_off = self.translation.cut_off
         inspector = self.tla.inspector
         expected = {}
@@ -285,7 +316,7 @@ class _Comparison:
         return {successor: successors[successor] for successor in expected}
 
     def _draw_counts(self, state: State) -> State:
-        """A set stands for a bag with any numbers of copies."""
+        """Gives random counts to the bags that are taken as sets, which stand for any counts."""
         return tuple(
             to_bag(as_mapping(value), self.random.randint(1, 2))
             if variable in self.translation.bags

@@ -1,7 +1,24 @@
-"""Decides which constants are arbitrary, and loads the module with symbols in their place.
+r"""Decides which constants of a TLA+ module are arbitrary in a proof, and which keep their values.
 
-A configured value only suggests the kind of a constant, and the theorem states that kind. Whatever
-fits no kind stays fixed, and so does a set if the spec names one of its elements.
+A `.cfg` file says `Node = {n1, n2, n3}`, but `prove --unbounded` is to cover every such set. TLA+
+constants have no types, so the configured value suggests the kind of each:
+
+    kind       example                         stands for
+    sort       Node = {n1, n2, n3}             any finite, non-empty set
+    family     Quorum = {{n1, n2}, {n2, n3}}   any set of subsets of a sort
+    number     MaxTerm = 3                     any integer that the assumptions allow
+    interval   Slot = {1, 2, 3}                1..n for any n
+    frozen     ASSUME Leader \in Node          any value that this ASSUME allows
+
+The theorem in the report states that kind. Whatever fits no kind stays fixed, and so does a set if
+the spec names one of its elements, since these are then not interchangeable. Without
+`--unbounded`, only sorts, and families that are defined by sizes, are treated in this way.
+
+To *open* a constant is to load the module again with a *symbol*, a placeholder term, for its
+value. The result goes to translation/ as a `Problem`. An override such as `Nat <- Few`, which
+only makes an infinite set finite for TLC, is *dropped* from a proof for all sizes. TOP is the
+greatest number in the finite instances that are sampled instead (translation/infinite.py). An
+*atom* is a string or a model value.
 """
 
 from __future__ import annotations
@@ -78,18 +95,22 @@ class Constants:
             and isinstance(entry.value, Word)
             and find_symbols([symbolic.expression(entry.value.text)])
         ]
-        """Those that the configuration defines in terms of others."""
+        """The constants that the configuration defines in terms of others."""
         symbols = {name: symbol(name) for name in self.values if name not in self.defined}
         clauses = _list_clauses(self._list_assumptions(self.load(symbols))) if unbounded else []
+        # For each constant C with `ASSUME C \in S` or `ASSUME C \subseteq S`, the set S.
         self._domains = {name: x.operands[1] for name, x in _find_memberships(clauses).items()}
         equations = [x.term.operands for x in clauses if x.term.kind is Kind.EQUAL]
+        # A constant with an assumption such as `N = 3` keeps its value.
         given = [forms.symbol_name(left) for left, right in equations if not find_symbols([right])]
         self.named: set[str] = set()
         """The sets that are fixed because an element is named."""
+        # Fixing one set changes the kinds of other constants, so repeat until no new set is named.
         while named := self._open_all_but({*fixed, *given, *self.defined, *self.named}):
             self.named |= named
 
     def _evaluate(self, term: Term) -> Value:
+        """Returns the value of a constant term, or None if it fails, is costly or has effects."""
         with suppress(EvaluationError, WorkLimitExceeded), Meter(VALUE_UNITS).running():
             return None if term.has_effects else expand(self._evaluator.evaluate(term))
         return None
@@ -104,7 +125,7 @@ class Constants:
         return (*module.model.assumptions, *map(module.expand, self.instantiated))
 
     def name_constant(self, entry: Assignment) -> str:
-        """The constant that an entry sets. Empty if it replaces something else of that name."""
+        """Returns the constant that a `.cfg` entry sets, or "" if it replaces something else."""
         target = self.module.find_replaced(entry)
         return target.name if isinstance(target, syntax.Declaration) and not target.arities else ""
 
@@ -124,8 +145,11 @@ class Constants:
         return {x: v for x, v in values.items() if x in terms and self._evaluate(terms[x]) == v}
 
     def select_claims(self, module: LoadedSpec, invariants: Sequence[str]) -> Model:
-        """The model with only the properties that are to be proved, and with nothing that hides
-        states. invariants: expressions to add."""
+        """Returns the model with only the properties to be proved, and nothing that hides states.
+
+        `invariants` are further expressions to prove. Only a proof of one configuration keeps the
+        constraints.
+        """
         model = module.model
         on_states, on_steps = list_claims(module)
         known = {formula.name for formula in on_states}
@@ -144,6 +168,7 @@ class Constants:
         )
 
     def _find_finite_stand_ins(self) -> list[Assignment]:
+        """Returns the overrides of `Nat`, `Int` and `Seq`, and any that shrink an infinite set."""
         module = self.module
         entries = [x for x in module.assignments if not self.name_constant(x)]
         library = [x for x in entries if _is_infinite_set(module.find_replaced(x))]
@@ -160,11 +185,15 @@ class Constants:
         return [x for x in entries if x in library or (module.find_replaced(x) and is_part(x))]
 
     def _open_all_but(self, kept: Collection[str]) -> set[str]:
-        """Classifies the other constants. Returns the sorts whose elements are then named."""
+        """Gives a kind to each constant that is not in `kept`, and loads the module with symbols.
+
+        Returns the sorts of which that module names an element. They have to be fixed too.
+        """
         values = {name: value for name, value in self.values.items() if name not in kept}
         dependent = [x for x in self._domains if x in values and find_symbols([self._domains[x]])]
         sets = {name: x for name, x in values.items() if isinstance(x, frozenset) and x}
         basic = {name: value for name, value in sets.items() if name not in dependent}
+        # A sort is a set of atoms that shares none with another set. Each maps to its elements.
         self.sorts = {
             name: list(self._evaluator.elements(value))
             for name, value in basic.items()
@@ -173,7 +202,7 @@ class Constants:
         self.terms = {name: symbol(name) for name in self.sorts}
         """What stands for each constant that is not fixed."""
         self.sizes = {name: len(members) for name, members in self.sorts.items()}
-        self.families: dict[str, str] = {}
+        self.families: dict[str, str] = {}  # the sort of each
         self.intervals: dict[str, int] = {}
         """The least element of each set of consecutive numbers. Its symbol is the greatest."""
         for name, value in values.items():
@@ -220,6 +249,7 @@ class Constants:
             )
 
     def _list_roots(self) -> list[Term]:
+        """Returns the terms of Init, Next, the properties and the constraints."""
         model = self.model
         formulas = (*model.invariants, *model.action_properties, *model.bounds)
         return [*filter(None, [model.init, model.next]), *(formula.term for formula in formulas)]
@@ -233,10 +263,12 @@ class Constants:
         return sorted(x.name for x in list_atoms(self._list_roots()) if isinstance(x, ModelValue))
 
     def make_problem(self, lemmas: Collection[str]) -> Problem:
-        """Leaves out the constants that neither the spec nor its assumptions depend on."""
+        """Returns the input of the translation, without the constants that nothing depends on."""
         clauses = _list_clauses(self.model.assumptions) if self.unbounded else []
         clauses = [x for x in clauses if not self._find_named_sorts([x.term])]
         used = find_symbols(self._list_roots())
+        # A constant is also used if an assumption links it to a used one. One round for each
+        # constant reaches the fixed point.
         for _ in self.terms:
             used |= {sort for family, sort in self.families.items() if family in used}
             for clause in clauses:
@@ -257,6 +289,7 @@ class Constants:
         )
 
     def _choose_top(self) -> int:
+        """Returns TOP for sampled instances: the end of a dropped range, within a limit."""
         for entry in self.dropped:
             with suppress(SpecErrors):
                 value = self._evaluate(_find_meaning(self.module, entry))
@@ -265,6 +298,7 @@ class Constants:
         return SAMPLED_TOP
 
     def _list_type_invariants(self) -> list[Term]:
+        """Returns the conjuncts of the invariants and of any `TypeOK`, which suggest ranges."""
         terms = [formula.term for formula in self.model.invariants]
         for name in filter(TYPE_INVARIANT.search, self.module.names):
             with suppress(SpecErrors):
@@ -280,7 +314,10 @@ def list_left_out(model: Model) -> list[str]:
 
 
 def list_claims(module: LoadedSpec) -> tuple[list[Formula], list[Formula]]:
-    """What can be proved of states, and of steps. A PROPERTY is proved entirely or not at all."""
+    """Returns the formulas that can be proved of states, and those that can be proved of steps.
+
+    A PROPERTY is proved entirely or not at all.
+    """
     model = module.model
     partial = {x.name for x in (*model.initial_properties, *model.temporal_properties)}
     count = len(module.config.names("INVARIANT"))
@@ -329,7 +366,10 @@ def list_atoms(roots: Iterable[Term]) -> set[Value]:
 
 
 def _list_clauses(assumptions: Iterable[Formula]) -> list[Formula]:
-    """Each has the location of its conjunct of the ASSUME, not one in a definition that it uses."""
+    """Splits the assumptions into their distinct conjuncts.
+
+    Each has the location of its conjunct of the ASSUME, not one in a definition that it uses.
+    """
     clauses: list[Formula] = []
     for whole in assumptions:
         for term, location in _list_written_conjuncts(whole.term, whole.location):

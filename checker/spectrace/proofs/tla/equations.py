@@ -1,6 +1,8 @@
 """Removes from a lemma the unbounded variables that an equation determines (the one-point rule).
 
-The search names each number by a variable, and relates these by equations:
+`prove --find-lemmas` finds lemmas in spectrace's typed language, and printing.py writes them in
+TLA+, where TLC must be able to evaluate them. The search names each number by a variable, and
+relates these by equations:
 
     forall i, j: int. i in acked and j + 1 == i implies log[j]
 
@@ -8,8 +10,12 @@ TLC cannot list all integers. The premise `i in acked` gives a set for i, but no
 The equivalent `forall i: int. i in acked implies log[i - 1]` needs none.
 
 An item of a sequence determines its fields in the same way: `Put(i, v) in q implies log[i] == v`
-becomes `forall m in q. log[m.at] == m.value`, which also spares the solver a search for the
-item's position.
+becomes `forall m in q. log[m.at] == m.value`, which also spares the solver a search for the item's
+position.
+
+Both rules first flatten the body into the conjuncts that describe a witness of an `exists`, or a
+counterexample to a `forall`. They substitute in these, and build the quantifier again. `s` is the
+syntax tree of the typed language, and `t` has the types of TLA+ values.
 """
 
 from __future__ import annotations
@@ -28,7 +34,10 @@ TypeOf = Callable[[s.Expr], t.Type]
 
 
 def remove_determined(formula: s.Quantified, names: list[str], type_of: TypeOf) -> s.Expr | None:
-    """An equivalent formula without one of these variables, if an equation determines one."""
+    """Returns an equivalent formula without one of the variables `names`.
+
+    Returns None if no equation determines one.
+    """
     conditions = list(list_conditions(formula.body, formula.kind == "exists"))
     members = [x.left for x in conditions if isinstance(x, s.Binary) and x.op == "in"]
     # A variable that has a set goes last, since the others are to be computed from it.
@@ -42,6 +51,7 @@ def remove_determined(formula: s.Quantified, names: list[str], type_of: TypeOf) 
             continue
         # The conditions without the variable come first, as they may make its value defined.
         rest = [x for x in conditions if name not in list_names(x)]
+        # A side that is an option must not be `none`, and `the` takes its value.
         for side in (side for side in sides if layout_of(type_of(side)).none):
             rest.append(s.Binary(s.NOWHERE, "!=", side, s.Literal(s.NOWHERE, "none")))
             value = _substitute(value, side, s.Call(s.NOWHERE, s.Ident(s.NOWHERE, "the"), [side]))
@@ -54,7 +64,12 @@ def remove_determined(formula: s.Quantified, names: list[str], type_of: TypeOf) 
 def range_over_items(
     formula: s.Quantified, names: list[str], type_of: TypeOf, meanings: Mapping[str, Any]
 ) -> s.Expr | None:
-    """An equivalent formula over the items of a sequence, if one of these variables is a field."""
+    """Returns an equivalent formula over the items of a sequence that has one of `names` as a
+    field.
+
+    Returns None if there is no such sequence. `meanings` says what the names of the translation
+    stand for.
+    """
     conditions = list(list_conditions(formula.body, formula.kind == "exists"))
     typed = [name.name for x in formula.binders if x.type for name in x.names]
     item = s.Name(s.NOWHERE, f"m_{len(formula.binders)}_{formula.span.column}")
@@ -98,7 +113,7 @@ def _match(
 
 
 def list_conditions(formula: s.Expr, truth: bool) -> Iterator[s.Expr]:
-    """Conjuncts that together say that a formula has this truth."""
+    """Yields conjuncts that together say that a formula has the value `truth`."""
     match formula:
         case s.Unary(op="not"):
             yield from list_conditions(formula.operand, not truth)

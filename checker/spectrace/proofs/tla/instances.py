@@ -1,10 +1,17 @@
-"""The TLA+ model that an instance of the translation stands for, run by the TLA+ evaluator.
+"""Replays the prover's counterexamples on the TLA+ module itself, before they are reported.
 
-The prover may find a trace with four nodes although three are configured. `Decoder` converts its
-values, `TlaInstance` loads the module with those constants, and `confirm` replays it.
+`prove` works on a translation of the module into spectrace's typed language, in which *symbols*
+stand for the arbitrary constants. The translation may allow more than the module, and the prover
+may find a trace with four nodes although three are configured. So `Decoder` converts the values of
+the trace to TLA+, `TlaInstance` loads the module with those constants, and `confirm` replays the
+trace with the TLA+ evaluator. The audit of a proof (audit.py) uses the same classes.
 
-The evaluator cannot list `Nat`, so numbers end at TOP. A failure that may be due to that end is not
-confirmed.
+A *sort* is a constant set of any size, such as `Node`. A *family* is a constant set of its subsets,
+such as `Quorum`, for which finite instances of the translation take the majorities. A *frozen*
+constant is one that the translation keeps in a variable that never changes.
+
+The evaluator cannot list `Nat`, so quantifiers range over `0..TOP`, where TOP is one more symbol. A
+failure that may be due to that end is not confirmed (`may_depend_on_top`).
 """
 
 from __future__ import annotations
@@ -140,7 +147,10 @@ class Decoder:
         return tuple(self.variable(state, variable) for variable in self.translation.variables)
 
     def read_symbols(self, state: TypedState | None) -> dict[str, Value]:
-        """The value of each symbol. Without a state, frozen constants are as configured."""
+        """Returns the value of each symbol.
+
+        Frozen constants are read from the state. Without one, they are as configured.
+        """
         translation = self.translation
         values = self.sizes | {sort: frozenset(members) for sort, members in self.members.items()}
         model = self.instance.model
@@ -157,7 +167,11 @@ class Decoder:
 
 
 class TlaInstance:
-    """The module, loaded again with values for the symbols. By default, as for the prover."""
+    """The module with values for the symbols, and an evaluator for it.
+
+    `load` builds the model from terms for the constants. By default it is loaded as for the prover.
+    `unlimited` is that model, and `model` the same with finite ranges for `Nat`.
+    """
 
     def __init__(
         self, bridge: Bridge, symbols: Mapping[str, Value], load: Loader | None = None
@@ -180,10 +194,11 @@ class TlaInstance:
         self.inspector = Inspector(self.model, self.evaluator)
 
     def fill_in(self, term: Term) -> Term:
+        """Replaces the symbols in a term by their values."""
         return forms.rewrite(term, lambda part: self._terms.get(part, part))
 
     def limit(self, term: Term, target: Kind | None = None) -> Term:
-        """The evaluator cannot list `Nat`."""
+        """Replaces `Nat` and the like by finite ranges in a term, so that it can be evaluated."""
         if TOP not in self.symbols:
             return term
         return limit_numbers(term, number(self.symbols[TOP]), self.has_exact_ranges, target)
@@ -208,7 +223,7 @@ class TlaInstance:
         )
 
     def satisfies_assumptions(self) -> bool:
-        """Also those that the proof has left out."""
+        """Do the constants satisfy every ASSUME, also those that the proof has left out?"""
         with suppress(EvaluationError):
             return all(self.evaluator.holds(self.limit(x.term)) for x in self.model.assumptions)
         return False
@@ -326,7 +341,9 @@ def search_sizes(
 ) -> Counterexample | None:
     """Looks for a violation after a failed proof, which has only searched small instances.
 
-    The evaluator tries a few sizes briefly. is_thorough: try more, also with a compiled search."""
+    The evaluator tries a few sizes briefly. With `is_thorough` it tries more, and the compiled
+    model checker searches the translation at those sizes too.
+    """
     end = min(perf_counter() + SIZES_SECONDS, settings.end or inf)
     settings = replace(settings, end=end, max_states=min(settings.max_states, SIZES_STATES))
     with suppress(TimeLimitExceeded, BindError), enforce_deadline(end):
@@ -353,10 +370,14 @@ def search_sizes(
 def may_depend_on_top(
     bridge: Bridge, tla: TlaInstance, failure: Failure, is_from_start: bool
 ) -> bool:
-    """`\\E n \\in Nat : x = 2 * n` is false of a large x only because the numbers end.
+    r"""Might the failure exist only because quantifiers over `Nat` end at TOP?
 
-    But a formula that only compares numbers, also with fixed offsets, cannot tell those apart that
-    are far above all its values. So it is replayed with some of them."""
+    `\E n \in Nat : x = 2 * n` is false of a large even x only because the numbers end. The danger
+    lies in each quantifier that the failure needs to hold of all numbers: a true `\A` or a false
+    `\E`. If such a formula only compares numbers, also with fixed offsets, it cannot tell those
+    apart that are far above all its values. So the failure is replayed with a TOP that includes
+    some of them. With other arithmetic, or with alternating quantifiers, the answer is yes.
+    """
     if TOP not in tla.symbols:
         return False
     model = tla.unlimited
@@ -367,6 +388,7 @@ def may_depend_on_top(
     hypotheses = [model.init] if is_from_start else [x.term for x in model.invariants]
     taken = {step.action for step in failure.behaviour.steps}
     actions = [x.term for x in model.actions if x.name in taken or not claims]
+    # The failure needs these facts to be true, and the claims to be false.
     facts = [clause for term in hypotheses for clause in forms.split_clauses(term)]
     facts += [*actions, *(x.term for x in model.assumptions)]
     states = failure.behaviour.states
@@ -385,6 +407,8 @@ def may_depend_on_top(
                 names = sum(part.kind is Kind.BOUND for part in walk([quantifier.term]))
                 greatest = max(map(_find_magnitude, chain(constants, *states)))
                 offsets = sum(map(_read_offset, walk([term])))
+                # Go well beyond every value and offset, with room for one more number for each
+                # bound name.
                 top = max(top, 2 * (greatest + offsets) + names)
         if top <= tla.symbols[TOP]:
             return False
@@ -404,7 +428,10 @@ def _list_sources(quantifier: Term, formula: Term) -> list[Term]:
 
 
 def _list_constants(evaluator: Evaluator, term: Term) -> list[Value]:
-    """The values of its largest constant parts, and None for a part that may compute a number."""
+    """Returns the values of a term's largest constant parts, and None for each other arithmetic.
+
+    None marks a part that may compute a number, other than by a fixed offset.
+    """
     if not term.free and term.kind is not Kind.LAMBDA and not list_quantifiers(term, True):
         with suppress(EvaluationError):
             return [expand(evaluator.evaluate(term))]
@@ -421,7 +448,7 @@ def _read_offset(term: Term) -> int:
 
 
 def _find_magnitude(value: Value) -> int:
-    """The greatest absolute value of a number in it, or size of a collection."""
+    """Returns the greatest absolute value of a number, or size of a collection, within a value."""
     if isinstance(value, Function):
         value = tuple(value.items())
     if isinstance(value, tuple | frozenset):

@@ -1,7 +1,10 @@
-"""`Spec_lemmas.tla`, which extends `Spec.tla` with the lemmas of its proof.
+"""Reads and writes `Spec_lemmas.tla`, which extends `Spec.tla` with the lemmas of its proof.
 
-Each of its definitions whose name begins with `Lemma` is a lemma. `Spec_lemmas.cfg` lists them as
-invariants, so that TLC can check them.
+A lemma is an auxiliary invariant that makes the user's invariants inductive.
+`prove --find-lemmas --write` stores those it finds in this file, so that the user's module stays as
+it is, and later runs of `prove` load them and prove them again. Each of the file's definitions
+whose name begins with `Lemma` is a lemma. `Spec_lemmas.cfg` lists them as invariants, so that TLC
+can check them.
 """
 
 from __future__ import annotations
@@ -33,7 +36,10 @@ def find_path(module: LoadedSpec) -> Path:
 
 
 def with_lemmas(module: LoadedSpec) -> tuple[LoadedSpec, list[str]]:
-    """Adds the names in the module of lemmas, if there is one. Also returns those of the lemmas."""
+    """Returns the module extended by its file of lemmas, if it has one, and the lemmas' names.
+
+    Raises UsageError if that file would change the spec, as by a new variable or ASSUME.
+    """
     path = find_path(module)
     root = module.root
     if path.stem == root.name or not spec_files.probe_input(path):

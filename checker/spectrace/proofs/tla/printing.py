@@ -1,16 +1,21 @@
-"""Writes a lemma that was found for a translation in TLA+.
+r"""Writes a lemma that `prove --find-lemmas` has found as TLA+, for the user to read and store.
 
-The proof does not depend on this: a lemma that is used again is translated and proved again.
+The prover works on a translation of the module into spectrace's typed language (translation/), so
+its lemmas are in that language, with generated names. `meanings` says what each name stands for.
+For example, `forall n: Node_2. n in held_0` becomes `\A n \in Node : n \in held`. The proof does
+not depend on this: a lemma that is used again is translated and proved again.
 
-The lemma is in the typed language, into which translation/ has turned the module. `meanings` says
-what each of its names stands for. The printer keeps the TLA+ type of each part, because the way
-back depends on it:
+The printer walks the lemma's syntax tree (`s`), and keeps the TLA+ type (`t`) of each part,
+because the way back depends on it. A type is a set of alternatives, its *cases*.
 
 - Positions count from 1, so `log[i]` becomes `log[i + 1]`, but `f[n]` stays for a function.
 - `none` is whatever the module uses for it, such as a model value or -1. For a partial function,
-  `f[k] == none` says that k is not in `DOMAIN f`.
-- TLC cannot quantify over an infinite type. So such a variable is eliminated, or ranges over a
-  finite set that the body implies, where that is possible.
+  `f[k] == none` says that k is not in `DOMAIN f`; its type has the case ABSENT.
+- A function with infinitely many possible keys (a *table*) was translated as a set of pairs, and
+  is printed as that set.
+- A record (`Variant`) gets back its constant fields, such as the type of a message.
+- TLC cannot quantify over an infinite type. So such a variable is eliminated (equations.py), or
+  ranges over a finite set that the body implies, where that is possible.
 """
 
 from __future__ import annotations
@@ -43,7 +48,7 @@ LEVELS = ("IF \\A \\E", "=>", "/\\ \\/", "= # < <= > >= \\in \\notin \\subseteq 
 ASSOCIATIVE = ("/\\", "\\/", "+")
 SIGNS = {"implies": "=>", "and": "/\\", "or": "\\/", "==": "=", "!=": "#", "//": "\\div"}
 SIGNS |= {"in": "\\in", "not in": "\\notin", "subset": "\\subseteq", "|": "\\cup", "&": "\\cap"}
-FUNCTIONS = {  # of a and b; x and y are new names
+FUNCTIONS = {  # the typed language's functions in TLA+: a and b are arguments, x and y new names
     "indices": "0..(Len({a}) - 1)",
     "range": "{a}..({b} - 1)",
     "last": "{a}[Len({a})]",
@@ -81,6 +86,7 @@ class Printed:
     """For a negation, its operand."""
 
     def within(self, outer: str = "*") -> str:
+        """Returns the text as an operand of `outer`, in parentheses if it needs them."""
         is_chain = self.sign == outer and outer in ASSOCIATIVE
         is_tight = not self.sign or is_chain or _level(self.sign) > _level(outer)
         return self.text if is_tight else f"({self.text})"
@@ -100,7 +106,7 @@ def _negate(formula: Printed) -> Printed:
 
 
 def print_lemma(bridge: Bridge, declaration: str) -> str:
-    """The formula of `lemma Name: …`. Raises Unprintable and SpecErrors."""
+    """Returns the formula of `lemma Name: …` in TLA+. Raises Unprintable and SpecErrors."""
     formula = declaration.partition(":")[2].strip()
     return _Printer(bridge).print(parse_expression(Source("<lemma>", formula))).text
 
@@ -116,8 +122,8 @@ class _Printer:
         self.translation = bridge.translation
         self.types = bridge.translation.types
         self.meanings = bridge.translation.declared.meanings
-        self.taken = set(bridge.constants.module.names)
-        self.bound: dict[str, Printed] = {}
+        self.taken = set(bridge.constants.module.names)  # TLA+ does not allow shadowing
+        self.bound: dict[str, Printed] = {}  # the TLA+ for each bound name that is in scope
 
     def _new_name(self, stem: str) -> str:
         stem = stem.rstrip("_0123456789")
@@ -128,11 +134,12 @@ class _Printer:
         return name
 
     def _bind(self, name: str, domain: Printed) -> str:
+        r"""Brings a bound name into scope, and returns the text `x \in domain` for it."""
         self.bound[name] = Printed(self._new_name(name), self.types.items_of(domain.type))
         return f"{self.bound[name].text} \\in {domain.within('=')}"
 
     def print(self, e: s.Expr, expected: Type = NOTHING) -> Printed:
-        """Writes an expression. expected: the type that gives `none` its meaning."""
+        """Writes an expression. The type `expected` gives `none` its meaning."""
         printed = self._print(e, expected)
         case = t.only_case(printed.type)
         if not (isinstance(case, t.Function) and t.is_table(case)):
@@ -215,6 +222,11 @@ class _Printer:
         )
 
     def _print_size(self, name: str) -> str:
+        """Writes the number that a constant stands for in a bound.
+
+        That is the size of an arbitrary set, the greatest element of an interval, or the constant
+        itself. TOP, the end of `Nat` in the translation, has no name in the module.
+        """
         if name == TOP:
             raise Unprintable
         if (low := self.constants.intervals.get(name, 1)) != 1:
@@ -237,6 +249,7 @@ class _Printer:
                 return Printed(f"{{{head} : {test.text}}}", subsets.type)
             case Term() if self.types.bounds.read(meaning):
                 return Printed(self._print_size(symbol_name(meaning)), INT)
+            # A negative index marks a variable that the translation has added for a fixed value.
             case Term() if not symbol_name(meaning) and meaning.data.index < 0:
                 return Printed(self._name_frozen(meaning), self.types.type_of(meaning))
             case Term() if meaning in self.translation.bags:
@@ -294,6 +307,7 @@ class _Printer:
         return Printed(t.describe(case))
 
     def _print_pair(self, left: s.Expr, right: s.Expr, expected: Type) -> tuple[Printed, Printed]:
+        """Writes two operands, so that a `none` in one gets its meaning from the other's type."""
         if isinstance(left, s.Literal | s.TupleOf):
             second = self.print(right, expected)
             return self.print(left, expected or second.type), second
@@ -334,6 +348,8 @@ class _Printer:
                 )
             else:
                 tests.append(Printed(""))
+        # With A and B for "is not none": `a <= b` is `A => (B /\ a <= b)`, and `a < b` is `B /\ (A
+        # => a < b)`. A `none` that stands for -1 needs no test.
         steps = list(zip(("=>", "/\\"), tests, strict=True))
         result = _infix(sign, left, right)
         for connective, test in reversed(steps) if "=" in sign else steps:
@@ -341,6 +357,7 @@ class _Printer:
         return result
 
     def _print_position(self, index: s.Expr) -> str:
+        """Writes an index that counts from 0 as one that counts from 1."""
         if isinstance(index, s.Number):
             return str(index.value + 1)
         offset = self.print(index)
@@ -373,6 +390,8 @@ class _Printer:
         if infinite and (simpler := self._simplify(e, infinite, types)):
             return self.print(simpler)
         text = ""
+        # Names of finite types come first, since the sets of the others may depend on them. A set
+        # that does so needs a quantifier of its own.
         for name, binder in sorted(pairs, key=lambda x: (x[0] not in types, x[0] in infinite)):
             domain = self._print_elements(binder.domain) if binder.domain else types[name]
             is_dependent = bool(binder.domain) or name in infinite
@@ -424,7 +443,10 @@ class _Printer:
         raise Unprintable
 
     def _find_sources(self, name: str, e: s.Expr, truth: bool) -> Iterator[Printed]:
-        """Finite sets that have each value for which a formula has this truth. TLC needs one."""
+        r"""Yields finite sets that have each value of `name` for which `e` has the value `truth`.
+
+        TLC needs one to range over. In `\A n : n \in used => P`, only the n in `used` matter.
+        """
         for test in list_conditions(e, truth):
             if not (isinstance(test, s.Binary) and test.op == "in"):
                 continue
@@ -432,7 +454,11 @@ class _Printer:
                 yield from self._project(name, test.left, self._print_elements(test.right))
 
     def _project(self, name: str, pattern: s.Expr, items: Printed) -> Iterator[Printed]:
-        """The parts of some items that are where a pattern such as `Vote(a, (b, n))` has a name."""
+        r"""Yields the set of the values that `name` has when a pattern matches one of the items.
+
+        For n in the pattern `(b, n)`, that is `{m[2] : m \in items}`. Patterns may be nested, as
+        in `Vote(a, (b, n))`.
+        """
         cases = self.types.items_of(items.type)
         parts: list[tuple[s.Expr, str, Type]] = []
         match pattern, t.only_case(cases):
@@ -512,7 +538,7 @@ class _Printer:
 
 
 def _compare_partial(left: Printed, right: Printed) -> Printed:
-    """Equality, where the value of a function outside its domain is ABSENT."""
+    """Writes `left = right` where a side reads a partial function, whose key may be absent."""
     tests = [Printed(side.is_present, sign="\\in") for side in (left, right) if side.is_present]
     if not tests:
         raise Unprintable

@@ -1,4 +1,15 @@
-"""The result of `prove` for TLA+, as text and as JSON."""
+"""The result of `prove` for a TLA+ module, as text, as JSON and as a diagram.
+
+The prover has worked on a translation of the module into spectrace's typed language. Its own result
+(`translated`) has generated names, and its verdict need not be that of the module. `TlaProof` wraps
+it with what api.py has checked with the TLA+ evaluator. The verdict is the first that applies:
+
+1. a replayed `counterexample`, which starts in an initial state, gives its violation;
+2. a replayed counterexample to induction (`cti`), which need not be reachable, gives "not
+   inductive";
+3. a `doubt`, such as a trace that could not be replayed, gives "unknown";
+4. otherwise the prover's verdict stands.
+"""
 
 from __future__ import annotations
 
@@ -44,6 +55,7 @@ SHARED_KEYS = (
 
 
 def make_report(counterexample: Counterexample) -> TlaReport:
+    """Wraps a confirmed failure in the report of `check`, which can show its trace."""
     tla = counterexample.instance
     failure = counterexample.failure
     assert failure.behaviour
@@ -72,13 +84,13 @@ class TlaProof(CommandResult):
     counterexample: TlaReport | None = None
     """A behaviour that the TLA+ evaluator has replayed."""
     cti: TlaReport | None = None
-    """Likewise, a counterexample to induction."""
+    """A counterexample to induction that the TLA+ evaluator has replayed."""
     doubt: str = ""
     """Why the prover's verdict is not that of the module."""
     missing_assumptions: list[str] = field(default_factory=list)
     """What the module must assume for the proof to be valid."""
     found_lemmas: dict[str, str] = field(default_factory=dict)
-    """Their formulas in TLA+, by name."""
+    """The formulas of the found lemmas in TLA+, by name."""
     lemma_file: str | None = None
     """The module whose lemmas were used."""
     written_to: str | None = None
@@ -133,6 +145,8 @@ class TlaProof(CommandResult):
 
     @cached_property
     def _shared(self) -> dict[str, Any]:
+        """The `SHARED_KEYS` of the prover's JSON, with the names of the module."""
+
         def restore(value: Any) -> Any:
             if isinstance(value, dict):
                 return {restore(key): restore(item) for key, item in value.items()}

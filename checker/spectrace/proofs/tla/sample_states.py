@@ -1,13 +1,19 @@
-"""Writes the inferred types in TLA+: as conditions, and as finite sets from which TLC can start.
+r"""Writes the TLA+ text of the starting states from which TLC tests that an invariant is inductive.
 
-To test that an invariant is inductive, TLC must start from arbitrary states (tlc_check.py). But it
-cannot list `Nat` or `Seq(S)`, and a product of finite types is soon too large. So a `Sample` is the
-text of a finite part of a type, with an estimate of its size: a few numbers, sequences of up to two
-items, or the subsets of a large set that have up to two elements. What is still too large goes
-through `RandomSubset`. `Sampler.is_complete` says whether nothing was left out.
+`prove --write` produces files for that test (tlc_check.py), in which TLC must start from arbitrary
+states of the variables' inferred types. But it cannot list `Nat` or `Seq(S)`, and a product of
+finite types is soon too large. So a `Sample` is the text of a finite part of a type, with an
+estimate of its size: a few numbers, sequences of up to two items, or the subsets of a large set
+that have up to two elements. For example, the sequences over S become `UNION {[D -> S] : D \in
+{{}, {1}, {1, 2}}}`. What is still too large goes through `RandomSubset`. `Sampler.is_complete`
+says whether nothing was left out.
 
 Random states hardly ever satisfy all lemmas. So `visit_states` also finds reachable ones, in which
 `sample_changes` varies one variable.
+
+A type is a set of alternatives, its *cases* (translation/types.py). A function whose values have
+the case ABSENT is partial. The `Bridge` gives access to the module's translation for the prover,
+which has inferred the types.
 """
 
 from __future__ import annotations
@@ -38,14 +44,17 @@ SMALL_NUMBERS = (0, 1, 2)
 
 
 class Sample(NamedTuple):
-    """A finite set. `size` may be too large."""
+    """The TLA+ text of a finite set, and an estimate of its size, which may be too high."""
 
     text: str
     size: int
 
 
 def find_type(bridge: Bridge, variable: Term) -> Type:
-    """The type of a variable in the module, where an abstracted bag has counts."""
+    """Returns the type of a variable in the module.
+
+    A bag that the translation takes as a set has its counts here.
+    """
     translation = bridge.translation
     type = translation.types.type_of(variable)
     if variable not in translation.bags:
@@ -55,6 +64,11 @@ def find_type(bridge: Bridge, variable: Term) -> Type:
 
 
 def write_type_condition(bridge: Bridge, variable: Term, new_name: Callable[[str], str]) -> str:
+    r"""Returns the TLA+ formula that a variable has its inferred type.
+
+    That is `x \in T`, unless the type has a partial function, which is described key by key.
+    """
+
     def has_type(place: str, type: Type) -> str:
         if not _has_partial_function(type):
             return f"{place} \\in {print_type(bridge, type)}"
@@ -125,7 +139,10 @@ def visit_states(tla: TlaInstance, wanted: Mapping[str, Term]) -> tuple[list[Sta
 
 
 class Sampler:
-    """Values of the variables at given sizes. random: the name of `RandomSubset`."""
+    """Writes finite sets of values for the variables, at given sizes of the constants.
+
+    `random` is the name by which the written module calls `RandomSubset`.
+    """
 
     def __init__(
         self, bridge: Bridge, sizes: Mapping[str, int], new_name: Callable[[str], str], random: str
@@ -137,10 +154,12 @@ class Sampler:
         self.is_complete = True
         """Are all values of the types included?"""
         written = [x.data for x in walk(bridge.translation.rewritten) if x.kind is Kind.NUMBER]
+        # Unbounded numbers are sampled at and next to the sizes and the numbers in the spec.
         near = [n + step for step in (0, 1, -1) for n in (*sizes.values(), *sorted(written))]
         self.numbers = sorted(list(dict.fromkeys([*SMALL_NUMBERS, -1, *near]))[:MAX_NUMBERS])
 
     def sample_variables(self) -> dict[Term, str]:
+        """Returns a set for each variable, so that there are at most `MAX_STATES` states."""
         variables = self.bridge.translation.variables
         samples = {x: self._sample(find_type(self.bridge, x), 0) for x in variables}
         limits = {variable: sample.size for variable, sample in samples.items()}
@@ -150,7 +169,11 @@ class Sampler:
         return {x: self._limit(sample, limits[x]).text for x, sample in samples.items()}
 
     def sample_changes(self, state: str, index: str) -> dict[Term, str]:
-        """The values in a tuple `state`, but any for the variable at `index`."""
+        """Returns a set for each variable, such that one variable differs from a given state.
+
+        `state` and `index` are TLA+ expressions: a tuple of all values, and the position of the
+        variable that may take any value of its sample.
+        """
         values = {}
         for n, variable in enumerate(self.bridge.translation.variables, 1):
             sample = self._limit(self._sample(find_type(self.bridge, variable), 0), MAX_PART)
@@ -164,6 +187,7 @@ class Sampler:
         return Sample(f"{self.random}({limit}, {sample.text})", limit)
 
     def _sample(self, type: Type, depth: int) -> Sample:
+        """Samples a type that is nested `depth` levels deep in the type of a variable."""
         if t.is_finite(type) and all(isinstance(x, t.Literal | t.Sort | t.Boolean) for x in type):
             sizes = [self.sizes[x.name] if isinstance(x, t.Sort) else 1 for x in type]
             return Sample(f"({print_type(self.bridge, type)})", sum(sizes) + (type >= t.BOOL))
@@ -211,7 +235,7 @@ class Sampler:
         return Sample(text, 1 + elements.size * (elements.size + 1) // 2)
 
     def _list_functions(self, domains: Sample, items: Sample, most: int) -> Sample:
-        """The functions from any of these domains to the items. most: the size of the largest."""
+        """Samples the functions from any of these domains, of at most `most` keys, to the items."""
         items = self._limit(items, MAX_ELEMENTS)
         name = self.new_name("D")
         text = f"(UNION {{[{name} -> {items.text}] : {name} \\in {domains.text}}})"

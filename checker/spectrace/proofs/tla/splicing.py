@@ -1,9 +1,13 @@
-"""Finds a counterexample to induction without the solver, for a module that is too large for it.
+"""Finds a counterexample to induction without the solver, for a TLA+ module too large for it.
+
+Such a counterexample (CTI) is a state that satisfies all invariants, with a step that breaks one.
+It shows the user of `prove` which lemma is missing, which a time-out does not.
 
 A missing lemma relates values that are each reachable, but not together. So a candidate is
 *spliced* from two states of random walks: it may have the messages of one, and the log of one node
 from the other. The TLA+ evaluator tests whether the invariants hold in it, and whether a step
-breaks one. To find nothing says nothing.
+breaks one. A failure is discarded if it may be due to the evaluator's cutting off `Nat`
+(`may_depend_on_top`). To find nothing says nothing.
 """
 
 from __future__ import annotations
@@ -42,7 +46,11 @@ LEAST_SAMPLE = 200  # states of walks, before the first candidate
 
 
 class SplicedCti(NamedTuple):
-    """A counterexample to induction, with the names that lemmas/suspects.py explains."""
+    """A counterexample to induction, with the variables that the report points out.
+
+    The failure depends on the `relevant` ones. The `suspects` are a few of these whose values occur
+    together in no sampled state, so the missing lemma is probably about them.
+    """
 
     counterexample: Counterexample
     relevant: list[str]
@@ -116,7 +124,11 @@ def _find_bad_step(tla: TlaInstance, state: State) -> Failure | None:
 
 
 def _explain(found: Counterexample, names: list[str], sample: Sequence[State]) -> SplicedCti:
-    """Variables count as relevant if the property reads them, or if the step needs their values."""
+    """Finds the relevant variables and the suspects of a counterexample.
+
+    A variable is relevant if the broken clause reads it, or if the failure goes away with another
+    of its sampled values.
+    """
     tla, failure = found.instance, found.failure
     assert failure.behaviour
     assert failure.formula

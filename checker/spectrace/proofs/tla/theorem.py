@@ -33,7 +33,7 @@ class Theorem:
     overrides: list[str]
     """The replacements of the configuration that are in force."""
     assumptions: list[str]
-    """Those of the module that the prover was given."""
+    """The module's assumptions that the prover was given."""
     conditions: list[str]
     """What is assumed although no ASSUME says it."""
     unused_assumptions: list[str]
@@ -72,8 +72,8 @@ def state_theorem(
 ) -> Theorem:
     """Collects the scope of a proof.
 
-    given, used: the clauses of the assumptions, and those of them that the prover got.
-    orders: the hypotheses about bounds.
+    `given` are the clauses of the module's assumptions, and `used` those of them that the prover
+    got. `orders` are the hypotheses about bounds, such as `Low <= High`.
     """
     constants = bridge.constants
     translation = bridge.translation

@@ -1,7 +1,23 @@
-"""`Spec_inductive.tla` and its configurations, with which TLC checks a finished proof.
+r"""Writes `Spec_inductive.tla` and its `.cfg` files, with which TLC can test a finished proof.
 
-TLC starts from the initial states, and from states in which the invariants hold. It takes one step
-of the user's own action, and tests them again. The translation only suggests types and sizes.
+`prove --write` produces them, so that a user need not trust spectrace's translation of the module
+or its solver. TLC starts from the initial states, and from states in which the invariants hold. It
+takes one step of the user's own action, and tests them again. The translation only suggests types
+and sizes. In outline, the written module is:
+
+    Inductive == TypeOf_x /\ Inv /\ Lemma1      the INVARIANT; its conjuncts are the *parts*
+    Step      == Next \/ UNCHANGED <<x>>        the NEXT
+    OneStep   == UNCHANGED <<x>>                an ACTION_CONSTRAINT that ends the search there
+    Arbitrary == x \in ... /\ the parts         all values of the types, or a sample of them
+    Near      == ...                            reachable states with one variable changed
+    Start     == Init \/ Arbitrary \/ Near      the INIT
+
+There is one configuration with the user's constants, and up to two with other, small sizes. Each
+has its own last three definitions, whose sets come from sample_states.py. `Near` is needed only if
+`Arbitrary` is a sample.
+
+A `Bridge` holds the module's constants and its translation, and `Theorem` says what was proved.
+TOP is the number at which finite instances of the translation cut off `Nat`.
 """
 
 from __future__ import annotations
@@ -42,15 +58,17 @@ MARK = "\\* Written by `spectrace prove --write`, which replaces this file."
 OTHER_SIZES = 2
 PLAIN_VALUE = re.compile(r'(?:[\w{}, ]|"[^"\\]*")*')  # what a configuration can state
 OVER_INTEGERS = re.compile(r"(\\[AE] \w+ \\in )Int\b")
-SOME_INTEGERS = "(-2)..12"
+SOME_INTEGERS = "(-2)..12"  # replaces `Int` in the quantifiers of lemmas, as TLC cannot list it
 
 
 def write_check(
     bridge: Bridge, model: Model, theorem: Theorem, found: Mapping[str, str], has_lemmas: bool
 ) -> tuple[list[Path], EnabledBranches]:
-    """Returns the files, and the branches that some starting state in them is known to enable.
+    """Writes the files, and returns them with the branches of `Next` that they are known to enable.
 
-    found: the lemmas that were just written. Raises Unprintable and UsageError."""
+    `found` are the lemmas that were just stored. A file without `MARK` is never replaced. Raises
+    Unprintable and UsageError.
+    """
     writer = _CheckWriter(bridge, theorem)
     files = writer.build(model, found, has_lemmas)
     first = next(iter(files))
@@ -84,14 +102,17 @@ class _CheckWriter:
         return name
 
     def _define(self, stem: str, *lines: str) -> str:
+        """Adds a definition with a new name that begins with `stem`, and returns that name."""
         name = self._new_name(stem)
         self.definitions.append("\n".join([f"{name} ==", *(f"  {line}" for line in lines), ""]))
         return name
 
     def build(self, model: Model, found: Mapping[str, str], has_lemmas: bool) -> dict[Path, str]:
+        """Returns the text of each file, with the module first."""
         assert self.model.init
         assert self.model.next
         self.taken.update(found)
+        # First come the definitions that all configurations share.
         parts = self._list_parts(found)
         invariant = self._define("Inductive", *(f"/\\ {name}" for name in parts))
         init = " /\\ ".join(self._name_conjuncts(self.model.init))
@@ -107,6 +128,7 @@ class _CheckWriter:
         path = lemmas.with_name(lemmas.name.replace(f"{lemma_module.SUFFIX}.", f"{SUFFIX}."))
         files = {path: ""}
         first, self.definitions = "\n".join(self.definitions), []
+        # Then each choice of sizes gets its starting states and its configuration.
         for index, (sizes, values, tla) in enumerate(self._list_sizes(model)):
             sampler = Sampler(self.bridge, sizes, self._new_name, f"{random}!RandomSubset")
             arbitrary = self._define("Arbitrary", *_order(sampler.sample_variables(), parts))
@@ -147,7 +169,10 @@ class _CheckWriter:
     def _define_near(
         self, sampler: Sampler, reached: list[State], parts: Mapping[str, frozenset[Term]]
     ) -> list[str]:
-        """Reachable states with one variable changed. Random ones hardly ever satisfy all parts."""
+        """Defines the reached states with one variable changed, and returns the name if it can.
+
+        Random states hardly ever satisfy all parts of the invariant.
+        """
         states = [f"<<{', '.join(map(show, state))}>>" for state in reached]
         can_show = ":>" in self.module.names or lemma_module.list_imports(self.module, [" :> "])
         if not (states and can_show):
@@ -159,7 +184,11 @@ class _CheckWriter:
         return [self._define("Near", choice, *_order(values, parts))]
 
     def _list_parts(self, found: Mapping[str, str]) -> dict[str, frozenset[Term]]:
-        """All that the proof assumes before a step, with the variables that each part reads."""
+        """Names all that the proof assumes before a step, with the variables that each part reads.
+
+        These are the types, the conjuncts of Init about variables that never change, the invariants
+        and the lemmas.
+        """
         assert self.model.init
         translation = self.bridge.translation
         parts = {}
@@ -197,7 +226,11 @@ class _CheckWriter:
         return [name for operand in term.operands for name in self._name_conjuncts(operand)]
 
     def _name(self, term: Term, *texts: str) -> str:
-        """A name with the meaning of a term, for which it may copy text. Raises Unprintable."""
+        """Returns a name in the written module that means the same as a term. Raises Unprintable.
+
+        Loading has expanded all definitions, so candidates are loaded and compared with the term:
+        `texts`, the definition and source text that it comes from, and all names of the module.
+        """
         location = term.location
         written = [location.definition, _read_source(location)] if location else []
         for text in chain(texts, written, self.module.names):
@@ -210,7 +243,10 @@ class _CheckWriter:
     def _list_sizes(
         self, model: Model
     ) -> Iterator[tuple[Mapping[str, int], dict[str, str], TlaInstance]]:
-        """The sizes, the arbitrary constants and the module with them: configured, then small."""
+        """Yields the sizes, the texts of the arbitrary constants, and the module loaded with them.
+
+        The configured sizes come first, and then small ones that satisfy the assumptions.
+        """
         given = bind(model, "configured", {})
         names = self.theorem.arbitrary
         sizes = self.bridge.translation.sizes
@@ -265,7 +301,10 @@ class _CheckWriter:
 
 
 def _order(values: Mapping[Term, str], parts: Mapping[str, frozenset[Term]]) -> Sequence[str]:
-    """Each part is tested as soon as its variables have values."""
+    """Returns conjuncts that draw each variable from its set, and test each part of the invariant.
+
+    A part is tested as soon as its variables have values, so that TLC discards states early.
+    """
     lines = []
     known: set[str] = set()
     waiting = dict(parts)

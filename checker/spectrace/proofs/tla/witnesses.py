@@ -1,7 +1,10 @@
-"""The models with which a translation is compared. They are not loaded as the prover's is.
+"""Loads the reference models with which audit.py compares the translation of a TLA+ module.
 
-One is the model that `check` explores. The other is loaded from the text of the theorem, so a
-theorem that says something else than was proved is noticed.
+`prove` loads the module with placeholders for its arbitrary constants, and translates that. A
+comparison with a model from the same loader would miss a mistake in the loading, such as a lost
+override. So two *witnesses* are loaded in other ways. One is the model that `check` explores. The
+other is loaded from the text of the theorem that the report prints, so a theorem that says
+something else than was proved is noticed.
 """
 
 from __future__ import annotations
@@ -30,10 +33,10 @@ from spectrace.proofs.tla.theorem import OWN_NAME, Theorem
 
 @dataclass
 class Witnesses:
-    """Both loaders take terms for the constants that vary in the translation."""
+    """The two loaders. Each takes terms for the constants that vary in the translation."""
 
     module: LoadedSpec
-    """As `check` has loaded it."""
+    """The module as `check` has loaded it."""
     theorem: Theorem
     constants: Constants
 

@@ -1,8 +1,20 @@
-"""Replaces a bag by the set of its elements, if no property reads its counts.
+r"""Replaces a TLA+ bag by the set of its elements, if no property reads its counts.
 
-Invariant: each step of the module is a step of the result, for the domains of the bags. A test of a
-count may come out either way, and taking an element may or may not remove it. Any other use of a
-count prevents the abstraction.
+A bag is a function from elements to their numbers of copies, and specs often keep the messages in
+transit in one. `prove --unbounded` does much better with a set, which needs no arithmetic. So the
+variable is made to stand for the bag's domain, and what depends on a count becomes a free choice:
+
+    msgs' = msgs (+) SetToBag({m})   msgs' = msgs \cup {m}
+    msgs' = BagRemove(msgs, m)       \E c \in BOOLEAN : msgs' = IF c THEN msgs \ {m} ELSE msgs
+    msgs[m] > 1 as a guard           \E c \in BOOLEAN : c
+
+Invariant: each step of the module is a step of the result, for the domains of the bags. So what is
+proved of the result holds of the module, though a counterexample may be spurious. Any other use of
+a count prevents the abstraction. So does an Assert or CASE in a count or test that would be
+dropped, since its failure would be lost.
+
+To find other uses, the domain gets a temporary name while the terms are rewritten. If the variable
+itself still occurs afterwards, the abstraction is given up.
 """
 
 from __future__ import annotations
@@ -27,9 +39,14 @@ from spectrace.proofs.tla.translation.paths import Choice
 
 
 def abstract_bag(model: Model, variable: Term) -> Model | None:
-    """The model in which the variable is the domain of the bag, if it is one and that is sound."""
+    """Returns the model in which a variable is the domain of its bag.
+
+    Returns None if the variable is no bag, or if that would not be sound.
+    """
     assert model.init
     assert model.next
+    # If all counts are positive, `BagIn` is membership in the domain. That is assumed first, and
+    # dropped unless the form of every assigned value guarantees it.
     for is_positive in (True, False):
         bag = _Bag(variable, is_positive)
         init = bag.loosen(model.init, variable)
@@ -56,19 +73,25 @@ def abstract_bag(model: Model, variable: Term) -> Model | None:
 
 
 class _Bag:
-    """is_positive: assume that all its counts are. The caller must check that of its `values`."""
+    """Rewrites terms about one bag variable to terms about its domain.
+
+    With `is_positive`, it assumes that all counts are positive. The caller must then check that of
+    its `values`.
+    """
 
     def __init__(self, variable: Term, is_positive: bool) -> None:
         self.is_positive = is_positive
         primed = make(Kind.NEXT, data=variable.data)
         self.domains = {variable: new_bound("keys"), primed: new_bound("keys")}
-        """A name for each, so that it shows whether the bag itself is still used."""
+        """The temporary names for the domains of the variable and of its primed form."""
         self.values: list[Term] = []
+        """The expressions that are assigned to the variable."""
         self.dropped: list[Term] = []
-        """The tests and counts that are no longer evaluated."""
+        """The tests and counts that the result does not evaluate."""
         self._choices: list[Choice] = []
 
     def is_in(self, term: Term) -> bool:
+        """Does a term still mention the bag itself?"""
         return any(not part.free.isdisjoint(self.domains) for part in walk([term]))
 
     def restore_variable(self, term: Term) -> Term:
@@ -76,7 +99,10 @@ class _Bag:
         return forms.rewrite(term, lambda part: variables.get(part, part))
 
     def loosen(self, term: Term, target: Term) -> Term:
-        """A formula that follows from an action, or from the initial predicate."""
+        """Returns a formula about the domain that follows from an action, or from Init.
+
+        `target` is what it assigns to: the primed variable, or for Init the variable.
+        """
         operands = term.operands
         if term.free.isdisjoint(self.domains):
             return term
@@ -101,6 +127,7 @@ class _Bag:
         return term
 
     def _choose(self, options: Term | None = None) -> Term:
+        """Returns a name for a new free choice, by default of a Boolean. `loosen` binds it."""
         name = new_bound("copies")
         self._choices.append(Choice(name, options or make(Kind.SET, FALSE, TRUE)))
         return name
@@ -137,7 +164,7 @@ class _Bag:
         return forms.rewrite(whole, read)
 
     def _list_keys(self, bag: Term) -> Term:
-        """The domain of a bag, for some values of the new choices."""
+        """Returns a term that is the domain of a bag expression, for some values of new choices."""
         operands = bag.operands
         if _is_empty(bag):
             return EMPTY_SET
@@ -171,12 +198,14 @@ class _Bag:
         return with_operands(term, map(self._push, term.operands)) if is_plain else term
 
     def _remove_some(self, bag: Term, elements: Term) -> Term:
+        """Returns the domain after copies of the elements are taken out: each may stay or go."""
         keys = self._list_keys(bag)
         if elements.kind is Kind.SET and len(elements.operands) == 1:
             return forms.conditional(self._choose(), make(Kind.DIFFERENCE, keys, elements), keys)
         return make(Kind.DIFFERENCE, keys, self._choose(make(Kind.POWERSET, elements)))
 
     def has_positive_counts(self, bag: Term) -> bool:
+        """Does the form of a bag expression show that all its counts are positive?"""
         operands = bag.operands
         match operator(bag) or bag.kind:
             case Kind.IF:
@@ -191,7 +220,7 @@ class _Bag:
 
 
 def _join_branches(test: Term, then: Term, otherwise: Term) -> Term:
-    """`IF m \\in S THEN S ELSE S \\cup {m}` needs no test."""
+    r"""Builds an IF, but simplifies `IF m \in S THEN S ELSE S \cup {m}` to its last branch."""
     if test.kind is Kind.IN and is_same(test.operands[1], then):
         added = make(Kind.CUP, then, make(Kind.SET, test.operands[0]))
         if is_same(otherwise, added):
@@ -210,7 +239,7 @@ def _is_new_bag(value: Term) -> bool:
 
 
 def _counts_copies(term: Term) -> bool:
-    """Does it show that a function is meant as a bag?"""
+    """Does a term show that a function is meant as a bag, by adding to a count or using Bags?"""
     is_increment = term.kind is Kind.EXCEPT and operator(term.operands[2]) == "+"
     return is_increment or operator(term) in BAG_MAKERS
 

@@ -1,9 +1,24 @@
-"""Reads the parts of values, whatever their types.
+"""Translates the TLA+ expressions that read a part of a value: `f[x]`, `r.a`, `DOMAIN f`, `Len(s)`.
 
-A *leaf* is a name that stands for translated text, so that terms can be built around that text.
-`resolve` turns variables, `f[x]` and `DOMAIN f` into leaves and conditionals. If m is a record or
-Nil, `m.to` becomes `IF <m != none> THEN <the(m).to> ELSE UNDEFINED`. So a simplification that uses
-the type of a leaf cannot lose the condition under which it is defined.
+`prove` translates a TLA+ module into text of spectrace's typed language. In TLA+ all these values
+are functions, but there they are stored as maps, sequences, tuples or records, so `f[x]` has a
+different text for each. A function with infinitely many possible keys is a *table*: a set of (key,
+value) pairs. A type is a set of disjoint *cases*, such as a record or `Nil` (types.py).
+
+A *leaf* is a TLA+ name that stands for text that is translated already, so that terms can be built
+around that text. `resolve` turns variables, `f[x]` and `DOMAIN f` into leaves and conditionals. If
+m is a record or Nil, then, with leaves in angle brackets,
+
+    m.to   becomes   IF <m != none> THEN <the(m).to> ELSE UNDEFINED
+
+So a simplification that uses the type of a leaf cannot lose the condition under which it is
+defined. That matters because the prover must show that no evaluation error occurs.
+
+Writing all those conditions would bloat the text. One can be left out if it is *known*, because an
+enclosing test has established it, or *checked*, because the text fails by itself without it, as
+`the(m)` does for `none`.
+
+`Accessor` is the first of a chain of classes: values.py, sets.py and formulas.py extend it.
 """
 
 from __future__ import annotations
@@ -22,6 +37,7 @@ from spectrace.proofs.tla.translation.forms import UNDEFINED, apply, call, condi
 from spectrace.proofs.tla.translation.inference import Inference, list_fields
 from spectrace.proofs.tla.translation.types import BOOL, INT, Type
 
+# Text with one of these words may skip the evaluation of a part, and so its error.
 LAZY_WORD = re.compile(r"\b(and|or|implies|if|for|forall|exists)\b")
 
 
@@ -37,9 +53,11 @@ class Accessor(ABC):
         self.type_of = types.type_of
         self.declared = declared
         self.leaves: dict[Term, str] = {}
+        """The text of each leaf."""
         self._checked_by: dict[str, set[str]] = defaultdict(set)
         """For a condition, expressions that have an error unless it holds."""
         self._facts: frozenset[str] = frozenset([code.TRUE])
+        """The conditions that are known where the current text will be evaluated."""
         self.entries: dict[tuple[str, str], str] = {}
         """For a table and a key that a loop over it has given, the name of that pair."""
 
@@ -48,13 +66,14 @@ class Accessor(ABC):
 
     @abstractmethod
     def value(self, term: Term, type: Type) -> str:
-        """The term as a value of a type, with an error if it is none. Raises NoValue."""
+        """Writes the term as a value of a type, with an error if it is not one. Raises NoValue."""
 
     @abstractmethod
     def fits(self, term: Term, type: Type) -> str:
         """The condition that the value is one of the type."""
 
     def leaf(self, text: str, type: Type = BOOL) -> Term:
+        """Returns a term that stands for translated text, or the type's only literal."""
         if isinstance(case := t.only_case(type), t.Literal):
             return literal(case.value)
         name = new_bound(text)
@@ -71,7 +90,10 @@ class Accessor(ABC):
 
     @contextmanager
     def assuming(self, *conditions: object) -> Iterator[None]:
-        """For text that is evaluated only where some conditions hold. Loops are skipped."""
+        """Takes conditions as known while text is written that is evaluated only where they hold.
+
+        Arguments that are not text, such as the loops in a list of steps, are skipped.
+        """
         outer = self._facts
         self._facts = outer.union(*(code.split("and", x) for x in conditions if isinstance(x, str)))
         try:
@@ -95,7 +117,7 @@ class Accessor(ABC):
         return any(rest != text and not LAZY_WORD.search(rest) for rest in rests)
 
     def _guard(self, condition: str, text: str, value: Term) -> Term:
-        """A value that is read by a text, which fails unless a condition holds."""
+        """Returns `IF condition THEN value ELSE UNDEFINED`, and notes that `text` checks it."""
         self._checked_by[condition].add(text)
         return self.resolve(conditional(self.leaf(condition), value))
 
@@ -132,6 +154,7 @@ class Accessor(ABC):
         return term
 
     def _pick(self, function: str, collection: Term) -> Term:
+        """Resolves `only`, `max` or `min` of a set, which fails if there is no such element."""
         type = self.types.element_of(collection)
         if function != "only":
             numbers = self.types.numbers_of(type)
@@ -139,10 +162,14 @@ class Accessor(ABC):
         if not type:
             return UNDEFINED
         text = f"{function}({self.value(collection, t.set_of(type))})"
+        # `e == e` is true, but has an error wherever e has one.
         return self._guard(code.infix("==", text, text), text, self.leaf(text, type))
 
     def split(self, term: Term, kept: Callable[[t.Case], object] = bool) -> Term:
-        """Like `resolve`, but a leaf with several cases becomes an IF. Cases not kept fail."""
+        """Resolves a term, and turns a leaf with several cases into an IF with a leaf for each.
+
+        The cases that `kept` rejects become UNDEFINED.
+        """
         term = self.resolve(term)
         if term not in self.leaves or len(type := self.type_of(term)) == 1:
             return term
@@ -155,6 +182,7 @@ class Accessor(ABC):
         return self.resolve(_chain(branches, is_complete=len(branches) == len(type)))
 
     def _resolve_access(self, term: Term) -> Term:
+        """Resolves `f[x]`, `DOMAIN f`, `Len(f)` or an EXCEPT, by the form and the type of f."""
         first, *rest = term.operands
         whole = self.split(first, lambda case: t.name_kinds(case.type) == {"function"})
         if whole.kind is Kind.IF:
@@ -217,7 +245,7 @@ class Accessor(ABC):
         return self._guard(self.formula(forms.is_in(key, positions)), cell, self.leaf(cell, item))
 
     def position(self, index: Term) -> str:
-        """Sequences of the typed language begin at 0."""
+        """Writes a TLA+ index, which counts from 1, for the typed language, which counts from 0."""
         if forms.operator(index) == "+" and index.operands[1] is number(1):
             return self.value(index.operands[0], INT)
         return self.value(call("-", index, number(1)), INT)
@@ -246,7 +274,10 @@ class Accessor(ABC):
         return self._guard(self.fits(key, case.key), cell, item)
 
     def has_entry(self, table: str, key: str, test: str = "") -> str:
-        """The condition that a table has a key. test: a suffix that the pair must satisfy."""
+        """Writes the condition that a table has a key.
+
+        `test` is a suffix such as `[1]`, which must give true when it is appended to the pair.
+        """
         if (table, key) in self.entries and not test:
             return code.TRUE
         name, matches = self._match_entry(table, key)
@@ -282,7 +313,10 @@ def _access_update(term: Term, update: Term) -> Term:
 
 
 def _chain(branches: Iterable[tuple[Term, Term]], is_complete: bool) -> Term:
-    """The value of the first branch whose test is true. is_complete: one of them is."""
+    """Builds nested IFs for the value of the first (test, value) whose test is true.
+
+    If none is, the value is UNDEFINED. `is_complete` promises that one is.
+    """
     listed = list(branches)
     result = listed.pop()[1] if is_complete else UNDEFINED
     for test, value in reversed(listed):

@@ -1,4 +1,16 @@
-"""Facts about bags that no user would think of stating. They are proved like any lemma."""
+"""Finds lemmas about bags that a proof of a TLA+ module needs, but that no user would state.
+
+A bag is a function from elements to counts. Induction starts from any state of the variables'
+types, and in the translation for the prover these types allow two kinds of junk:
+
+- A function with infinitely many possible keys (a *table*) is stored as a set of pairs, which could
+  have two values for one key.
+- A count is an integer, which could be 0 or negative, although the operators of the module `Bags`
+  keep counts positive.
+
+spec.py adds the facts that exclude these as lemmas. They are proved like any other, so a wrong one
+cannot give a wrong proof.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +32,7 @@ def to_bag(elements: Iterable[Value], copies: int = 1) -> Value:
 
 
 def list_table_facts(writer: Writer, place: str, type: t.Type) -> Iterator[str]:
-    """For each table in a place, that no key has two values."""
+    """Yields, for each table in the expression `place`, the fact that no key has two values."""
     match case := t.only_case(type):
         case t.Function() if t.is_table(case):
             a, b = map(writer.new_name, "ab")
@@ -36,13 +48,17 @@ def list_table_facts(writer: Writer, place: str, type: t.Type) -> Iterator[str]:
 
 
 def find_count_fact(model: Model, variable: Term) -> Term | None:
-    """The fact that a variable's counts are positive, if only operators of Bags set them."""
+    """Returns the formula that a variable's counts are positive, if only `Bags` operators set them.
+
+    The variable may be a bag, or a function whose values are bags. Otherwise the result is None.
+    """
     equations = (x for x in walk(filter(None, [model.init, model.next])) if x.kind is Kind.EQUAL)
     values = [x.operands[1] for x in equations if x.operands[0].data is variable.data]
     if not any(forms.operator(part) in BAG_MAKERS for part in walk(values)):
         return None
 
     def has_bags(value: Term, depth: int) -> bool:
+        """Does the form of a value show that it has bags below `depth` levels of functions?"""
         if value.kind is Kind.IF:
             return all(has_bags(branch, depth) for branch in value.operands[1:])
         if value.kind is Kind.FUNCTION and depth:

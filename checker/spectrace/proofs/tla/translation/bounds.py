@@ -1,11 +1,15 @@
-"""Bounds of ranges, such as `N - 1`, and comparisons that hold for all values of the constants.
+"""Symbolic bounds of ranges, such as `N - 1`, for inferring the types of a TLA+ module.
 
-Type inference must decide whether `0..N - 1` lies within `0..N` without knowing N. So a bound is a
-linear expression in the constants, and the assumptions give a least value for some of these. Then
-`a <= b` is certain if `b - a` has only positive factors, and is not negative at the least values.
+In a proof for all values of the constants, type inference must decide whether `0..N - 1` lies
+within `0..N` without knowing N. So a bound is a linear expression in the constants, and the
+module's ASSUMEs give a least value for some of these. Then `a <= b` is certain if `b - a` has only
+positive factors, and is not negative at the least values.
 
 The test is sound but incomplete: `ASSUME M <= N` gives N the least value of M, and no more. So
 False and None mean "not known" here.
+
+`Nat` is translated as `0..TOP`, where TOP is one more constant, and the proof covers all its large
+values (infinite.py).
 """
 
 from __future__ import annotations
@@ -124,6 +128,8 @@ class Bounds:
         for low, high in ((one, other), (other, one)):
             if self.is_ordered(low, high) or (high == GREATEST and self._put_below_top(low)):
                 return high
+        # Neither is known to be the greater. Take the larger factor of each constant, and the least
+        # offset with which the result reaches both.
         factors = Counter(dict(one.factors)) | Counter(dict(other.factors))
         steepest = Linear(0, tuple(sorted(factors.items())))
         first, second = (self.minimum(steepest.plus(bound, -1)) for bound in (one, other))
@@ -132,6 +138,7 @@ class Bounds:
         return Linear(-min(first, second), steepest.factors)
 
     def _put_below_top(self, bound: Linear) -> bool:
+        """Assumes that TOP is at least a bound, if that is small. Returns whether it does."""
         if TOP in dict(bound.factors) or bound.evaluate(self.sizes) > MAX_BELOW_TOP:
             return False
         if bound not in self.below_top:
@@ -139,8 +146,12 @@ class Bounds:
         return True
 
     def learn_all(self, assumptions: Sequence[Term], naturals: Iterable[str]) -> list[str]:
-        """Takes those of `naturals` whose range no assumption gives to be at least 0, and returns
-        them."""
+        """Learns least values from the assumptions, and returns the constants it takes to be
+        natural.
+
+        `naturals` are configured with numbers that are not negative. Each gets the least value 0,
+        unless an assumption gives it another or says that it is in `Int`.
+        """
         for assumption in [*assumptions] * 2:  # one may refer to a later one
             self.learn(assumption)
         memberships = [x.operands for x in assumptions if x.kind is Kind.IN]
@@ -180,9 +191,11 @@ class Bounds:
         return least
 
     def exclude_empty_ranges(self, roots: Iterable[Term]) -> dict[str, str]:
-        """Assumes that ranges such as `1..N` have an element, as sorts do, and returns them by N.
+        """Assumes that ranges such as `1..N` have an element, as arbitrary sets do.
 
-        That never excludes a positive N: `2..N` may be empty."""
+        Returns the text of each such range, by the name of its constant. A positive N is never
+        excluded: `2..N` may be empty.
+        """
         assumed = {}
         for term in walk(roots):
             low, high = map(self.read, term.operands) if operator(term) == ".." else (None, None)

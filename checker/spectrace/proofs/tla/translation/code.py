@@ -1,4 +1,13 @@
-"""Writes expressions of the typed language, with few parentheses and without constant parts."""
+"""Builds the text of expressions in spectrace's typed language, for the translation of TLA+.
+
+An expression is a string. An `Operation` also remembers its outermost operator and operands, so
+that parentheses are written only where needed, and a conjunction can be taken apart again. Constant
+parts are simplified away: `a and true` is `a`.
+
+`ERROR` stands for what is undefined in TLA+, and the prover must show that it is never evaluated.
+`and` and `or` evaluate from left to right. So `a and false` becomes `false` only if `a` does not
+contain `ERROR`, and whatever follows `ERROR` is dropped.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +35,7 @@ class Operation(str):
 
 
 def enclose(text: str, outer: str = "unary -") -> str:
-    """The text as an operand of an operator; by default, of any."""
+    """Returns the text as an operand of `outer`, by default of any operator."""
     is_loose = isinstance(text, Operation) and PRECEDENCE[text.sign] <= PRECEDENCE[outer]
     return f"({text})" if is_loose else text
 
@@ -50,6 +59,7 @@ def any_of(conditions: Iterable[str]) -> str:
 
 
 def _join(sign: str, neutral: str, decisive: str, conditions: Iterable[str]) -> str:
+    """Joins conditions by `and` or `or`. `neutral` has no effect, and `decisive` settles it."""
     kept: list[str] = []
     for condition in conditions:
         if condition == decisive and not any(ERROR in earlier for earlier in kept):
@@ -62,6 +72,7 @@ def _join(sign: str, neutral: str, decisive: str, conditions: Iterable[str]) -> 
 
 
 def split(sign: str, text: str) -> tuple[str, ...]:
+    """Returns the operands of the text if its operator is `sign`, and otherwise the text alone."""
     return text.operands if isinstance(text, Operation) and text.sign == sign else (text,)
 
 

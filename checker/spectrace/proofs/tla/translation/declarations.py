@@ -1,13 +1,20 @@
-"""The names and types of a translation, and the TLA+ values that its values stand for.
+r"""Decides how TLA+ values are stored in the prover's typed language, and converts them back.
 
-| cases | typed language |
-|---|---|
-| only literals | an enum |
-| one literal, and others | an option, whose `none` is the literal |
-| several others | a union of records; a case that is no record is wrapped in one |
-| a function with unbounded keys | the set of its pairs of a key and a value |
+`prove` translates a TLA+ module into the language of `.spec` files. An inferred TLA+ type is a set
+of disjoint *cases* (types.py), where a *literal* is a case with one value, such as a string or
+`Nil`. The typed language has no such free unions, so each type gets a layout:
 
-A field that is always the same literal, such as the type of a message, is not stored.
+    cases                            example                stored as
+    only literals                    {"idle", "busy"}       an enum
+    one literal, and others          Node \cup {Nil}        an option, whose `none` is the literal
+    several others                   two kinds of message   a union of records
+    a function with unbounded keys   [Int -> Node]          the set of its (key, value) pairs
+
+In a union, a case that is no record is wrapped in one. A field that is always the same literal (a
+*tag*), such as the type of a message, is not stored.
+
+Every generated name is a stem and a number, such as `Node_2`, so none can clash. `meanings` maps
+each back to what it stands for, so that counterexamples, lemmas and messages can be shown in TLA+.
 """
 
 from __future__ import annotations
@@ -54,6 +61,8 @@ class Variant(NamedTuple):
 
 
 class Layout(NamedTuple):
+    """How a type is stored: the literal that `none` stands for, if any, and the other parts."""
+
     none: t.Literal | None
     parts: list[Type]
     """Each is an enum or has one case. Several form a union."""
@@ -80,7 +89,10 @@ class Declarations:
     def name(
         self, meaning: Hashable, stem: object, line: Callable[[str], str] | None = None
     ) -> str:
-        """The one name for something. `line` makes its declaration from the name."""
+        """Returns the one name for `meaning`, which is made from `stem` on first use.
+
+        `line` then makes its declaration from the name.
+        """
         if meaning not in self._names:
             letters = re.sub(r"^[^A-Za-z]+|[^A-Za-z0-9]", "", str(stem)) or "x"
             name = f"{letters}_{len(self.meanings)}"
@@ -145,7 +157,7 @@ class Declarations:
         return f"{self.type(type - {none})}?" if none else " or ".join(map(self.record, parts))
 
     def inject(self, text: str, case: Case, type: Type) -> str:
-        """A value of one case as a value of the whole type. A literal needs no text."""
+        """Writes a value of one case as a value of the whole type. A literal needs no `text`."""
         none, parts = layout_of(type)
         if case == none:
             return "none"
@@ -156,7 +168,10 @@ class Declarations:
         return f"{self.record(part)}({text})" if parts[1:] and not t.is_record(case) else text
 
     def project(self, text: str, case: Case, type: Type) -> tuple[str, str]:
-        """The test that a value is of one case, and the inverse of `inject`."""
+        """Returns the test that a value is of one case, and its text as a value of that case.
+
+        This is the inverse of `inject`. For a record or `Nil`, it gives `m != none` and `the(m)`.
+        """
         if isinstance(case, t.Literal):
             return code.infix("==", text, self.inject("", case, type)), ""
         none, parts = layout_of(type)
@@ -171,7 +186,10 @@ class Declarations:
         return code.all_of(tests), text
 
     def decode(self, value: Any, type: Type, members: Mapping[str, Sequence[Value]]) -> Value:
-        """The TLA+ value for one of the typed language. `members`: those of each sort."""
+        """Returns the TLA+ value for a value of the typed language.
+
+        `members` has the TLA+ elements of each arbitrary set.
+        """
 
         def decode(value: Any, type: Type) -> Value:
             none, parts = layout_of(type)

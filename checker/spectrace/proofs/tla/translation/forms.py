@@ -1,4 +1,12 @@
-"""Builds and recognises TLA+ terms, and refuses those that have no translation."""
+"""Helpers that build, recognise and rewrite TLA+ terms, for the translation that `prove` makes.
+
+A `Term` (core/tla/semantics/terms.py) has a `kind`, `operands` and `data`. For a quantifier or
+another binder, `data` is the bound name, and the operands are the set and the body. Equal terms are
+one object, but the source location is part of a term, so `is_same` is the test that ignores it.
+
+A *symbol* is the placeholder for a constant that a proof leaves arbitrary. It is a model value with
+a marked name, such as `$Node`, so that the ordinary loader can put it in the constant's place.
+"""
 
 from __future__ import annotations
 
@@ -26,6 +34,7 @@ UNDEFINED = make(Kind.FAIL, data="it has no value")
 EMPTY_SET = make(Kind.SET)
 QUANTIFIERS = (Kind.FORALL, Kind.EXISTS)
 COMPARISONS = ("<", "<=", ">", ">=")
+# The standard modules of the operators that `call` builds. All others are from Naturals.
 MODULES = {
     "Integers": ["-."],
     "Sequences": ["Len", "Head", "Tail", "Seq"],
@@ -46,6 +55,7 @@ class Untranslatable(Exception):
 
 @contextmanager
 def locating(location: Location | None) -> Iterator[None]:
+    """Gives a location to an Untranslatable that is raised inside and has none yet."""
     try:
         yield
     except Untranslatable as error:
@@ -54,7 +64,7 @@ def locating(location: Location | None) -> Iterator[None]:
 
 
 def symbol(name: str) -> Term:
-    """What stands for an arbitrary constant."""
+    """Returns the placeholder term for an arbitrary constant."""
     return make(Kind.MODEL_VALUE, data=SYMBOL_MARK + name)
 
 
@@ -125,7 +135,7 @@ def body_at(term: Term, value: Term) -> Term:
 
 
 def is_same(left: Term, right: Term) -> bool:
-    """Do they differ only in where they are written?"""
+    """Do two terms differ only in where they are written?"""
     if left.kind is not right.kind or left.free != right.free:
         return False
     strip = location_stripper()

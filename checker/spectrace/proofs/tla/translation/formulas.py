@@ -1,10 +1,22 @@
-"""Writes formulas. What the types decide is not left to the solver: most of a TypeOK is `true`.
+r"""Writes TLA+ formulas as text of spectrace's typed language, on which `prove` works.
 
-A formula is split by the branches of its operands and the cases of their types. If `x` has the type
-`0..3`, then `x < 5` becomes `true`.
+What the inferred types decide is not left to the solver. If `x` has the type `0..3`, then `x < 5`
+becomes `true`, and so does most of a TypeOK. Membership is written by the form of the set, which
+need not be built: `f \in [S -> T]` becomes a test of the domain and of each value.
 
-Such a shortcut must not hide an error: the type of `f[k]` does not say that `k` is a key. So
-`_is_defined` keeps the evaluation of a term whose value no longer matters.
+A type is a set of disjoint *cases*, such as a record or `Nil` (types.py). Each operand is first
+*resolved* (access.py) to a constructor, to a *leaf*, which is a name for text that is translated
+already, or to an IF over such terms. `_decide` then writes the formula for each branch, and
+`_decide_cases` for each case. If m is a record or Nil, then `m.to = n` is written once for a
+record, and is an error for Nil.
+
+An expression that is undefined in TLA+ becomes `ERROR`, which the prover must show is never
+evaluated. So does a comparison of different *kinds* of values, such as a number and a string; only
+a model value can be compared with anything. A shortcut must not hide an error: the type of `f[k]`
+does not say that `k` is a key. So `_is_defined` keeps the evaluation of a term whose value does
+not matter.
+
+`Writer` is the last of a chain of classes: access.py, values.py, sets.py and this.
 """
 
 from __future__ import annotations
@@ -23,6 +35,8 @@ from spectrace.proofs.tla.translation.inference import list_fields
 from spectrace.proofs.tla.translation.sets import SetWriter, is_kept
 from spectrace.proofs.tla.translation.types import BOOL, INT, Case, Type
 
+# `Nat \cup {-1}`, as for the ballots of Paxos. It is stored as an option with `none` for -1, so
+# that comparisons need only an order, and no arithmetic.
 BALLOTS = frozenset([t.MINUS_ONE, t.NAT])
 PRODUCTS = (Kind.TUPLE, Kind.RECORD)
 
@@ -60,7 +74,10 @@ class Writer(SetWriter):
         return self._decide(write, self.split(term), *others)
 
     def _is_defined(self, term: Term) -> str:
-        """`true`, with an error if a resolved term has one. A type only says what its value is."""
+        """Writes a formula that is true, but has an error wherever a resolved term has one.
+
+        In the general case that is `e == e`.
+        """
         is_name = term in self.leaves or term.kind in LITERALS
         if is_name or self.types.bounds.read(term):
             return TRUE
@@ -74,6 +91,7 @@ class Writer(SetWriter):
         if t.name_kinds(type) == {"set"}:
             return self.quantify(Kind.FORALL, term, lambda element: equals(element, element))
         text = self._build_sequence(term, BOOL) if t.NO_ITEMS in type else self.text_of(term)
+        # Text without an index, a call or a field is taken to have no error.
         return code.infix("==", text, text) if any(x in text for x in "[(.") else TRUE
 
     def _write_formula(self, term: Term) -> str:
@@ -121,6 +139,7 @@ class Writer(SetWriter):
         return self._decide(partial(self._compare, sign), left, right)
 
     def _compare(self, sign: str, left: Term, right: Term) -> str:
+        """Writes `<` or `<=` for resolved terms, or its value if their ranges decide it."""
         terms = (left, right)
         types = [self.type_of(term) for term in terms]
         low, high = map(self.types.numbers_of, types)
@@ -144,6 +163,7 @@ class Writer(SetWriter):
         return self._decide(self._equal, left, right)
 
     def _equal(self, left: Term, right: Term) -> str:
+        """Writes `=` for resolved terms: case by case, by parts, or as values of a common type."""
         terms = (left, right)
         first, second = map(self.type_of, terms)
         if not first or not second:
@@ -164,6 +184,7 @@ class Writer(SetWriter):
         return code.infix("==", *(self.value(term, joined) for term in terms))
 
     def _equal_by_parts(self, left: Term, right: Term, joined: Case | None) -> str | None:
+        """Writes `=` without building both values, or returns None if there is no simpler form."""
         terms = (left, right)
         match joined:
             case t.Literal():
@@ -219,7 +240,10 @@ class Writer(SetWriter):
         return self._decide_cases(self._member_of_form, element, collection)
 
     def _is_image(self, element: Term, images: Term) -> str:
-        """In `e \\in {[f |-> x] : x \\in S}`, x can only be `e.f`. So S may be infinite."""
+        r"""Writes membership in a set of records or tuples that have the bound name as a field.
+
+        In `e \in {[f |-> x] : x \in S}`, x can only be `e.f`. So S may be infinite.
+        """
         kinds = t.name_kinds(self.type_of(element))
         if kinds != {"function"}:
             return ERROR if kinds else FALSE
@@ -229,6 +253,7 @@ class Writer(SetWriter):
         return all_of([self._has_keys(element, tuple(fields)), *map(self.formula, tests)])
 
     def _covers(self, collection: Term, type: Type) -> bool:
+        """Is it certain that a set has every value of a type?"""
         try:
             return self.types.is_whole(collection) and self.types.includes(
                 self.types.element_of(collection), type
@@ -237,6 +262,7 @@ class Writer(SetWriter):
             return False
 
     def _look_up(self, element: Term, item: Type, collection: str) -> str:
+        """Writes membership in a set that is translated already, with elements of type `item`."""
         if all(isinstance(t.only_case(x), t.Range) for x in (self.type_of(element), item)):
             return code.infix("in", self.text_of(element), collection)
         return self._if_fits(element, item, lambda text: code.infix("in", text, collection))
@@ -250,6 +276,7 @@ class Writer(SetWriter):
             return all_of([fits, ERROR])
 
     def _is_key(self, element: Term, function: Term) -> str:
+        r"""Writes `element \in DOMAIN function`, where the function is a leaf."""
         (case,) = self.type_of(function)
         assert isinstance(case, t.Function)
         if t.ABSENT not in case.item:
@@ -268,7 +295,7 @@ class Writer(SetWriter):
         return all_of([above, self.compare(element, "<" if is_below else "<=", high)])
 
     def _member_of_form(self, element: Term, collection: Term) -> str:
-        """Membership of a term with one case in a set that is not stored."""
+        """Writes membership of a term with one case in a set such as `Nat` or `SUBSET S`."""
         operands = collection.operands
         type = self.type_of(element)
         kinds = t.name_kinds(type)
@@ -310,6 +337,7 @@ class Writer(SetWriter):
         is_set = collection.kind is Kind.STRING_SET or t.name_kinds(self.type_of(collection)) == {
             "set"
         }
+        # The element is of another kind than the set's. That is defined only for a model value.
         return FALSE if is_set and type and not kinds else ERROR
 
     def _has_keys(self, function: Term, keys: tuple[int | str, ...]) -> str:
@@ -329,6 +357,7 @@ class Writer(SetWriter):
         raise forms.Untranslatable(f"a function in {t.describe(case)} is used as a sequence")
 
     def _all_items(self, function: Term, test: Callable[[Term], Term]) -> str:
+        """Writes that all values of a function pass a test, without a loop if their type does."""
         item = self.types.items_of(self.type_of(function))
         if item and self.formula(test(self.leaf(self.new_name("x"), item))) == TRUE:
             return self._is_defined(function)

@@ -1,4 +1,15 @@
-"""Infers types from the text, forwards from the assignments to a fixed point.
+r"""Infers the types of the variables of a TLA+ module, which the prover's typed language needs.
+
+This is abstract interpretation. A type is a set of disjoint *cases*, such as a range, a record or
+one literal (types.py). Every variable starts with the empty type, NOTHING. Each *path*, which is
+one branch of Init or Next with a value for each variable (paths.py), joins the types of these
+values into those of the variables, until nothing changes. With `owner = Nil` in Init and
+`\E n \in Node : owner' = n` in Next, `owner` gets the cases `Nil` and `Node`.
+
+Guards are ignored, and arithmetic on variables gives `Int`, so a counter does not grow round by
+round. If a type invariant says `x \in 0..N`, that range is taken instead of `Int`. This is a
+*guess*: the prover must show that every stored value fits, and `prove` tries again without guesses
+if that fails.
 
 Invariant: if the free names of a term have values of their types, then so has the term, unless it
 has no value. Samples of states play no part, since they would miss a value that comes late.
@@ -33,12 +44,17 @@ MAX_ROUNDS = 100
 
 
 class Inference(t.Lattice):
-    """The types of terms. `families`: the sort of each constant set of sets."""
+    """Computes the types of terms.
+
+    `families` are the constant sets of subsets, such as `Quorum`, each with the name of the set
+    whose subsets it has.
+    """
 
     def __init__(self, bounds: Bounds, families: Mapping[str, str]) -> None:
         super().__init__(bounds)
         self.families = families
         self.names: dict[Term, Type] = {}
+        """The current type of each variable and bound name."""
         self.has_guessed = False
         """Has a variable a range that only a type invariant suggests?"""
         self._known: dict[tuple[object, ...], Type] = {}
@@ -55,6 +71,7 @@ class Inference(t.Lattice):
         raise Untranslatable("the types of the variables keep growing")
 
     def _follow(self, path: Path, guesses: Mapping[Term, Type]) -> None:
+        """Widens the types of the variables by the values that one path gives them."""
         for step in path.steps:
             if isinstance(step, Choice):
                 self.names[step.name] = self.element_of(step.collection)
@@ -153,6 +170,7 @@ class Inference(t.Lattice):
         return t.set_of(self._compute_element(term))
 
     def _compute_element(self, term: Term) -> Type:
+        """Returns the type of the elements of a term that builds a set."""
         operands = term.operands
         match term.kind:
             case Kind.SET:
@@ -223,6 +241,11 @@ class Inference(t.Lattice):
         return limits
 
     def _function_from(self, keys: Term, item: Type) -> Type:
+        """Returns the type of a function with the domain `keys` and values of type `item`.
+
+        It is total if the domain is a whole type, a sequence if the domain is `1..n`, and otherwise
+        partial, which ABSENT among its values marks.
+        """
         key = self.element_of(keys)
         if self.is_whole(keys):
             return t.Function(key, item).type if item else NOTHING
@@ -243,6 +266,7 @@ class Inference(t.Lattice):
         return NOTHING if isinstance(case, t.Set) else self.items_of([case])
 
     def _update(self, case: Case, key: Term, value: Term) -> Type:
+        """Returns the type of `[f EXCEPT ![key] = value]` for one case of the type of f."""
         new = self.type_of(value)
         if isinstance(case, t.Seq | t.Function):
             return replace(case, item=self.join(case.item, new)).type
@@ -274,7 +298,7 @@ class Inference(t.Lattice):
         return not missing
 
     def _list_covered(self, collection: Term) -> list[Case]:
-        """Cases all of whose values are in a set."""
+        """Returns cases all of whose values are certainly in a set."""
         operands = collection.operands
         if collection.kind is Kind.CUP:
             return [case for part in operands for case in self._list_covered(part)]

@@ -1,17 +1,19 @@
-"""Replaces `Nat` by `0..top` wherever its elements are listed, and `Int` by `-top..top`.
+r"""Makes the infinite sets of a TLA+ formula finite, so that `prove --unbounded` can translate it.
 
-A counterexample is finite. So it also is one for every large enough `top`, provided that each
-formula that it makes true stays true then, and a proof for every `top` is a proof for `Nat`. An
-`\\E` stays true once `top` exceeds its witness, and an `\\A` always does. But an `\\E` inside an
-`\\A` may need ever larger witnesses, as in `\\A n \\in Nat : \\E m \\in Nat : m > n`.
-That is refused. In the same way, `top` limits the length of the sequences in `Seq(S)`.
+Wherever their elements are listed, `Nat` becomes `0..top` and `Int` becomes `-top..top`, and `top`
+limits the length of the sequences in `Seq(S)`. `top` is a new constant, and the proof covers all
+its large values. Tests such as `x \in Nat` keep their meaning. Any other use of an infinite set is
+refused later.
 
-As a hypothesis of the induction, `\\A n \\in 0..top : n \\in used => P` would say nothing of the
+This is sound because a counterexample is finite. So it also is one for every large enough `top`,
+provided that each formula that it makes true stays true then. An `\E` stays true once `top`
+exceeds its witness, and an `\A` always does. But an `\E` inside an `\A` may need ever larger
+witnesses, as in `\A n \in Nat : \E m \in Nat : m > n`. `check_nesting` refuses that.
+
+As a hypothesis of the induction, `\A n \in 0..top : n \in used => P` would say nothing of the
 larger numbers in `used`, its *guarding set*. So these are added to the range, which makes the
-formula *exact*: it means the same as with `Nat`.
-That is done for all quantifiers or for none, as an exact claim need not follow from limited ones.
-
-Tests such as `x \\in Nat` keep their meaning. Any other use of an infinite set is refused later.
+formula *exact*: it means the same as with `Nat`. That is done for all quantifiers or for none, as
+an exact claim need not follow from limited hypotheses.
 """
 
 from __future__ import annotations
@@ -37,10 +39,11 @@ ASSIGNING |= dict.fromkeys([Kind.IF, Kind.IMPLIES, Kind.EXISTS], LATER)
 
 
 def limit_numbers(formula: Term, top: Term, is_exact: bool, target: Kind | None = None) -> Term:
-    """The formula with finite ranges.
+    r"""Returns the formula with finite ranges in its quantifiers and assignments.
 
-    is_exact: add the guarding sets to the ranges; see `can_be_exact`.
-    target: the kind of the variables to which the formula gives values, as in `x' \\in Nat`."""
+    With `is_exact`, the guarding sets are added to the ranges; see `can_be_exact`. `target` is the
+    kind of the variables to which the formula gives values, as in `x' \in Nat`.
+    """
 
     def limit_quantifier(term: Term) -> Term:
         if term.kind not in QUANTIFIERS:
@@ -104,9 +107,10 @@ def is_infinite(collection: Term) -> bool:
 
 
 def check_nesting(formula: Term, truth: bool) -> None:
-    """Raises Untranslatable unless `limit_numbers` is sound.
+    """Raises Untranslatable unless `limit_numbers` is sound for a formula.
 
-    truth: the value of the formula in a counterexample."""
+    `truth` is the value of the formula in a counterexample: true for an action, false for a claim.
+    """
     for quantifier in list_quantifiers(formula, truth):
         if quantifier.alternates and not quantifier.is_universal:
             reason = "quantifiers over infinite sets alternate here"

@@ -1,8 +1,22 @@
-"""Splits an action into paths, each with its choices, its tests and one value for each variable.
+r"""Splits a TLA+ action into *paths*: branches with choices, tests and one value for each variable.
 
-`\\E n \\in Node : x' = n /\\ (y' = x' \\/ y' = 0)` has two paths. The first chooses n, and gives it
-to both variables. As in TLC, an action is read from left to right. But a conjunct waits until
-the variables that it reads have values.
+A TLA+ action is a formula, but the language into which `prove` translates it has guarded commands.
+So each way through the action's disjunctions and IFs becomes a path, from which statements.py
+writes commands. `\E n \in Node : x' = n /\ (y' = x' \/ y' = 0)` has two:
+
+    choose n in Node;  x' = n, y' = n
+    choose n in Node;  x' = n, y' = 0
+
+As in TLC, an action is read from left to right. The first `x' = e` or `x' \in S` gives x its
+value, which is substituted in the later conjuncts. But a conjunct that reads a variable without a
+value *waits* until it has one.
+
+TLA+ does not say which candidate a CHOOSE takes. With `loosen`, it becomes a choice among all
+candidates, which only adds behaviours.
+
+Errors must not get lost. A failed Assert and a CASE without a matching arm are terms of the kind
+FAIL, as is UNDEFINED. A path that reaches one keeps it as a step, and the prover must show that no
+state leads there.
 """
 
 from __future__ import annotations
@@ -32,12 +46,20 @@ LAZY = (Kind.IF, Kind.AND, Kind.OR, Kind.IMPLIES)  # only their first operand is
 
 
 class Choice(NamedTuple):
+    """A step that binds a name to any element of a set."""
+
     name: Term
     collection: Term
 
 
 @dataclass(frozen=True)
 class Path:
+    """One branch of an action.
+
+    `steps` are its choices and tests in the order of evaluation, and `values` maps each assigned
+    variable to its new value.
+    """
+
     name: str = ""
     location: Location | None = None
     steps: tuple[Choice | Term, ...] = ()
@@ -45,7 +67,7 @@ class Path:
     loosened: tuple[Term, ...] = ()
     """The CHOOSE expressions for which it allows every candidate."""
     assertions: tuple[Term, ...] = ()
-    """Those in the values since the last step. They must hold even if a later test fails."""
+    """The Asserts in the values since the last step. They must hold even if a later test fails."""
     waiting: tuple[Term, ...] = ()
     """Conjuncts that read a variable which has no value yet."""
 
@@ -53,6 +75,7 @@ class Path:
         return replace(self, steps=(*self.steps, *self.assertions, step), assertions=())
 
     def can_evaluate(self, term: Term) -> bool:
+        """Does a term read only unprimed variables and names that the path has chosen?"""
         chosen = {step.name for step in self.steps if isinstance(step, Choice)}
         return all(name.kind is Kind.VARIABLE for name in term.free - chosen)
 
@@ -76,7 +99,10 @@ class Path:
 
 
 def split_paths(action: Term, targets: Collection[Term], loosen: bool = False) -> list[Path]:
-    """targets: the variables that get values. loosen: let CHOOSE take every candidate."""
+    """Returns the paths of an action that gives values to the variables `targets`.
+
+    With `loosen`, a CHOOSE may take every candidate. Raises Untranslatable.
+    """
     splitter = _Splitter(frozenset(targets), loosen)
     paths = list(islice(splitter.split([action], Path(location=action.location)), MAX_PATHS + 1))
     if len(paths) > MAX_PATHS:
@@ -90,7 +116,7 @@ class _Splitter:
     loosen: bool
 
     def split(self, pending: list[Term], path: Path) -> Iterator[Path]:
-        """The ways to continue a path with some conjuncts."""
+        """Yields the ways to continue a path with the conjuncts `pending`."""
         if not pending:
             yield self._end(path)
             return
@@ -127,9 +153,14 @@ class _Splitter:
         return replace(path.then(forms.UNDEFINED), waiting=()) if path.waiting else path
 
     def _is_known(self, term: Term) -> bool:
+        """Is a term free of variables that still lack a value, so that it is only a test?"""
         return self.targets.isdisjoint(term.free)
 
     def _list_branches(self, term: Term, path: Path) -> list[tuple[list[Term], Path]]:
+        """Returns the alternatives for a conjunct that mentions a variable without a value.
+
+        Each has the conjuncts to take next, and the path so far.
+        """
         operands = term.operands
         match term.kind:
             case Kind.OR:
@@ -159,10 +190,11 @@ class _Splitter:
             value = new_bound(target.data.name)
             path = path.then(Choice(value, options))
         values = {**path.values, target: value}
+        # The new value may be what the waiting conjuncts need, so they are tried again.
         return [(list(path.waiting), replace(path, values=values, waiting=()))]
 
     def _continue(self, first: Path, second: Term) -> tuple[list[Term], Path]:
-        """In `A \\cdot B`, B reads the values that a path of A gives to the variables."""
+        r"""Continues a path of A in `A \cdot B` with B, which reads the values it assigns."""
         if any(part.kind is Kind.COMPOSE for part in walk([second])):
             raise Untranslatable(
                 "only the left operand of `\\cdot` may use it too", second.location
@@ -204,7 +236,10 @@ class _Splitter:
         return None
 
     def _split_extreme(self, extreme: Term, pending: list[Term], path: Path) -> Iterator[Path]:
-        """The solver does much better if it has a name for the number."""
+        """Replaces a maximum or minimum by the choice of an element that bounds all others.
+
+        The solver does much better if it has a name for the number.
+        """
         (numbers,) = extreme.operands
         name = new_bound("extreme")
         sign = ">=" if forms.operator(extreme) == "Max" else "<="
@@ -246,7 +281,7 @@ def _extract_assertions(value: Term) -> Term:
 
 
 def is_assignment(term: Term, targets: Collection[Term]) -> bool:
-    """Is it `x = e`, `x \\in e` or `x \\subseteq e`, where only x is one of the targets?"""
+    r"""Is a term `x = e`, `x \in e` or `x \subseteq e`, where x is a target and e has none?"""
     if term.kind not in (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ):
         return False
     return term.operands[0] in targets and term.operands[1].free.isdisjoint(targets)

@@ -1,7 +1,15 @@
-"""Recognises recursive definitions that combine the items of a collection in any order.
+r"""Replaces recursive TLA+ definitions that fold a collection by sums, unions, maxima or minima.
 
-`F(S) == IF S = {} THEN 0 ELSE f(x) + F(S \\ {x})`, where x is chosen in S, is a sum whichever x is
-chosen. The same holds with `Head` and `Tail`, and for a union, a maximum and a minimum.
+The translation for `prove` has no recursion, but TLA+ needs it even to add up a set:
+
+    F(S) == IF S = {} THEN 0 ELSE LET x == CHOOSE y \in S : TRUE IN f(x) + F(S \ {x})
+
+This is the sum of f over S, whichever x is chosen. The same holds with `Head` and `Tail` of a
+sequence, and for a union, a maximum and a minimum. Other recursions may depend on the order, and
+are not recognised.
+
+The ELSE branch is matched by putting a name `element` for the item that is taken, and `total` for
+the recursive call on the rest. Here that leaves `f(element) + total`, whose form `combine` tests.
 """
 
 from __future__ import annotations
@@ -14,7 +22,7 @@ NO_ITEMS = make(Kind.TUPLE)
 
 
 def read_fold(term: Term) -> Term | None:
-    """The value of a call without recursion, if its function has such a form."""
+    """Returns the value of a call as a term without recursion, or None if it is no fold."""
     function = term.data
     for collection in function.parameters if function.body.kind is Kind.IF else ():
         if value := _read_fold_over(collection, term):
@@ -23,10 +31,13 @@ def read_fold(term: Term) -> Term | None:
 
 
 def _read_fold_over(collection: Term, term: Term) -> Term | None:
+    """Returns the called function's body as a fold over its parameter `collection`, or None."""
     function = term.data
     test, base, step = function.body.operands
     key, element, total = map(new_bound, ("x", "element", "total"))
     length = call("Len", collection)
+    # The fold visits `item` for each `key` in `keys`. `firsts` are the ways to write the item that
+    # one call takes, and `rest` is what it must pass on.
     if is_same(test, equals(collection, forms.EMPTY_SET)):
         keys, item = collection, key
         rest = make(Kind.DIFFERENCE, collection, make(Kind.SET, element))
@@ -62,7 +73,11 @@ def _read_fold_over(collection: Term, term: Term) -> Term | None:
 
 
 def combine(step: Term, total: Term, base: Term, keys: Term, key: Term) -> Term | None:
-    """The last `total`, if it is `base` at first, and becomes `step` for each `key` in `keys`."""
+    """Returns a closed form for the loop `total = base; for key in keys: total = step`.
+
+    Returns None unless `step` adds to `total`, unites with it, or takes the greater or the lesser
+    of it and an item.
+    """
     pair = step.operands[-2:]
     if [part for part in pair if total in part.free] != [total] or len(pair) < 2:
         return None

@@ -1,9 +1,10 @@
-r"""Rewrites terms to equal ones with fewer kinds of operators.
+r"""Rewrites TLA+ terms to equal ones with fewer kinds of operators, before `prove` translates them.
 
-The later stages then need a rule for only a few operators. There are three kinds of rewriting:
+The later stages of the translation then need a rule for only a few operators. There are three
+kinds of rewriting:
 
-- A library operator is replaced by its entry in `DEFINITIONS`: `Append(s, x)` becomes `s \o <<x>>`.
-  A fold becomes a sum or the like, if its order does not matter.
+- A library operator is replaced by its entry in `DEFINITIONS`: `Append(s, x)` becomes
+  `s \o <<x>>`. A fold becomes a sum or the like, if its order does not matter (recursion.py).
 - An expression without variables or arbitrary constants is *folded*, that is, replaced by its
   value. This is done only where TLA+ defines that value, and not just TLC.
 - A constant whose value is open, such as `CHOOSE n \in Node : TRUE`, is *frozen*: it becomes a
@@ -86,7 +87,8 @@ DEFINITIONS = {
     "SumBag": r"SumFunction([x \in DOMAIN a |-> CASE a[x] > 0 -> x * a[x]])",
     "ToBag": r"[x \in Range(a) |-> Cardinality({y \in DOMAIN a : a[y] = x})]",
 }
-# They are only equal if the order does not matter, and only then is FoldSet translated.
+# Other folds in terms of FoldSet. They equal these only if the order does not matter, and only then
+# is FoldSet translated.
 FOLDS = {
     "ReduceSet": "FoldSet(LAMBDA x, y : a[x, y], c, b)",
     "FoldFunction": "FoldSet(LAMBDA x, y : a[c[x], y], b, DOMAIN c)",
@@ -115,6 +117,7 @@ class Rewriter:
         """For an arbitrary constant or a constant CHOOSE, a variable that never changes."""
 
     def freeze(self, term: Term, name: str) -> Term:
+        """Returns the variable for a constant term. The index -1 marks it as an added one."""
         for known, variable in self.frozen.items():
             if is_same(known, term):
                 return variable
@@ -125,6 +128,7 @@ class Rewriter:
         return forms.rewrite(term, self._rewrite_head)
 
     def _rewrite_head(self, term: Term) -> Term:
+        """Rewrites the outermost operator of a term whose operands are rewritten already."""
         name = operator(term)
         operands = term.operands
         if name in DEFINITIONS:
@@ -160,6 +164,7 @@ class Rewriter:
         return self.frozen.get(term) or self._fold(term) or forms.select(term)
 
     def _expand(self, term: Term, definition: str) -> Term:
+        """Replaces a call by its definition, whose parts get the call's location for messages."""
         arguments = dict(zip(map(new_bound, "abcd"), term.operands, strict=False))
 
         def relocate(part: Term) -> Term:
@@ -180,7 +185,7 @@ class Rewriter:
         return term
 
     def _fold(self, term: Term) -> Term | None:
-        """The value of a constant expression, where that is simpler than its form."""
+        """Returns the value of a constant expression as a term if that is simpler, or else None."""
         if term.free or not term.operands or term.kind in (Kind.LAMBDA, Kind.ACTION):
             return None
         if not all(map(_is_exact, walk([term]))):

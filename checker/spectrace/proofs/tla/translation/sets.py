@@ -1,8 +1,20 @@
-"""Writes quantifiers and sets by the form of the set, which decides what the solver can prove.
+r"""Writes TLA+ quantifiers, sets and sums as text of the typed language on which `prove` works.
 
-`\\E m \\in msgs : m.type = "vote" /\\ m.from = n` first becomes one quantifier over the fields of
-each kind of message. Only that for votes remains, and n replaces its first field:
+All three need the elements of a set. `generate` gives them as *generators*, each like a Python
+comprehension: nested loops and tests (its *steps*), and an element. `{f(x) : x \in S} \cup {c}`
+has two: a loop over S with the element f(x), and no steps with the element c. So a set that is
+only ranged over is never built.
+
+The form of the loops decides what the solver can prove. Where it can, a loop ranges over a whole
+type, with one name for each field of a record, and membership is a test. Thus `\E m \in msgs :
+m.type = "vote" /\ m.from = n` first becomes one quantifier over the fields of each kind of
+message. Only that for votes remains, and n replaces its first field:
 `exists b: Ballot. Vote(n, b) in msgs`.
+
+A *leaf* is a TLA+ name that stands for text that is translated already (access.py). A type is a
+set of disjoint *cases*, and a *table* is a function that is stored as a set of (key, value) pairs
+(types.py). A *sort* is a constant set of arbitrary size, and a *family* a set of its subsets, such
+as the quorums. `stem` is the beginning of a generated name.
 """
 
 from __future__ import annotations
@@ -28,6 +40,12 @@ SET_OPERATORS = {Kind.CUP: "|", Kind.CAP: "&", Kind.DIFFERENCE: "-"}
 
 
 class Loop(NamedTuple):
+    """A loop `for name in domain`, in translated text.
+
+    `leaf` stands for the name in TLA+ terms. `is_type` says that the domain is the name of a type
+    or family, so that it is written `name: domain`.
+    """
+
     name: str
     leaf: Term
     domain: str
@@ -48,8 +66,13 @@ class Generator(NamedTuple):
 
 
 class SetWriter(ValueWriter):
+    """Adds quantifiers, sets and sums to the writer of values. formulas.py completes it."""
+
     def name_family(self, term: Term) -> str | None:
-        """The name of a set of quorums: a constant, or the subsets of a sort with certain sizes."""
+        """Returns the name of a set of quorums, or None if the term is not one.
+
+        It may be a constant, or the subsets of a sort that have certain sizes.
+        """
         if (name := forms.symbol_name(term)) in self.types.families:
             return self.declared.constant(name)
         if term.kind is not Kind.FILTER or term.free or term.operands[0].kind is not Kind.POWERSET:
@@ -77,7 +100,10 @@ class SetWriter(ValueWriter):
         return self.declared.name(text, "Type", lambda name: f"type {name} = {text}")
 
     def generate(self, collection: Term, stem: str = "x") -> list[Generator]:
-        """Together they give exactly the elements of a set. Those of an error are UNDEFINED."""
+        """Returns generators that together give exactly the elements of a set.
+
+        If the set has an evaluation error, so has a step of a generator.
+        """
         with forms.locating(collection.location):
             term = self.split(collection, lambda case: t.name_kinds(case.type) == {"set"})
             if family := self.name_family(term):
@@ -124,6 +150,9 @@ class SetWriter(ValueWriter):
         if sequences := self.name_sequences(term):
             every = self._loop(stem, item, sequences, is_type=True)
             return [every.where(is_in(every.element, term))]
+        # What remains is listed by a loop over the type with a test of membership, or else by a
+        # loop over the set itself: if the type is infinite, or if the set is a leaf without small
+        # records.
         is_stored = term in self.leaves and not any(map(self._is_small_product, item))
         if t.is_finite(item) and not is_stored:
             return [x.where(is_in(x.element, term)) for x in self._list_patterns(item, stem)]
@@ -133,6 +162,7 @@ class SetWriter(ValueWriter):
         return self._split_variants(steps, element)
 
     def _generate_keys(self, table: Term, stem: str) -> list[Generator]:
+        """Generates the keys of a table by a loop over its pairs, which `table[key]` reuses."""
         (case,) = self.type_of(table)
         assert isinstance(case, t.Function)
         text = self.leaves[table]
@@ -142,6 +172,7 @@ class SetWriter(ValueWriter):
         return self._split_variants(steps, self.leaf(f"{name}[0]", case.key))
 
     def _split_variants(self, steps: tuple[Loop | Term, ...], element: Term) -> list[Generator]:
+        """Splits a generator of several kinds of records into one for each kind."""
         item = self.type_of(element)
         if not all(map(t.is_record, item)):
             return [Generator(steps, element)]
@@ -171,7 +202,7 @@ class SetWriter(ValueWriter):
         return Generator((Loop(name, leaf, domain, is_type),), leaf)
 
     def _list_patterns(self, type: Type, stem: str, splits_options: bool = True) -> list[Generator]:
-        """All values of a finite type, with a name for each field of a record."""
+        """Generates all values of a finite type, with a loop for each field of a record."""
         case = t.only_case(type)
         if isinstance(case, t.Literal):
             return [Generator((), forms.literal(case.value))]
@@ -186,6 +217,7 @@ class SetWriter(ValueWriter):
         return isinstance(case, t.Product) and self._count(case) <= MAX_PATTERN_VALUES
 
     def _count(self, case: t.Case) -> float:
+        """Counts the values of a case at the configured sizes. A collection gives infinity."""
         sizes = self.types.bounds.sizes
         match case:
             case t.Literal() | t.Boolean():
@@ -201,6 +233,7 @@ class SetWriter(ValueWriter):
     def quantify(
         self, kind: Kind, collection: Term, body: Callable[[Term], Term], stem: str = "x"
     ) -> str:
+        r"""Writes `\A` or `\E` over a set. `body` builds the formula for an element."""
         combine = code.all_of if kind is Kind.FORALL else code.any_of
         generators = self.generate(collection, stem)
         return combine(self._quantify(kind, steps, body(x)) for steps, x in generators)
@@ -225,7 +258,7 @@ class SetWriter(ValueWriter):
         return loop.is_type and loop.domain == self.declared.type(self.type_of(loop.leaf))
 
     def write_steps(self, steps: Iterable[Loop | Term]) -> list[Loop | str]:
-        """Each test may rely on those before it. A false one is the last."""
+        """Writes the tests among the steps, each assuming those before it, up to a false one."""
         written: list[Loop | str] = []
         for step in steps:
             if code.FALSE not in written:
@@ -237,7 +270,10 @@ class SetWriter(ValueWriter):
     def _eliminate_loops(
         self, steps: tuple[Loop | Term, ...], body: Term, is_universal: bool
     ) -> tuple[tuple[Loop | Term, ...], Term]:
-        """`\\E x \\in T : x = y /\\ P(x)` is `P(y)`, if y is a name of the type T."""
+        r"""Removes the loops whose name an equation determines (the one-point rule).
+
+        `\E x \in T : x = y /\ P(x)` is `P(y)`, if y is a name of the type T.
+        """
         loops = {step.leaf: step for step in steps if isinstance(step, Loop)}
         tests = [step for step in steps if not isinstance(step, Loop)]
         witness = make(Kind.AND, *tests, negation(body) if is_universal else body)
@@ -275,13 +311,14 @@ class SetWriter(ValueWriter):
         return code.infix("|", *[part for part in parts if part != "{}"] or ["{}"])
 
     def is_set_operation(self, term: Term, item: Type) -> bool:
-        """Is it a union, intersection or difference whose operands can have this type?"""
+        """Is a term a union, intersection or difference whose operands can be sets of `item`?"""
         if term.kind not in SET_OPERATORS:
             return False
         elements = map(self.types.element_of, term.operands)
         return term.kind is Kind.CUP or all(self.types.includes(item, x) for x in elements)
 
     def _comprehend(self, generator: Generator, item: Type) -> str:
+        """Writes the elements of one generator as a set comprehension."""
         written = self.write_steps(generator.steps)
         try:
             with self.assuming(*written):
@@ -310,6 +347,11 @@ class SetWriter(ValueWriter):
         return test, text
 
     def sum_value(self, function: Term) -> str:
+        """Writes the sum of the values of a function, in a form that the solver has axioms for.
+
+        A few listed keys are added with `+`. Otherwise the sum is over the pairs of a table, the
+        fields of records, a range, or a whole finite type with 0 outside the domain.
+        """
         keys = self.resolve(forms.domain(function))
         item_at = partial(body_at if function.kind is Kind.FUNCTION else forms.apply, function)
         if listed := self._list_elements(keys):  # some of them may be equal
@@ -344,7 +386,7 @@ class SetWriter(ValueWriter):
         return f"sum({self.value(summand, INT)} for {name} in {domain})"
 
     def _sum_by_fields(self, type: Type, summand: Callable[[Term], Term]) -> str:
-        """A sum over all values of a type. The solver has none over records."""
+        """Writes a sum over a type as nested sums over fields: the solver has none over records."""
         sums = []
         for loops, element in self._list_patterns(type, "k"):
             text = self.value(summand(element), INT)
@@ -355,7 +397,7 @@ class SetWriter(ValueWriter):
         return code.infix("+", *sums)
 
     def _list_elements(self, term: Term) -> list[Term]:
-        """The elements of a set if the text lists them, and otherwise none."""
+        """Returns the elements of a set if its text lists a few, and otherwise an empty list."""
         if term.kind is Kind.MAP:
             return [body_at(term, x) for x in self._list_elements(term.operands[0])]
         if operator(term) == "..":
@@ -374,7 +416,7 @@ class Family(NamedTuple):
 
 
 def is_kept(term: Term, element: Term) -> Term:
-    """Is an element of the first operand in a filter, an intersection or a difference?"""
+    """Returns the test by which a filter, intersection or difference keeps an element."""
     if term.kind is Kind.FILTER:
         return body_at(term, element)
     test = is_in(element, term.operands[1])
@@ -382,7 +424,7 @@ def is_kept(term: Term, element: Term) -> Term:
 
 
 def _combine(parts: list[list[Generator]], fields: object) -> list[Generator]:
-    """The records with these fields, or else the tuples."""
+    """Generates the records with these fields, or else the tuples, from generators of the parts."""
     kind = Kind.RECORD if fields else Kind.TUPLE
     return [
         Generator(

@@ -1,11 +1,26 @@
-"""Translates a whole model, and remembers where each line has come from.
+r"""Translates a whole TLA+ model into the text of a `.spec` file, on which `prove` then works.
 
-The result is the text of a `.spec` file, so that one prover serves both languages. `Next` is split
-into paths, each with guards and new values, from which the types of variables are inferred. Paths
-become actions, and the clauses of invariants become properties.
+So one prover serves both languages. `Next` is split into *paths*, which are branches with guards
+and new values (paths.py), and the types of the variables are inferred from them. Paths become
+actions, and the clauses of invariants become properties. For example,
 
-An assumption or constraint without a translation is left out, since that only makes the theorem
+    Take == \E n \in Node : held = {} /\ held' = held \cup {n}
+
+becomes
+
+    action Take_4(n_3: Node_2)
+        require held_0 == {}
+        held_0 += {n_3}
+
+The origin of each line and name is remembered, so that messages can point into the module. An
+assumption or constraint without a translation is left out, since that only makes the theorem
 stronger.
+
+In the input, *symbols* stand for the arbitrary constants (../constants.py): numbers, *sorts*,
+which are sets of any size, and *families*, which are sets of subsets of a sort, such as the
+quorums. Any other arbitrary constant, or a constant CHOOSE, is *frozen*: it becomes a variable
+that never changes. Another CHOOSE in Init or Next may be *loosened* to take any candidate. TOP is
+the constant at which `Nat` ends (infinite.py).
 """
 
 from __future__ import annotations
@@ -66,6 +81,7 @@ from spectrace.proofs.tla.translation.types import (
 )
 
 GENERATED_NAME = re.compile(r"\b[A-Za-z][A-Za-z0-9]*_\d+\b")
+# An added variable, which is true after a step that violates an ACTION_CONSTRAINT.
 CUT_OFF = make(Kind.VARIABLE, data=Variable("(the last step was cut off)", -1))
 
 
@@ -85,7 +101,7 @@ class Problem:
     assumptions: Sequence[Formula]
     """Clauses that may be used."""
     type_invariants: Sequence[Term]
-    """They only suggest ranges."""
+    """Conditions such as `x \\in 0..N`, which only suggest ranges."""
     lemmas: Collection[str]
     """The names of the invariants that only help the proof."""
     naturals: Collection[str] = ()
@@ -122,14 +138,17 @@ class Translation:
             self._rewriter.freeze(symbol(name), name)
         self._lines: list[tuple[str, Location | None]] = [("protocol translation", None)]
         self.rewritten: list[Term] = []
+        """The model's formulas after rewriting.py, with their infinite sets."""
         self.assumed: list[Formula] = []
+        """The assumptions that have a translation."""
         self.constraints: list[Formula] = []
-        """Those that have a translation. To leave one out only claims more."""
+        """The constraints that have a translation. To leave one out only claims more."""
         self.facts: dict[Term, list[str]] = {variable: [] for variable in self.variables}
         """The lemmas about the domain and the counts of each variable that the translation adds."""
         self.cut_off = ""
         """The name of CUT_OFF, if there is an ACTION_CONSTRAINT."""
 
+        # Simplify the formulas, and learn the least values of the constants.
         hypotheses = [model.init, model.next, *(x.term for x in model.invariants)]
         self.has_exact_ranges = problem.unbounded and can_be_exact(hypotheses)
         init = self._prepare(model.init, True, Kind.VARIABLE)
@@ -142,6 +161,7 @@ class Translation:
         self.naturals = [name for name in naturals if name not in self.nonempty]
         """The constants that are natural numbers only because the configured ones are."""
 
+        # Split Next and Init into paths, and infer the types from them.
         paths = split_paths(action, evaluator.primed, loosen=True)
         self.loosened = [choose for path in paths for choose in path.loosened]
         changes = [(x.data.name, new) for path in paths for x, new in path.values.items()]
@@ -159,6 +179,7 @@ class Translation:
         starts = [initial.as_path() for initial in read_init(conditions, variables)]
         self.types.infer_variables([*starts, *paths], problem.type_invariants)
 
+        # Write the text.
         conditions = self._write_assumptions(assumptions, conditions)
         self._write_behaviour(read_init(conditions, variables), self._constrain(paths))
         for index, claim in enumerate(claims):
@@ -173,12 +194,15 @@ class Translation:
         return model
 
     def forget_counts(self, state: State) -> State:
-        """The state that stands for all with the same elements in the bags."""
+        """Returns the state with the count 1 throughout the bags that are taken as sets."""
         pairs = zip(self.variables, state, strict=True)
         return tuple(to_bag(as_mapping(x)) if name in self.bags else x for name, x in pairs)
 
     def _prepare(self, formula: Term, truth: bool, target: Kind | None = None) -> Term:
-        """truth: its value in a counterexample."""
+        """Rewrites a formula, and in a proof for any size makes its infinite sets finite.
+
+        `truth` is its value in a counterexample, and `target` the kind of variable that it assigns.
+        """
         formula = self._rewriter.rewrite(formula)
         self.rewritten.append(formula)
         if not self.problem.unbounded:
@@ -187,7 +211,7 @@ class Translation:
         return limit_numbers(formula, symbol(TOP), self.has_exact_ranges, target)
 
     def _rewrite_optional(self, formulas: Sequence[Formula]) -> dict[Formula, Term]:
-        """Leaves out those that would add a variable."""
+        """Rewrites assumptions or constraints, except those that fail or would add a variable."""
         known = len(self.frozen)
         terms = {}
         for formula in formulas:
@@ -199,12 +223,14 @@ class Translation:
         return terms
 
     def _write_optional(self, term: Term) -> str | None:
+        """Writes a formula, or returns None if it has no translation or an explicit error."""
         with suppress(Untranslatable):
             text = self.writer.formula(term)
             return None if code.ERROR in text else text
         return None
 
     def _list_frozen_values(self) -> list[Term]:
+        """Returns conjuncts of Init that give the frozen variables their possible values."""
         conditions = [self._prepare(x, True, Kind.VARIABLE) for x in self.problem.frozen.values()]
         for term, variable in self.frozen.items():
             if term.kind is Kind.CHOOSE:
@@ -223,7 +249,11 @@ class Translation:
     def _write_assumptions(
         self, assumptions: Mapping[Formula, Term], init: list[Term]
     ) -> list[Term]:
-        """Returns the conjuncts of Init, with the assumptions that are not only about sizes."""
+        """Writes the assumptions, and returns the conjuncts of Init with some of them added.
+
+        One that is only about sizes becomes an `assume`. Any other is required initially, and
+        proved as a lemma.
+        """
         conditions = []
         for formula, term in assumptions.items():
             text = self._write_optional(term)
@@ -241,7 +271,11 @@ class Translation:
         return init + conditions
 
     def _constrain(self, paths: list[Path]) -> list[Path]:
-        """As in TLC, a state that a constraint cuts off is checked, but has no steps."""
+        """Returns the paths with the constraints as guards.
+
+        As in TLC, a state that a constraint cuts off is checked, but has no steps. It is declared
+        `terminal`, so that it is no deadlock.
+        """
         model = self.problem.model
         guards: list[Term] = []
         on_steps: list[Term] = []
@@ -281,7 +315,7 @@ class Translation:
                     self._lines += [(INDENT + line, path.location) for line in body]
 
     def _write_facts(self, initial: InitialValues, paths: list[Path]) -> None:
-        """Excludes values of a variable's type that no user would think of excluding."""
+        """Adds lemmas against values of a variable's type that no user would think of excluding."""
         variable = initial.variable
         if variable in self.bags:
             return
@@ -311,6 +345,7 @@ class Translation:
                         self._add(line, clause.location or claim.location)
 
     def _write_instance(self) -> None:
+        """Declares the constants, and an instance with their configured sizes."""
         declared = self.declared
         problem = self.problem
         self.sizes = dict(problem.sizes)
@@ -333,7 +368,7 @@ class Translation:
 
     @property
     def has_bags(self) -> bool:
-        """As sets, or with their counts."""
+        """Whether the translation has a bag, either as a set or with its counts."""
         types = [x for x in self.declared.meanings.values() if isinstance(x, frozenset)]
         return bool(self.bags) or any(is_table(only_case(type)) for type in types)
 
@@ -350,8 +385,10 @@ class Translation:
         return self._lines[line - 1][1] if line <= len(self._lines) else None
 
     def load(self, assumes: Sequence[str] = ()) -> TypedModel:
-        """The model, with further assumptions. Its families are arbitrary, though their
-        definitions sample them as majorities."""
+        """Parses the text, with further assumptions, into the prover's model.
+
+        Its families are arbitrary, though finite instances sample them as majorities.
+        """
         text = self.text + "".join(f"assume {condition}\n" for condition in assumes)
         try:
             model = load_model(Source("<translation>", text))

@@ -1,8 +1,18 @@
-"""Writes the initial values of variables, and the paths of actions.
+r"""Writes the variables and actions of the `.spec` text into which `prove` translates TLA+.
 
-A path's guards become `require`, and its choices become parameters or `choose`. An update such as
-`f' = [f EXCEPT ![k] = v]` becomes `f[k] := v`. Statements run in order, unlike the conjuncts of an
-action, so a swap of two variables needs a `let`.
+That language declares each variable with its own initial values, as `var x: T = v` or
+`var x: T in S where P`. So `read_init` takes the conjuncts of Init apart:
+`x \in S /\ y = x /\ y > 0` gives x the candidates S, and y the candidates `{x}` with the test
+`y > 0`.
+
+An action is written from a *path*, which is one branch of `Next` with its choices, its guards and
+a new value for each variable (paths.py). The guards become `require`, and the choices become
+parameters or `choose`. An update such as `f' = [f EXCEPT ![k] = v]` becomes `f[k] := v`.
+Statements run in order, unlike the conjuncts of an action, so a swap of two variables needs a
+`let`.
+
+The `Writer` (formulas.py) translates the expressions. `code.ERROR` is a condition that always has
+an evaluation error, and the prover must show that it is never reached.
 """
 
 from __future__ import annotations
@@ -35,7 +45,10 @@ INDENT = "    "
 
 @dataclass
 class InitialValues:
-    """Those elements of a set that pass some tests. Both may read earlier variables."""
+    """The initial values of a variable: the elements of the set `candidates` that pass the `tests`.
+
+    Both may read earlier variables.
+    """
 
     variable: Term
     candidates: Term
@@ -48,7 +61,10 @@ class InitialValues:
 
 
 def read_init(conditions: Iterable[Term], variables: Sequence[Term]) -> list[InitialValues]:
-    """The variables in the order in which the conjuncts of Init give them values."""
+    """Returns the initial values of the variables, in the order in which Init gives them.
+
+    Raises Untranslatable if no single conjunct gives some variable its values.
+    """
     known: dict[Term, InitialValues] = {}
     tests = []
     for condition in conditions:
@@ -59,6 +75,8 @@ def read_init(conditions: Iterable[Term], variables: Sequence[Term]) -> list[Ini
                 values = make(Kind.SET if condition.kind is Kind.EQUAL else Kind.POWERSET, values)
             known[variable] = InitialValues(variable, values, condition.location)
             continue
+        # A conjunct such as a disjunction stays a test. If all its branches assign a variable,
+        # their values together are the candidates.
         tests.append(condition)
         paths = [x for x in split_paths(condition, new) if forms.UNDEFINED not in x.steps]
         for variable in new:
@@ -69,6 +87,7 @@ def read_init(conditions: Iterable[Term], variables: Sequence[Term]) -> list[Ini
         if variable not in known:
             reason = f"no single conjunct of the initial predicate gives `{variable}` its value"
             raise Untranslatable(reason, variable.data.location)
+    # Each test goes to the last variable that it reads.
     for test in tests:
         *_, last = (variable for variable in known if variable in test.free or not test.free)
         known[last].tests.append(test)
@@ -106,9 +125,11 @@ def loosen_choices(condition: Term, variables: Sequence[Term], loosened: list[Te
 
 
 def find_fixed_domain(initial: InitialValues, paths: Iterable[Path]) -> Term | None:
-    """The constant domain of a function whose values are all that the actions change."""
+    """Returns the constant domain of a function variable, or None if a path may change it."""
     first = initial.candidates
     first = first.operands[0] if first.kind is Kind.SET and len(first.operands) == 1 else first
+    # Init says either `f \in [S -> T]` or `f = [x \in S |-> e]`. S may only read the variables that
+    # stand for constants, which have a negative index.
     kind = Kind.FUNCTION_SET if first is initial.candidates else Kind.FUNCTION
     if first.kind is not kind or any(x.data.index >= 0 for x in first.operands[0].free):
         return None
@@ -127,6 +148,7 @@ def find_fixed_domain(initial: InitialValues, paths: Iterable[Path]) -> Term | N
 
 
 def write_variable(writer: Writer, initial: InitialValues) -> str:
+    """Writes the `var` line of a variable, with its type and its initial values."""
     variable = initial.variable
     candidates = initial.candidates
     type = writer.type_of(variable)
@@ -151,7 +173,10 @@ def write_variable(writer: Writer, initial: InitialValues) -> str:
 
 
 def _can_filter(writer: Writer, item: t.Type, whole: t.Type, stored: t.Type) -> bool:
-    """Can the items be selected from all values of a type, and be stored as they are?"""
+    """Can candidates of type `item` be selected from all values of the finite type `whole`?
+
+    These must also be usable without conversion as values of the variable's type, `stored`.
+    """
     first = t.only_case(whole)
     second = t.only_case(stored)
     if isinstance(first, t.Function) and isinstance(second, t.Function) and not t.is_finite(stored):
@@ -162,7 +187,11 @@ def _can_filter(writer: Writer, item: t.Type, whole: t.Type, stored: t.Type) -> 
 
 
 def write_path(writer: Writer, path: Path, variables: int) -> Iterator[tuple[str, list[str]]]:
-    """The parameters and statements of one action for each form of the elements that it chooses."""
+    """Yields the parameters and statements of the actions for a path.
+
+    There is one action for each form of the elements that the path chooses, such as each kind of
+    message. `variables` is the number of variables: it is an error to leave one without a value.
+    """
     for steps, chosen in _expand_choices(writer, [], path.steps, {}):
         parameters = []
         body = []
@@ -193,6 +222,11 @@ def _expand_choices(
     pending: Sequence[Choice | Loop | Term],
     chosen: dict[Term, Term],
 ) -> Iterator[tuple[list[Loop | str], dict[Term, Term]]]:
+    """Turns the choices among the steps `pending` into loops, in each way that their sets allow.
+
+    Yields the written loops and tests, and the element that stands for each chosen name. `done` and
+    `chosen` are the same for the earlier steps.
+    """
     for index, step in enumerate(pending):
         if isinstance(step, Choice):
             collection = substitute(step.collection, chosen)
@@ -241,7 +275,7 @@ def _write_assignments(writer: Writer, values: Mapping[Term, Term]) -> list[str]
 
 
 def _assign(writer: Writer, old: Term, place: str, type: t.Type, new: Term) -> list[str]:
-    """Statements that change only the part of a place that differs."""
+    """Returns statements that change `place` from `old` to `new`, in only the part that differs."""
     case = t.only_case(type)
     if new.kind in (Kind.EXCEPT, Kind.CUP, Kind.DIFFERENCE) and forms.is_same(new.operands[0], old):
         operand = new.operands[1]
@@ -271,5 +305,6 @@ def _assign(writer: Writer, old: Term, place: str, type: t.Type, new: Term) -> l
             )
             cell = f"{place}[{key}]"
             lines = _assign(writer, forms.apply(old, operand), cell, case.item, new.operands[2])
+            # An EXCEPT changes nothing outside the domain.
             return lines if is_key == code.TRUE else [f"if {is_key}", *(INDENT + x for x in lines)]
     return [f"{place} := {writer.value(new, type)}"]

@@ -1,8 +1,20 @@
-"""The types of TLA+ values.
+r"""The types that are inferred for TLA+ values, so that `prove` can store them in a typed language.
 
-A type is a set of cases, no two of which share a value: `Node \\cup {Nil}` is a `Sort` and a
-`Literal`. Tuples, sequences, records and functions can be equal in TLA+, so joining types merges
-those that may be. The empty type is that of an expression that never has a value.
+A type is a set of *cases*, no two of which share a value: `Node \cup {Nil}` is a `Sort` and a
+`Literal`. The empty type is that of an expression that never has a value. The bounds of a range
+are linear in the constants, such as `N - 1`, and GREATEST stands for the end of `Nat` (bounds.py).
+
+inference.py joins the types of all values that a variable may get. To keep the cases disjoint, a
+join merges those that may share a value, and all numbers. Tuples, sequences, records and functions
+can be equal in TLA+, so for example:
+
+    0..1 and 3..5                             0..5
+    <<>> and Seq(Node)                        Seq(Node)
+    Node \X Node and Seq(Node)                Seq(Node)
+    [A -> T] and [B -> T]                     a partial function on A \cup B
+    two records with different field names    stay two cases
+
+A partial function is a `Function` whose values include the marker ABSENT.
 """
 
 from __future__ import annotations
@@ -38,7 +50,7 @@ class Literal(Case):
 
 @dataclass(frozen=True)
 class Range(Case):
-    """It is not empty, whatever the constants are. Without bounds, it has all integers."""
+    """A range of integers that is not empty, whatever the constants are. Without bounds, `Int`."""
 
     low: Linear | None = None
     high: Linear | None = None
@@ -63,7 +75,7 @@ class Seq(Case):
 
 @dataclass(frozen=True)
 class Function(Case):
-    """Its domain is all of `key`, except where the item is ABSENT."""
+    """A function whose domain is all of `key`, except where its value is ABSENT."""
 
     key: Type
     item: Type
@@ -92,7 +104,8 @@ NAT = Range(ZERO, GREATEST)
 ABSENT = Literal(ModelValue("(absent)"))
 NO_ELEMENTS = Literal(frozenset())
 NO_ITEMS = Literal(())
-# It is a case of its own only beside NAT, so that ballots stay an order without arithmetic.
+# -1 is a case of its own only beside NAT. Ballots in `Nat \cup {-1}` can then be stored as an
+# option, and need only an order, without arithmetic.
 MINUS_ONE = Literal(-1)
 
 
@@ -122,7 +135,7 @@ def only_case(type: Type) -> Case | None:
 
 
 def list_cases(type: Type) -> list[Case]:
-    """In the same order in every run, with the literals first."""
+    """Returns the cases of a type in the same order in every run, with the literals first."""
     return sorted(type, key=lambda case: (not isinstance(case, Literal), describe(case)))
 
 
@@ -146,11 +159,15 @@ def depth_of(type: Type) -> int:
 
 
 def is_table(case: Case | None) -> bool:
-    """A function with unbounded keys, such as a bag of messages. It is stored as a set of pairs."""
+    """Is a case a function with unbounded keys, such as a bag of messages?
+
+    Such a *table* is stored as a set of pairs.
+    """
     return isinstance(case, Function) and not is_finite(case.key)
 
 
 def entry_of(table: Function) -> Type:
+    """Returns the type of the (key, value) pairs of a table."""
     return product_of({1: table.key, 2: table.item - {ABSENT}})
 
 
@@ -159,7 +176,10 @@ def is_record(case: Case) -> bool:
 
 
 def name_kinds(type: Type) -> set[str]:
-    """TLA+ does not say whether values of two kinds are equal. A model value has no kind."""
+    """Returns the kinds of a type's values: "boolean", "number", "string", "set" or "function".
+
+    TLA+ does not say whether values of two kinds are equal. A model value has no kind.
+    """
     kinds = {Boolean: "boolean", Range: "number", int: "number", str: "string"}
     kinds |= {Set: "set", frozenset: "set", Sort: "", ModelValue: ""}
     examples = [case.value if isinstance(case, Literal) else case for case in type]
@@ -188,7 +208,7 @@ def describe(case: Case) -> str:
 
 
 class Lattice:
-    """Joins types."""
+    """Joins and compares types, given what is known about the constants in their bounds."""
 
     def __init__(self, bounds: Bounds) -> None:
         self.bounds = bounds
@@ -205,6 +225,7 @@ class Lattice:
         return (NAT if is_natural else Range(low, high)).type
 
     def numbers_of(self, type: Type) -> Range | None:
+        """Returns the range of the numbers in a type, or None if it has none."""
         if MINUS_ONE in type:
             return Range(Linear(-1), GREATEST if NAT in type else Linear(-1))
         return next((case for case in type if isinstance(case, Range)), None)
@@ -250,6 +271,7 @@ class Lattice:
         return Range(low, high) if low and high else Range()
 
     def _merge_ordered(self, one: Case, other: Case) -> Case | None:
+        """Merges two cases that are not numbers. `merge` tries both orders of the arguments."""
         match one, other:
             case Set(first), Set(second):
                 return Set(self.join(first, second))
@@ -267,6 +289,10 @@ class Lattice:
         return None
 
     def _merge_functions(self, one: Function, other: Case) -> Case | None:
+        """Merges functions with different domains into a partial one.
+
+        A record or tuple whose keys are all different from the function's stays a case of its own.
+        """
         keys = self.join(one.key, self.keys_of(other))
         are_disjoint = len(keys) == len(one.key) + len(self.keys_of(other))
         if are_disjoint and isinstance(other, Product):

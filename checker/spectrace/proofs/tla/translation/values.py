@@ -68,7 +68,7 @@ class ValueWriter(Accessor):
         ]
 
     def is_stored_as(self, own: Type, type: Type) -> bool:
-        """Does the typed language convert from one to the other by itself?"""
+        """Can text of the type `own` be used as it is where the typed language expects `type`?"""
         if own == type:
             return True
         none = layout_of(type).none
@@ -105,6 +105,7 @@ class ValueWriter(Accessor):
         """Wraps the text of a value so that it is an error unless a condition holds."""
         if self.is_checked(condition, text):
             return text
+        # Both branches are the same. The test is there only to fail if the condition is false.
         return code.choose(code.any_of([condition, code.ERROR]), text, text)
 
     def _convert(self, term: Term, cases: list[Case], type: Type) -> str:

@@ -1,9 +1,14 @@
-"""Filtering and sorting sequences of any length.
+"""Encodes filtered and sorted sequences for Z3, in a proof for any size (`prove --unbounded`).
 
 The solver cannot run a loop over a sequence of unknown length. So the result is described by two
-functions with axioms: `source` gives the old position of each item of the result, and `rank` the
-new position of an old item. Keeping the even items of `[3, 4, 7, 8]` has source(0) = 1 and
-source(1) = 3. A *family* is such a group of functions (../terms/definitions.py).
+uninterpreted functions with axioms: `source` gives the old position of each item of the result, and
+`rank` the new position of an old item. Keeping the even items of `[3, 4, 7, 8]` has source(0) = 1
+and source(1) = 3. Item k of the result is then the old item at source(k).
+
+A *family* is such a group of functions (../terms/definitions.py), and
+`family.axiom(xs, premises, *conclusions)` states that for all xs the premises imply the
+conclusions. A condition has two Z3 terms, `pos` for where it is asserted and `neg` for where it is
+negated (../terms/formula.py).
 """
 
 from __future__ import annotations
@@ -38,10 +43,10 @@ from spectrace.proofs.smt.unbounded.theories.theory import Theory
 def filter_sequence(
     theory: Theory, sequence: SymbolicSequence, keeps: Callable[[Any], Formula]
 ) -> SymbolicSequence:
-    """The items at the positions that satisfy `keeps`.
+    """Returns the subsequence of the items at the positions that satisfy `keeps`.
 
-    `rank(i)` counts the kept positions before i, and `source(k)` is the original position of
-    item k of the result.
+    `rank(i)` counts the kept positions before i, and `source(k)` is the original position of item k
+    of the result.
     """
     i, j, k = (fresh_const(POSITION, name) for name in "ijk")
     if sequence.items is None:
@@ -78,7 +83,7 @@ def filter_sequence(
 
 
 def sort_sequence(theory: Theory, sequence: SymbolicSequence) -> SymbolicSequence:
-    """The items in ascending order.
+    """Returns the sequence with its items in ascending order.
 
     `source(n, k)` is the position of the k-th smallest of the first n items, and `rank` is its
     inverse.
@@ -139,7 +144,10 @@ def sort_set(theory: Theory, members: Members) -> SymbolicSequence:
 
 
 def _moved(item: Value, old: Any, new: Any) -> Value:
-    """An item of a sequence, with another term for its position. Raises NotEncodable."""
+    """Returns an item of a sequence with the term `new` for its position `old`.
+
+    Raises NotEncodable.
+    """
     match item:
         case None | Numeral():
             return item
@@ -149,7 +157,8 @@ def _moved(item: Value, old: Any, new: Any) -> Value:
             return Parts(tuple(_moved(value, old, new) for value in values), name)
         case Opt(present, value) if present.plain:
             return Opt(lift(z3.substitute(present.pos, (old, new))), _moved(value, old, new))
-    # A `Cut` or `Pick` may denote no value, and then the items are not totally ordered.
+    # A value that is given by a relation instead of a term (`Cut`, `Pick`) may not exist in a
+    # model of the solver, and then the items are not totally ordered.
     raise NotEncodable(
         "`sorted` of items that are found by a quantifier",
         "store the sequence in one step, and sort it in the next",

@@ -60,7 +60,7 @@ class ByzantineSets:
         self.sets: list[Faulty] = []
 
     def declare(self, fault: FaultDecl) -> None:
-        """Adds the processes of a fault."""
+        """Declares the symbol for the Byzantine processes of a `fault`. Raises NotEncodable."""
         theory = self.theory
         assert fault.target
         ident = theory.model.processes[fault.target].ident

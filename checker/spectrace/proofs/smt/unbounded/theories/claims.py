@@ -1,7 +1,10 @@
-"""Arithmetic on the sizes of sets and sorts, decided for all values of the parameters.
+"""Decides claims about the sizes of sets and sorts, for all values of a spec's parameters.
 
-If quorums are defined by the number of members (`len(q) >= r`), whether they intersect is a
-question about numbers: sets of i and j out of n elements can be disjoint exactly if i + j <= n.
+A proof for any size (`prove --unbounded`) keeps arithmetic out of its main queries where it can. If
+quorums are defined by the number of members (`len(q) >= r`), whether they intersect is a question
+about numbers: sets of i and j out of n elements can be disjoint exactly if i + j <= n. Such
+questions are put to Z3 here, in small queries of their own under the spec's `assume` lines.
+quorums.py and thresholds.py use the answers to choose the axioms and formulas of the main queries.
 """
 
 from __future__ import annotations
@@ -42,7 +45,7 @@ def _no_other(_: ir.Expr) -> Any:
 
 
 def at_size(condition: Any, size: Any) -> Any:
-    """A condition on `MEMBERS`, for another term."""
+    """Returns a condition on the size of a set, with the term `size` in place of `MEMBERS`."""
     return z3.substitute(condition, (MEMBERS, size))
 
 
@@ -55,9 +58,9 @@ class SizeArithmetic:
         self._proved: dict[str, bool] = {}
 
     def term(self, e: ir.Expr, other: Callable[[ir.Expr], Any] = _no_other) -> Any:
-        """The term of an expression. Raises NotArithmetic.
+        """Translates an expression of the spec to a Z3 term. Raises NotArithmetic.
 
-        other: translates the parts that are not arithmetic, such as the size of a set.
+        `other` translates the parts that are not arithmetic, such as the size of a set.
         """
         match e:
             case ir.Const(types.Bool(), v):
@@ -116,7 +119,11 @@ class SizeArithmetic:
         return self._proved[key]
 
     def smallest(self, conditions: list[Any], sort: str) -> list[str]:
-        """Sizes that satisfy the conditions with the fewest identities of a sort, as text."""
+        """Returns the sizes, as `name = value`, that satisfy the conditions with the smallest
+        `sort`.
+
+        The list is empty if the solver finds none.
+        """
         solver = z3.Optimize()
         solver.set("rlimit", RESOURCES)
         solver.add(*self.assumptions, *conditions)

@@ -1,12 +1,24 @@
-"""The number of elements of a set.
+"""Encodes `len(s)`, the number of elements of a set, in a proof for any size (`prove --unbounded`).
 
-Each set that is counted is an element of a sort, and an axiom says which members it has. Further
-axioms relate the sizes of any two such sets to their difference and their intersection, and the
-sizes of any three if a proof fails without that. They do not decide all questions about sizes.
+There a set is only a test of membership (`Members`), and first-order logic cannot count. So each
+set whose size the spec asks for is named by an element of a new uninterpreted sort, and an axiom
+says which members that element has. On this sort, `size(a)` stands for |a| and `outside(a, b)` for
+|a - b|, so that the intersection has size(a) - outside(a, b) elements.
 
-Invariant: the axioms are true if the sort consists of all subsets of the element type. The "size"
-of an infinite one is 2. So if the type is infinite, two sets are only related if one is known to be
-finite, and the other has at most one element outside it.
+The axioms tie these numbers to membership for small counts: size(a) >= 2 exactly if a has two
+different members, and likewise for the difference and the intersection of any two sets. For
+example, if b is a with one new element, then outside(b, a) = 1 and outside(a, b) = 0. Both ways to
+compute the intersection must agree, so size(b) = size(a) + 1. The *costly* axioms, such as those
+about any three sets, are added only if a proof fails without them. The axioms do not decide all
+questions about sizes. Further ones link sizes to quorums (quorums.py) and to the greatest number of
+Byzantine processes (byzantine.py).
+
+Invariant: the axioms are true if the sort consists of all subsets of the element type, where the
+"size" of an infinite one is 2. So if the type is infinite, two sets are only related if one is
+known to be finite, and the other has at most one element outside it.
+
+A `Formula` has two Z3 terms, one for each polarity: `pos` is the one to assert, and `lift` wraps a
+plain term (../terms/formula.py).
 """
 
 from __future__ import annotations
@@ -56,7 +68,7 @@ def is_finite(theory: Parameters, t: types.Type) -> bool:
 
 
 def number_of_values(theory: Parameters, t: types.Type) -> Any:
-    """The term for the size of a sort or range; None for other types."""
+    """Returns the term for the size of a sort or finite range, and None for other types."""
     if isinstance(t, types.Sort):
         return z3.Int(names.size(t.name))
     if isinstance(t, types.Int) and is_finite(theory, t):
@@ -67,7 +79,7 @@ def number_of_values(theory: Parameters, t: types.Type) -> Any:
 
 
 def listed_values(theory: Parameters, t: types.Type) -> list[Value] | None:
-    """All values of a type whose size the spec fixes; None for other types."""
+    """Returns all values of `bool` or of an enum, and None for other types."""
     if not isinstance(t, types.Bool | types.Enum):
         return None
     (alternative,) = theory.alternatives(t)
@@ -81,7 +93,7 @@ def for_all_sets(sets: list[Any], triggers: list[Any], *facts: Formula) -> Any:
 
 
 class CountedSets:
-    """The counted sets with one type of elements."""
+    """The solver's sort for the counted sets with one type of elements, and its axioms."""
 
     def __init__(self, counting: Counting, elem: types.Type, name: str) -> None:
         theory = counting.theory
@@ -98,7 +110,7 @@ class CountedSets:
         self.outside = z3.Function(f"{name} outside", self.sort, self.sort, z3.IntSort())
         self.is_finite = is_finite(theory, elem)
         self.finite = z3.Function(f"{name} finite", self.sort, z3.BoolSort())
-        self.total = number_of_values(theory, elem)
+        self.total = number_of_values(theory, elem)  # the size of the whole type, or None
         self._axioms: list[Any] = []
 
     def members(self, counted: Any) -> Members:
@@ -106,7 +118,10 @@ class CountedSets:
         return members
 
     def count(self, members: Members) -> Value:
-        """The size of a set, which is arbitrary if an element does not fit the type."""
+        """Names a set by an element of the sort, and returns the term for its size.
+
+        The size is arbitrary if the set has an element that does not fit the type.
+        """
         theory = self.theory
         bound = theory.bound_values(self.elem)
         # One polarity only, so that the axiom is consistent where the set is undefined.
@@ -144,7 +159,7 @@ class CountedSets:
         return Members(self.elem, has)
 
     def _is_size(self, size: Any, members: Members, up_to: int) -> Formula:
-        """The fact that `size` is the size of the set, as far as it can be told up to a number."""
+        """States that `size >= n` exactly if the set has n or more members, for n <= `up_to`."""
         facts = [
             equivalent(lift(size >= n), self.theory.at_least(members, n))
             for n in range(1, up_to + 1)
@@ -153,10 +168,11 @@ class CountedSets:
         return all_of([lift(size >= 0), *(_as_implications(fact) for fact in facts)])
 
     def _exceeds(self, more: Any, members: Members) -> Formula:
+        """Returns the fact that the set has a member if the inequality `more` holds."""
         return implies(lift(more), self.theory.at_least(members, 1))
 
     def axioms(self, constants: list[Any]) -> list[Any]:
-        """The axioms for one and two sets. `constants`: those of the query."""
+        """Returns the axioms about one set, two sets and quorums, given a query's constants."""
         if not self._axioms:
             self._axioms = [*self.symbols.axioms, *self._size_axioms()]
         axioms = [*self._axioms, *self._memberships(constants)]
@@ -198,6 +214,12 @@ class CountedSets:
             yield for_all_sets([a, b], [size(a), size(b)], *self._of_three(a, b, counted))
 
     def _of_three(self, a: Any, b: Any, c: Any) -> list[Formula]:
+        """Returns four facts about any three finite sets.
+
+        If a and b share more elements than c has, one of these is outside c. If a has more elements
+        outside b than c has, one of them is outside c too. `outside` obeys the triangle inequality.
+        And the union of b and c is no larger than a plus what each has outside a.
+        """
         size = self.size
         outside = self.outside
         return [

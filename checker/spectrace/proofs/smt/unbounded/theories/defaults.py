@@ -1,8 +1,10 @@
-"""Thresholds keep their defaults in a proof for any size.
+"""Makes `prove --unbounded` assume that a quorum threshold keeps its default formula.
 
-`param quorum_size: int = len(Node) // 2 + 1` is a formula for every size, and a protocol is seldom
-correct for other values. So if the instance does not change such a parameter, the proof assumes the
-formula, and reports that. All other numeric parameters may have any value.
+A proof for any size lets numeric parameters have any value. But `param quorum_size: int = len(Node)
+// 2 + 1` is a formula for every size, and a protocol is seldom correct for other values. A
+*threshold* is such a parameter with which the size of a set is compared, as in
+`len(votes) >= quorum_size`. If the instance to be proved does not change its value, the proof gets
+the assumption `quorum_size == len(Node) // 2 + 1`, and reports that.
 """
 
 from __future__ import annotations
@@ -21,11 +23,11 @@ from spectrace.core.interface.spec import (
 )
 from spectrace.proofs.smt.unbounded.theories.thresholds import COMPARISONS
 
-REMARK = ", its default"
+REMARK = ", its default"  # ends the text of such an assumption, and so identifies it
 
 
 def assume_default_thresholds(instance: Instance) -> Instance:
-    """The instance of a model that assumes the defaults of its unchanged thresholds."""
+    """Returns the instance with an assumption for each threshold that has its default value."""
     model = instance.model
     binder = Binder(model, instance.sizes)
     formulas = {

@@ -1,7 +1,16 @@
-"""The number of positions in a range that satisfy a condition.
+"""Encodes `len({i for i in range(n) if P(i)})` for Z3, in a proof for any size.
 
-Specs count positions to find a boundary, such as the number of log entries up to some term. So the
-axioms give the count exactly if the selected positions are a prefix or a suffix of the range.
+The solver cannot loop over a range of unknown length, so the count is an uninterpreted function
+`count(n)` with axioms. Specs count positions to find a boundary, such as the number of log entries
+up to some term. So the axioms give the count exactly if the selected positions are a prefix or a
+suffix of the range.
+
+With c = count(n), the axiom for prefixes says: either exactly the first c positions are selected,
+or one of them is not (a *hole*) and a later one is (a *stray*). That is true of the real count. If
+the selected positions are 0, 1 and 2, then no hole comes before a stray, which leaves c = 3.
+
+`family` declares the functions, and adds axioms in the form (variables, premises, conclusions); see
+../terms/definitions.py.
 """
 
 from __future__ import annotations

@@ -1,6 +1,12 @@
-"""The parameters of a model, and the ranges of numbers that depend on them.
+"""Gives Z3 terms for the bounds of types, such as `0..max_term`, in a proof for any size.
 
-This is the part of the theory on which quorums, counted sets and sums are built.
+Such a proof covers all values of a spec's numeric parameters and all sizes of its sorts. So each is
+an integer constant of the solver, and "x is in the range" is a formula about these constants. Only
+bool and enum parameters, and numbers that an `assume` fixes, have known values.
+
+`Parameters` is the base class of `Theory` (theory.py), and the part of it on which quorums, counted
+sets and sums are built. Its flag `numbers` says whether ranges are encoded as integers. If not,
+each range is a sort with only an order (../terms/sorts.py), all of whose elements are in range.
 """
 
 from __future__ import annotations
@@ -28,7 +34,10 @@ from spectrace.proofs.smt.unbounded.theories.claims import SizeArithmetic
 
 
 def _pinned_numbers(model: Model) -> dict[str, int]:
-    """The parameters with an assumption such as `queue == 0`. Their values simplify formulas."""
+    """Returns the parameters that an assumption such as `queue == 0` fixes, with their values.
+
+    Using the values simplifies formulas.
+    """
     pinned = {}
     for assumption in model.assumes:
         match assumption.expr:
@@ -59,7 +68,10 @@ class Parameters(ValueOperations):
         return isinstance(cap, ir.Param) and self.params.get(cap.name) == 0
 
     def at_most(self, low: types.Bound, high: types.Bound) -> Formula:
-        """low <= high, for two bounds of types. True if one is left out."""
+        """Returns the formula low <= high, for two bounds of types.
+
+        It is `TRUE` if a bound is missing, or if both are plain numbers.
+        """
         terms = self._limit(low), self._limit(high)
         if any(x is None for x in terms) or not any(z3.is_expr(x) for x in terms):
             return TRUE

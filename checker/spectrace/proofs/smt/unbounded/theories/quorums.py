@@ -1,9 +1,23 @@
-"""Families of quorums. Each is a sort with a membership relation, so no arithmetic is needed.
+"""Encodes quorums without arithmetic, for a proof for any size (`prove --unbounded`).
 
-A family is declared with `quorum`, or stands for a condition such as `2 * len(s) > len(Node)`. What
-its quorums have in common with others is decided by arithmetic on the sizes, or declared.
+A *family* is a set of quorums, such as all majorities of `Node`. It is declared with `quorum`, or
+stands for a condition such as `2 * len(s) > len(Node)` (thresholds.py). Proofs seldom need to count
+members; they need that quorums intersect. So each family is an uninterpreted sort with a membership
+relation, and gets axioms such as
 
-Invariant: the axioms are true if the sort of each family consists of exactly its quorums.
+    forall q1, q2. exists n. n in q1 and n in q2
+
+An axiom is added if the spec declares it with `meets`, or if a separate query about sizes alone
+shows it for all sizes (claims.py). Here that query is: i > N / 2 and j > N / 2 imply i + j > N. In
+the same way, three quorums may have a common member, and two may have one that is not Byzantine, if
+they overlap in more processes than may be Byzantine.
+
+Invariant: the axioms are true if the sort of each family consists of exactly its quorums. A
+solver's sort cannot be empty but a family can, so what is said of its quorums is guarded by
+`nonempty`.
+
+A `Formula` has one Z3 term for where it is asserted (`pos`), and one for where it is negated
+(`neg`). `every` and `some` are its quantifiers.
 """
 
 from __future__ import annotations
@@ -61,7 +75,7 @@ class Quorums:
         self.byzantine = byzantine
         self.arithmetic = theory.arithmetic
         self.families = {name: self._declared(q) for name, q in theory.model.quorums.items()}
-        self.used: set[str] = set()
+        self.used: set[str] = set()  # the families that formulas mention; only they get axioms
         self._tested: set[str] = set()  # the families of which a set is asked to be a member
         self._axioms: dict[tuple[int, int], list[Any]] = {}  # by the sizes of these two sets
 
@@ -83,7 +97,7 @@ class Quorums:
         return Family(quorum.name, types.Sort(quorum.sort), total, condition, quorum)
 
     def adopt(self, family: Family) -> str:
-        """The name of a family with the same quorums. If there is none, `family` is added."""
+        """Returns the name of a known family with the same quorums, or else adds `family`."""
         possible = [MEMBERS >= 0, family.total >= MEMBERS]
         for known in self.families.values():
             is_comparable = known.member == family.member and known.condition is not None
@@ -129,6 +143,8 @@ class Quorums:
         members = self.members(name, quorum)
         is_quorum = some([quorum], theory.equal(candidate, members))
         if self.is_upward_closed(family) and candidate.elem == family.member:
+            # If supersets of quorums are quorums, "is a quorum" and "contains one" are equivalent.
+            # Where the test is negated, the second form tells the solver more.
             is_quorum = Formula(is_quorum.pos, self.is_within(name, candidate).neg)
         return both(self.nonempty(name), is_quorum)
 
@@ -149,6 +165,7 @@ class Quorums:
         return self.arithmetic.proves(larger, at_size(family.condition, OTHER))
 
     def _has_everybody(self, family: Family) -> bool:
+        """Is the set of all members a quorum at all sizes?"""
         if family.condition is None:
             return False
         return self.arithmetic.proves([], z3.And(family.has_size(family.total)))
@@ -216,9 +233,10 @@ class Quorums:
         yield from self._intersection(family, None)
 
     def _intersection(self, one: Family, other: Family | None) -> Iterator[Formula]:
-        """The axiom that two quorums have a common member, and a correct one if that is so.
+        """Yields the axiom that two quorums have a common member, if that is declared or proved.
 
-        If `other` is None, the axiom that every quorum of `one` has such a member.
+        If the sizes guarantee it, the axiom also says that this member is not Byzantine. If `other`
+        is None, it says that every quorum of `one` has such a member.
         """
         families = [one] if other is None else [one, other]
         pair = tuple(family.name for family in families)
@@ -236,7 +254,10 @@ class Quorums:
         yield self._have_common_member(families, *faulty[:1])
 
     def _have_common_member(self, families: Sequence[Family], *excluded: Members) -> Formula:
-        """Do any quorums, one of each family, have a member in common that is not excluded?"""
+        """Returns the formula that any quorums, one of each family, share a member.
+
+        That member is in none of the sets `excluded`.
+        """
         member = fresh_const(self.theory.sort(families[0].member))
         quorums = [fresh_const(self.sort(family.name)) for family in families]
         conditions = [
@@ -248,7 +269,7 @@ class Quorums:
         return implies(nonempty, every(quorums, some([member], all_of(conditions))))
 
     def meet_outside(self, families: list[Family], few: Members, size: Any) -> Iterator[Formula]:
-        """The facts that two quorums meet outside a set of this size, if it is small enough.
+        """Yields the facts that two quorums meet outside the set `few`, if its `size` is small.
 
         A spec needs them if it keeps its faulty nodes in a variable.
         """
@@ -263,7 +284,7 @@ class Quorums:
     # the report
 
     def assumptions(self) -> list[str]:
-        """For each declared intersection: is it true at all sizes, or only assumed?"""
+        """Returns a report line for each `meets`: whether it is true at all sizes, or assumed."""
         return [self._describe(*map(self.families.__getitem__, x)) for x in self._declared_pairs()]
 
     def _describe(self, one: Family, other: Family) -> str:

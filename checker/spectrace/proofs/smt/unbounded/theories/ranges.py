@@ -1,4 +1,11 @@
-"""Inequalities between parameters that hold in every instance, because binding enforces them."""
+"""Lists the facts about parameters and sizes that a proof for any size may take for granted.
+
+*Binding* makes an instance of a spec by giving values to its parameters and sizes to its sorts. It
+refuses values with which a declared range is empty, a collection has a negative capacity, or a
+parameter is outside its own range. So a spec with a variable of type `1..n` has no instance with n
+= 0. `prove --unbounded` assumes 1 <= n too, lest it fail on values that cannot occur, and its
+report states each such assumption that does not follow from an `assume`.
+"""
 
 from __future__ import annotations
 
@@ -17,9 +24,10 @@ MAX_DISTINCT = 3  # each further identity slows down every query
 
 
 def ordered_pairs(model: Model) -> list[tuple[types.Bound, types.Bound]]:
-    """Pairs (a, b) with a <= b in every instance.
+    """Returns pairs of bounds (a, b) with a <= b in every instance.
 
-    No declared range is empty, no capacity is negative, and parameters lie in their ranges."""
+    No declared range is empty, no capacity is negative, and parameters lie in their ranges.
+    """
     pairs = [pair for declared in _declared_types(model) for pair in _pairs_in(declared)]
     for name, param in model.params.items():
         match param.type:
@@ -42,7 +50,10 @@ def is_always_valid(model: Model, t: types.Type) -> bool:
 
 
 def list_least_sizes(theory: Parameters) -> Iterator[Any]:
-    """For each assumption such as `len(Node) >= 2`, that the sort has so many identities."""
+    """Yields "the sort has two different elements" for `assume len(Node) >= 2`, and the like.
+
+    To the solver, the size of a sort is an integer that does not by itself constrain the sort.
+    """
     for condition in (x for assumed in theory.model.assumes for x in conjuncts(assumed.expr)):
         match condition:
             case (
@@ -56,7 +67,7 @@ def list_least_sizes(theory: Parameters) -> Iterator[Any]:
 
 
 def list_implicit_assumptions(theory: Parameters) -> Iterator[str]:
-    """What binding enforces, and so a proof assumes, though it follows from no `assume`."""
+    """Yields, for the report, what binding enforces and a proof assumes without an `assume`."""
     model = theory.model
 
     def is_implied(low: types.Bound, high: types.Bound) -> bool:
@@ -90,6 +101,7 @@ def _declared_types(model: Model) -> Iterator[types.Type]:
 
 
 def _pairs_in(t: types.Type) -> Iterator[tuple[types.Bound, types.Bound]]:
+    """Yields the pairs (a, b) for which a type and its parts require a <= b."""
     if isinstance(t, types.Int):
         yield t.lo, t.hi
     if isinstance(t, types.Seq | types.Set | types.BagOf):

@@ -1,14 +1,16 @@
-"""Sums over sets.
+"""Encodes sums over sets, such as the total of all balances, in a proof for any size.
 
-The summands are a function from the element type to the integers, and that function is an element
-of a sort. Axioms give its sum if it has at most two summands, compare the sum with a summand if
-none is negative, and give the difference of two sums whose summands differ in at most two places.
-That suffices for steps that move an amount from one place to another.
-
-Invariant: the axioms are true if the sort consists of all functions with finitely many summands.
+The solver cannot add up an unknown number of terms. So the summands are taken as a function from
+the element type to the integers, which is 0 outside the set. That function is named by an element a
+of an uninterpreted sort: `at(a, x)` is its value at x, and `sum(a)` the sum. Axioms give the sum if
+there are at most two summands, compare the sum with a summand if none is negative, and give the
+difference of two sums whose summands differ in at most two places. That suffices for steps that
+move an amount from one place to another.
 
 For example, a transfer takes 5 from account a and gives it to b. The summands before and after it
 differ only at a and b, by -5 and 5, so the two sums are equal, however many accounts there are.
+
+Invariant: the axioms are true if the sort consists of all functions with finitely many summands.
 """
 
 from __future__ import annotations
@@ -55,9 +57,9 @@ class Summands:
         self.sum = z3.Function(f"{name} sum", self.sort, z3.IntSort())
 
     def axioms(self, constants: list[Any]) -> Iterator[Any]:
-        """The axioms about sums.
+        """Yields the axioms about sums.
 
-        `constants`: those of the query, at which the solver should look at the summands.
+        The solver is made to look at the summands at `constants`, which are those of the query.
         """
         a, b = (fresh_const(self.sort, name) for name in "ab")
         zero = z3.Const(f"{self.name} zero", self.sort)
@@ -65,6 +67,8 @@ class Summands:
         yield self.sum(zero) == 0
         yield z3.ForAll([x], self.at(zero, x) == 0)
         yield for_all_sets([a, b], [self.sum(a), self.sum(b)], *map(lift, self._of_two(a, b)))
+        # A Skolem function: the place of a negative summand, if there is one. If there is none, no
+        # summand exceeds the sum.
         lowest = z3.Function(f"{self.name} lowest", self.sort, self.domain)(a)
         if self.domain == z3.IntSort():  # the head of a queue, and one more item
             with_head = z3.Or(x == 0, self.at(a, 0) + self.at(a, x) <= self.sum(a))
@@ -120,7 +124,7 @@ def _without_offset(summand: Any, x: Any) -> Any:
 
 
 def _list_places(condition: Any, x: Any) -> list[Any]:
-    """Position 0, and the numbers in a condition on the position x."""
+    """Returns 0 and the numbers in a condition on the position x that do not depend on x."""
     numbers = (term for term in applications([condition]) if term.sort() == x.sort())
     return [z3.IntVal(0), *(term for term in numbers if _is_free_of(term, x))]
 
@@ -143,9 +147,10 @@ class Sums:
         weight: Callable[[Value], Value],
         is_bounded: bool = False,
     ) -> Value:
-        """The sum of the weights of the selected values of a type.
+        """Returns the sum of the weights of the selected values of a type.
 
-        is_bounded: whether finitely many values are selected, even if the type is infinite.
+        `is_bounded` says that finitely many values are selected, even if the type is infinite, as
+        for the positions of a sequence.
         """
         theory = self.theory
         if not theory.numbers:

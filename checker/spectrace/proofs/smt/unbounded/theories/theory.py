@@ -1,13 +1,18 @@
-"""The background theory of a model of any size: its sorts, quorums, parameters and sequences.
+"""The background theory of a proof for any size (`prove --unbounded`): axioms and types.
 
-A query describes one step. The *theory* is what holds in every state, such as that an order is
-total or that two quorums intersect. Each neighbouring module has the axioms of one subject, and
-`Theory` collects them. Those about sizes, sums and defined functions are added only if the query
-mentions their symbols, and the *costly* ones only on request. To leave one out can only lose a
-proof.
+A query to the solver describes one step of the protocol. The *theory* is what holds in every state,
+such as that an order is total or that two quorums intersect. Each neighbouring module has the
+axioms of one subject, and `Theory` collects them. Those about sizes, sums and defined functions are
+added only if the query mentions their symbols, and the *costly* ones only on request. To leave one
+out can only lose a proof.
 
-`numbers` says whether ranges are integers, or sorts with only an order (../terms/sorts.py). A *box*
-is a collection as an element of a sort (../terms/boxes.py).
+The code that translates expressions holds one `Theory`, which inherits the operations on symbolic
+values (../terms/values.py) and adds those that need the axioms, such as the size of a set.
+
+`numbers` says whether ranges are integers, or sorts with only an order (../terms/sorts.py). With
+the latter, whatever needs arithmetic raises `NeedsIntegers`, and the encoding starts again with
+integers. A *box* is a solver's term that stands for a whole collection, as in a message
+(../terms/boxes.py).
 """
 
 from __future__ import annotations
@@ -151,6 +156,7 @@ class Theory(Parameters):
     # collections
 
     def boxes(self, t: types.Type) -> tuple[Any, Callable[[Any], Value]]:
+        """Returns the sort of the boxes of a collection type, and a function from box to value."""
         t = without_limits(t, self.numbers)
         if t not in self._boxes:
             name = names.box(next(self._box_numbers))

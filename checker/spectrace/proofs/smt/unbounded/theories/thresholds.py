@@ -1,7 +1,15 @@
-"""Comparisons of the size of a set that need no arithmetic.
+"""Translates comparisons of the size of a set without counting, for `prove --unbounded`.
 
-`len(s) <= 1` is about two elements, `len(s) == len(Node)` about all, and `2 * len(s) > len(Node)`
-says that s contains a quorum. In this form the queries stay in logic that solvers decide well.
+Counting needs integers and incomplete axioms (counting.py). But the common comparisons can be said
+with quantifiers alone, which keeps the queries in logic that solvers decide well:
+
+    len(s) <= 1              s has no two different elements
+    len(s) == len(Node)      every node is in s
+    2 * len(s) > len(Node)   s contains a quorum, of which any two intersect (quorums.py)
+
+The form is recognised by its meaning, not its spelling. The comparison becomes a condition on an
+integer `MEMBERS`, the size of s, and small arithmetic queries (claims.py) show which form it has
+for all values of the parameters. If it has none, the caller falls back on counting.
 """
 
 from __future__ import annotations
@@ -45,7 +53,7 @@ class Evaluator(Protocol):
 
 
 class CountedSet(NamedTuple):
-    """The set in a `len`."""
+    """The argument of a `len`, with the evaluator and the local names that apply to it."""
 
     here: Evaluator
     expr: ir.Expr
@@ -53,7 +61,10 @@ class CountedSet(NamedTuple):
 
 
 def compare_size(here: Evaluator, e: ir.Apply, env: Env) -> Formula | None:
-    """A comparison of the size of one set with the parameters; None for other expressions."""
+    """Returns the formula for a comparison of the size of one set with the parameters.
+
+    Returns None for other expressions, and for a comparison that has none of the forms above.
+    """
     if e.op not in COMPARISONS or not any(_may_count(here, operand) for operand in e.args):
         return None
     counted: list[CountedSet] = []
@@ -102,7 +113,7 @@ def _may_count(here: Evaluator, e: ir.Expr) -> bool:
 
 
 def _is_plain_set(collection: ir.Expr) -> bool:
-    """Is it a set, other than one of positions, which are counted in their own way?"""
+    """Is the collection a set, other than a set of positions, which intervals.py counts?"""
     domain = collection.domain if isinstance(collection, ir.SetOf) else collection
     is_interval = isinstance(domain, ir.Apply) and domain.op in ("range", "span", "indices")
     return isinstance(collection.type, types.Set) and not is_interval
@@ -123,7 +134,10 @@ def _size_term(here: Evaluator, env: Env, counted: list[CountedSet], e: ir.Expr)
 
 
 def _by_elements(theory: Theory, members: Members, condition: Any) -> Formula | None:
-    """The condition, if it only distinguishes sizes up to `FEW`."""
+    """Writes a condition on the size as "has at least n elements" for n up to `FEW`.
+
+    Returns None if the condition distinguishes larger sizes, or depends on parameters.
+    """
     answers = [z3.simplify(at_size(condition, z3.IntVal(n))) for n in range(FEW + 1)]
     if not all(z3.is_true(answer) or z3.is_false(answer) for answer in answers):
         return None
@@ -138,7 +152,11 @@ def _by_elements(theory: Theory, members: Members, condition: Any) -> Formula | 
 
 
 def _by_quorums(theory: Theory, members: Members, condition: Any, node: ir.Node) -> Formula | None:
-    """The condition, if it says that the set has more than half of a sort or range, or more."""
+    """Writes a condition on the size as "contains a quorum" or "has all values".
+
+    Returns None unless every set that satisfies it has more than half of a sort or range, and its
+    supersets satisfy it too.
+    """
     member = without_name(members.elem)
     total = number_of_values(theory, member)
     if total is None:
