@@ -1,4 +1,9 @@
-"""Replaces the calls of macros by their bodies."""
+"""Replaces the calls of macros in a PlusCal algorithm by their bodies, in place.
+
+Expressions are not parsed, so arguments are substituted as text (layout.py), in parentheses where
+they become part of a larger expression. With `macro scale(v, n) { v := v * n }`, the call
+`scale(x[i], a + 1)` becomes `x[i] := (x[i]) * (a + 1)`. A macro may call those declared before it.
+"""
 
 from __future__ import annotations
 
@@ -76,7 +81,7 @@ def _expand_call(call: MacroCall, macros: dict[str, Macro]) -> Block:
 
 
 def _redirect(assignment: Assignment, arguments: dict[str, Text], call: MacroCall) -> Assignment:
-    """An assignment to a parameter assigns to its argument, such as `x` or `x[i]`."""
+    """Turns an assignment to a parameter into one to its argument, such as `x` or `x[i]`."""
     if assignment.variable not in arguments:
         return assignment
     first, *others = argument = arguments[assignment.variable]
@@ -84,6 +89,7 @@ def _redirect(assignment: Assignment, arguments: dict[str, Text], call: MacroCal
     if not NAME.fullmatch(variable) or (rest and rest[0] not in ("[", ".")):
         message = f"`{call.name}` assigns to `{assignment.variable}`, so that must be a variable"
         raise call.token.error(NOT_A_VARIABLE, message)
+    # In an argument of several lines, blanks replace the name, so that the lines stay aligned.
     if others:
         selector = (Line(first.text.replace(variable, " " * len(variable), 1)), *others)
     else:

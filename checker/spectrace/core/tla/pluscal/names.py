@@ -1,4 +1,4 @@
-"""Gives labels, routines and variables distinct names, since TLA+ has one scope for them all.
+"""Renames the labels, routines and variables of PlusCal that would clash in TLA+'s single scope.
 
 A *routine* is a process, a procedure, or the body of an algorithm without processes. Each has its
 own labels and variables, which all become names of the module. If two processes P and Q both have a
@@ -91,6 +91,7 @@ def _list_symbols(algorithm: Algorithm) -> list[_Symbol]:
 
 
 def _check_declarations(algorithm: Algorithm, symbols: list[_Symbol]) -> None:
+    """Raises SpecErrors for a name that one scope declares twice, or that the translation needs."""
     declared: dict[tuple[str, int, str], _Symbol] = {}
     for symbol in symbols:
         name = symbol.name

@@ -1,4 +1,7 @@
-"""The options of the translator: its flags, and `PlusCal options (...)` in the file."""
+"""The options of the PlusCal translator, which are those of the official one, `pcal.trans`.
+
+They come as flags such as `-wf`, or in a comment of the file: `PlusCal options (termination)`.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +40,10 @@ class Options:
 
 
 def read_options(source: Source, flags: Sequence[str]) -> Options:
-    """Options in the file override flags. Raises UsageError for flags, and else SpecErrors."""
+    """Returns the options from the flags and from the file, which overrides them.
+
+    Raises UsageError for bad flags, and SpecErrors for bad options in the file.
+    """
     options = parse_flags(flags, Options())
     if found := _IN_FILE.search(source.text):
         token = make_token(source, found.start(), found[0].partition("\n")[0])

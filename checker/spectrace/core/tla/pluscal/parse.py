@@ -1,8 +1,10 @@
-"""Parses an algorithm in either syntax: with `begin` and `end`, or with braces.
+"""Parses a PlusCal algorithm in either syntax, with `begin` and `end` or with braces.
 
 One recursive-descent parser reads both, and `has_braces` selects the delimiters. Expressions are
 not parsed: in `x := y + 1;`, the tokens up to the semicolon are kept as text, since the TLA+ parser
 reads them in the translation.
+
+The result is the tree of syntax.py.
 """
 
 from __future__ import annotations
@@ -99,7 +101,7 @@ class _Reader:
             self.read_semicolon()
 
     def read_list(self, read_item: Callable[[], T]) -> list[T]:
-        """Items in parentheses."""
+        """Reads a list in parentheses, whose items are separated by commas."""
         self.expect("(")
         items: list[T] = []
         while not self.accept(")"):
@@ -115,7 +117,11 @@ class _Reader:
         return expression
 
     def read_text(self, ends_at_comma: bool = True) -> Text:
-        """The tokens up to a separator, a keyword, or a bracket that they did not open."""
+        r"""Reads the tokens up to a separator, a keyword, or a bracket that they did not open.
+
+        A keyword may be the name of a field, as in `r.end`. A comma does not end the text inside
+        brackets or between a quantifier and its colon, as in `\A x, y \in S : P`.
+        """
         tokens: list[Token] = []
         brackets: list[Token] = []
         in_quantifier = False
@@ -188,7 +194,7 @@ class _Parser(_Reader):
         return algorithm
 
     def read_old_fairness(self) -> None:
-        """In version 1.5, `fair` came before the body of an algorithm without processes."""
+        """Reads a `fair` before the body of an algorithm without processes, as in version 1.5."""
         if "process" not in (self.peek(1).text, self.peek(2).text):
             self.take()
             self.accept("+")
@@ -385,6 +391,7 @@ class _Parser(_Reader):
         return syntax.Goto(token, target.text.strip('"'))
 
     def parse_call(self, token: Token) -> syntax.Call:
+        """Parses a `call`, together with a `return` or `goto` that directly follows it."""
         name = self.read_name("the name of a procedure").text
         call = syntax.Call(token, name, self.read_list(self.read_expression))
         self.calls.append(name)
@@ -422,7 +429,8 @@ class _Parser(_Reader):
         return syntax.While(token, test, blocks=[self.parse_filled_branch()])
 
     def parse_with(self, token: Token) -> syntax.With:
-        """Each further name is a `with` inside the one before."""
+        """Parses a `with`. Each further name that it binds becomes a `with` inside the one
+        before."""
         bound = self.parse_binding()
         end = ")" if self.has_braces else "do"
         if not self.accept(",", ";") and not self.sees(end):

@@ -1,4 +1,14 @@
-"""Writes the translation: declarations, `Init`, the actions, `Next`, `Spec` and `Termination`."""
+"""Writes the TLA+ translation of a PlusCal algorithm, paragraph by paragraph.
+
+This is the translator's last pass: macros are expanded, and labels and names are final. It writes
+the declarations, `Init`, an action for each label (steps.py, actions.py), `Next`, `Spec` and
+`Termination`. Spaces and line breaks are those of the official translator, so that translating a
+file again changes as little as possible. That is the reason for the arithmetic on widths.
+
+A *routine* is a process, a procedure, or the body of an algorithm without processes. The variable
+`pc` has the label at which each process stands, or "Done". A `Text` is a block of lines, which
+`join` puts side by side and `stack` one below the other (layout.py).
+"""
 
 from __future__ import annotations
 
@@ -28,6 +38,14 @@ _CONTINUED_OR = "   \\/ "
 
 
 class SpecificationWriter:
+    """Writes the translation of one algorithm.
+
+    has_pc     is there a variable `pc`? Not if each process repeats one step forever
+    can_end    may the algorithm reach "Done", so that `Termination` is defined?
+    stutters   does `Next` have the disjunct `Terminating`, so that the end is no deadlock?
+    indexed    the local variables that are functions, with a value for each process
+    """
+
     def __init__(self, algorithm: Algorithm, options: Options) -> None:
         self.algorithm = algorithm
         self.options = options
@@ -53,6 +71,7 @@ class SpecificationWriter:
         }
 
     def takes_self(self, routine: Routine) -> bool:
+        """Can several processes run this routine, so that its actions have the parameter `self`?"""
         return routine.is_set or (routine.kind == "procedure" and self.algorithm.is_multiprocess)
 
     def name_action(self, routine: Routine, step: Step) -> str:
@@ -127,9 +146,12 @@ class SpecificationWriter:
             yield join("/\\ pc = ", self.write_initial_pc())
 
     def write_local_value(self, routine: Routine, variable: Variable) -> Text:
+        """Writes the conjunct of `Init` for a local variable or a parameter."""
         if not self.takes_self(routine):
             return _write_initial_value(variable)
         domain = routine.identity or "ProcSet"
+        # `v \in [Procs -> S]` binds no `self`. So, as in the official translation, S reads the
+        # local variables of one arbitrary process (warnings.py reports that).
         owner = join("CHOOSE self \\in ", domain, " : TRUE") if variable.is_set else "self"
         value = substitute(variable.value, {v: join(f"{v}[", owner, "]") for v in self.indexed})
         if variable.is_set:

@@ -1,6 +1,19 @@
-"""Cuts a body into steps, one for each label.
+"""Cuts the body of a PlusCal process or procedure into steps, one for each label.
 
-A step has no `while`, `goto`, `call` or `return`: they become assignments to `pc` and `stack`.
+A step is what runs atomically, from its label to the next one. actions.py writes a TLA+ action for
+each. So a step must have no `while`, `goto`, `call` or `return`: they are *lowered* to assignments
+to `pc`, the label of the next step, and to `stack`, the sequence of call frames.
+
+    A: while (x < 3) {        step A:  if (x < 3) { x := x + 1; pc := "A" }
+         x := x + 1                    else { y := 0; pc := "B" }
+       };
+       y := 0;
+    B: ...
+
+A label may stand inside an `if` or a loop, so lowering one statement can give further steps.
+Throughout, `after` is the label at which control goes on if it runs off the end of a block. Lowered
+code is *open* while none of its paths has set `pc`, and to *close* it is to append that assignment.
+labels.py has already made sure that there is a label wherever one is needed.
 """
 
 from __future__ import annotations
@@ -27,21 +40,23 @@ class _Lowered(NamedTuple):
     is_open: bool
     """Do all its paths reach its end without having set `pc`?"""
     steps: list[Step]
-    """Those that begin inside its statements."""
+    """The steps for the labels that are nested inside its statements."""
 
 
 def is_endless(routine: Routine) -> bool:
-    """Is its body just `while (TRUE)`?"""
+    """Is the body of a routine just one `while (TRUE)` loop?"""
     loop, *rest = routine.body
     return not rest and isinstance(loop, syntax.While) and split_tokens(loop.expression) == ["TRUE"]
 
 
 def find_subscript(algorithm: Algorithm, routine: Routine) -> Text:
-    """What selects the routine's own part of `pc`, of `stack` and of local variables."""
+    """Returns what selects a routine's own part of `pc`, `stack` and its variables, like
+    `[self]`."""
     if not algorithm.is_multiprocess:
         return ()
     is_single = routine.kind == "process" and not routine.is_set
-    # Without its origin, or a statement that uses it would be traced to the head of the process.
+    # Only the text is copied. With its line numbers, every statement that uses the subscript would
+    # be traced to the head of the process.
     identity = stack(*(line.text for line in routine.identity)) if is_single else "self"
     return join("[", identity, "]")
 
@@ -53,7 +68,10 @@ def cut_steps(algorithm: Algorithm, routine: Routine, has_pc: bool) -> list[Step
 
 
 def _split(block: Block, after: str) -> tuple[Block, Block, str]:
-    """The statements before the first label, the others, and the label that follows the former."""
+    """Splits a block at its first label.
+
+    Returns the statements before it, the others, and the label that follows the former.
+    """
     for index, statement in enumerate(block):
         if statement.label:
             return block[:index], block[index:], statement.label.action
@@ -87,6 +105,7 @@ class _Cutter:
         return steps
 
     def close(self, lowered: _Lowered, target: str, place: Token) -> Block:
+        """Returns the lowered statements, followed by `pc := target` if they are still open."""
         if not (lowered.is_open and self.has_pc):
             return lowered.body
         place = lowered.body[-1].place if lowered.body else place
@@ -95,6 +114,11 @@ class _Cutter:
     def lower_loop(
         self, loop: syntax.While, label: str, rest: Block, after: str
     ) -> tuple[Block, list[Step]]:
+        """Returns the body of the step at a `while`, and the steps for the labels inside.
+
+        rest: the statements between the loop and the next label, which run in the step that leaves
+        it.
+        """
         head, labelled, following = _split(loop.blocks[0], label)
         lowered = self.lower(head, following)
         body = self.close(lowered, following, loop.place)
@@ -106,7 +130,10 @@ class _Cutter:
         return [syntax.If(loop.token, loop.expression, blocks=blocks)], steps + leaving.steps
 
     def lower(self, block: Block, after: str) -> _Lowered:
-        """By the rules for labels, only the last statement can jump or contain labels."""
+        """Lowers a block whose own statements have no labels, except perhaps the first.
+
+        By the rules for labels, only the last statement can jump or contain labels.
+        """
         if not block:
             return _Lowered([], True, [])
         *before, last = block
@@ -125,6 +152,7 @@ class _Cutter:
         return _Lowered(before + jump, False, [])
 
     def lower_branches(self, statement: syntax.Statement, after: str) -> _Lowered:
+        """Lowers an `if`, `either` or `with`. If one branch sets `pc`, all of them are closed."""
         branches, labelled_steps = [], []
         for block in statement.blocks:
             head, labelled, following = _split(block, after)
@@ -135,6 +163,7 @@ class _Cutter:
             branches.append(branch)
             labelled_steps.append(self.cut(labelled, after))
         inner_steps = [branch.steps for branch in branches]
+        # The official translator orders the steps of an `if` and of an `either` differently.
         if isinstance(statement, syntax.If):
             groups = labelled_steps + inner_steps
         else:
@@ -153,6 +182,8 @@ class _Cutter:
             raise statement.place.error(SYNTAX, "this `return` is not in a procedure", hint)
 
     def lower_return(self, statement: syntax.Return) -> Block:
+        """Returns assignments that restore `pc` and the procedure's variables, and pop the
+        frame."""
         self.check_return(statement)
         saved = ["pc", *(v.name for v in self.routine.variables + self.routine.parameters)]
         return [
@@ -161,6 +192,10 @@ class _Cutter:
         ]
 
     def lower_call(self, call: syntax.Call, after: str) -> Block:
+        """Returns assignments that push a frame, pass the arguments and jump to the procedure.
+
+        A `call` followed by `return` is a tail call: its frame replaces that of the caller.
+        """
         callee = self.procedures.get(call.name)
         if callee is None:
             hint = "a macro is called without `call`"
@@ -186,6 +221,10 @@ class _Cutter:
 
 
 def _push_frame(callee: Routine, return_to: Text, below: Text) -> Text:
+    """Returns the text of a stack with a new frame on top.
+
+    The frame saves the label to return to, and the old values of the callee's variables.
+    """
     fields = {"procedure": join(f'"{callee.operator}"'), "pc": return_to}
     fields |= {v.name: join(v.name) for v in callee.variables + callee.parameters}
     *rows, last = [join(f"{name:9} |->  ", value) for name, value in fields.items()]

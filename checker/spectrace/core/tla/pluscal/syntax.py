@@ -1,4 +1,8 @@
-"""The tree of an algorithm. The passes change it in place."""
+"""The syntax tree of a PlusCal algorithm, which parse.py builds and later passes change in place.
+
+Expressions are not parsed. Each is a `Text`: its lines as they were written (layout.py). A
+statement keeps the statements inside it in `blocks`, so that a pass can walk all kinds alike.
+"""
 
 from __future__ import annotations
 
@@ -63,16 +67,16 @@ class Evaluation(Statement):
 
 
 class If(Evaluation):
-    """It has two blocks."""
+    """An `if`, whose two blocks are the `then` and the `else` branch."""
 
 
 class While(Evaluation):
-    """It has one block."""
+    """A `while`, whose one block is its body."""
 
 
 @dataclass
 class With(Evaluation):
-    """It has one block."""
+    r"""`with (name = expression)`, or with `\in` if `is_set`. Its one block is the body."""
 
     name: str
     is_set: bool
@@ -91,7 +95,7 @@ class Assert(Evaluation):
 
 
 class Either(Statement):
-    """It has a block for each alternative."""
+    """An `either`, with a block for each alternative."""
 
 
 class Skip(Statement):
@@ -120,7 +124,7 @@ class MacroCall(Application):
 @dataclass
 class Call(Application):
     then: Goto | Return | None = None
-    """The statement that follows it in the same step."""
+    """A `goto` or `return` that directly follows the call, and belongs to the same step."""
 
 
 @dataclass
@@ -149,6 +153,7 @@ class Routine:
     variables: list[Variable] = field(default_factory=list)
     parameters: list[Variable] = field(default_factory=list)
     identity: Text = ()
+    """The e of `process (P = e)` or of `process (P \\in e)`."""
     is_set: bool = False
     """Is it a set of processes?"""
     fairness: str = ""
@@ -172,9 +177,10 @@ class Algorithm:
     macros: list[Macro] = field(default_factory=list)
     procedures: list[Routine] = field(default_factory=list)
     processes: list[Routine] = field(default_factory=list)
-    """Or its body alone."""
+    """In an algorithm without processes, this has its body as the only routine."""
     goto_targets: set[str] = field(default_factory=set)
     has_default_value: bool = False
+    """Is a variable declared without a value, so that it starts as `defaultInitValue`?"""
 
     @property
     def is_multiprocess(self) -> bool:

@@ -1,4 +1,7 @@
-"""Finds the algorithm in a file, and splits it into tokens."""
+"""Finds the PlusCal algorithm in the comments of a TLA+ file, and splits it into tokens.
+
+The codes of the translator's errors are here too, since each error is raised at a token.
+"""
 
 from __future__ import annotations
 
@@ -76,7 +79,10 @@ def find_algorithm(text: str) -> int | None:
 
 
 def read_tokens(source: Source, offset: int) -> Iterator[Token]:
-    """The tokens from an offset on. Lazy, since any text may follow the algorithm."""
+    """Yields the tokens from an offset on, and empty ones forever at the end of the comment.
+
+    It is lazy, since any text may follow the algorithm.
+    """
     text = source.text
     line, counted = 1, 0
     while True:

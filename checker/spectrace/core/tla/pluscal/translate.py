@@ -1,4 +1,8 @@
-"""Translates the PlusCal algorithm of a file."""
+"""The entry point of the PlusCal translator: runs its passes, which __init__.py describes.
+
+Besides the TLA+ text, a `Translation` says which line and label of the algorithm each part comes
+from, so that errors and traces can point into the algorithm.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +39,7 @@ class ActionLabel:
 @dataclass(frozen=True)
 class Translation:
     text: str
-    """What goes between the markers. Each line ends with a newline."""
+    """What goes between BEGIN TRANSLATION and END TRANSLATION. Each line ends with a newline."""
     origins: tuple[int | None, ...]
     """For each line of the text, the line of the algorithm that it comes from."""
     labels: dict[str, ActionLabel]
@@ -75,6 +79,7 @@ def _translate_algorithm(source: Source, start: int, options: Options) -> Transl
     writer = SpecificationWriter(algorithm, options)
     paragraphs = list(writer.write_paragraphs())
     lines = stack(*comments, *(stack(text, "") for text in paragraphs))
+    # The lines of each paragraph, by its first word, which for an action is its name.
     definitions = {
         re.split(r"\W", text[0].text)[0]: tuple((line.text, line.origin) for line in text)
         for text in map(stack, paragraphs)

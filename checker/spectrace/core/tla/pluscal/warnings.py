@@ -1,7 +1,11 @@
-"""Finds the places where the official translation does not mean what the algorithm says.
+"""Warns where the official translation of PlusCal to TLA+ does not mean what the algorithm says.
 
-The translation is kept, so that states and verdicts are those of the official tools. Name clashes
-that make it invalid TLA+ need no warning, since loading it fails.
+The official translator works on text, and has some quirks, such as a macro parameter that captures
+another name. The translator here reproduces them, so that states and verdicts are those of the
+official tools. But the verdict is then about another algorithm than the one that the user wrote, so
+each check in this file recognises one quirk and says how to avoid it.
+
+Name clashes that make the translation invalid TLA+ need no warning, since loading it fails.
 """
 
 from __future__ import annotations
@@ -26,7 +30,7 @@ def _warn(token: Token, problem: str, remedy: str) -> str:
 
 
 def _find_reads(statement: Statement) -> set[str]:
-    """The names in its expressions, but not those in its blocks."""
+    """Returns the names in the expressions of a statement, but not those in its blocks."""
     match statement:
         case syntax.Evaluation():
             return find_names(statement.expression)
@@ -53,9 +57,11 @@ def _find_target(statement: Statement) -> str | None:
 
 
 def list_captures(algorithm: Algorithm) -> list[str]:
-    """An argument replaces each name that is spelt like the parameter, whatever it stands for.
+    """Warns of names that a macro's argument replaces by accident, or fails to replace.
 
-    With `macro inner() { x := k }` and `macro outer(k) { inner() }`, `outer(1)` is `x := 1`.
+    An argument replaces each name that is spelt like the parameter, whatever it stands for. With
+    `macro inner() { x := k }` and `macro outer(k) { inner() }`, `outer(1)` is `x := 1`. But it does
+    not replace the target of a `goto` or a `call`.
     """
     macros = {macro.token.text: macro for macro in algorithm.macros}
     other_names: dict[str, dict[str, Token]] = {}
@@ -102,7 +108,10 @@ def list_captures(algorithm: Algorithm) -> list[str]:
 
 
 def list_mistranslations(algorithm: Algorithm, options: Options) -> Iterator[str]:
-    """The algorithm has its labels and its final names, and all its calls are valid."""
+    """Yields the warnings about calls, fairness, initial values and renamed names.
+
+    The algorithm must have its labels and its final names, and all its calls must be valid.
+    """
     for procedure in algorithm.procedures:
         yield from _check_tail_calls(algorithm, procedure)
     for process in algorithm.processes:
@@ -132,7 +141,7 @@ def _find_reachable(algorithm: Algorithm, calls: Iterable[Call]) -> dict[str, Ca
 
 
 def _check_tail_calls(algorithm: Algorithm, procedure: Routine) -> Iterator[str]:
-    """`call Q(); return` drops the frame of P without restoring its parameters.
+    """Warns that `call Q(); return` in P drops the frame of P without restoring its parameters.
 
     That matters if an outer call of P continues afterwards.
     """
@@ -150,6 +159,7 @@ def _check_tail_calls(algorithm: Algorithm, procedure: Routine) -> Iterator[str]
 
 
 def _check_fairness(algorithm: Algorithm, process: Routine, options: Options) -> Iterator[str]:
+    """Warns of a procedure that lacks the fairness of its caller, since a macro calls it."""
     if options.fairness == "nof" or not (process.fairness or options.fairness in ("wf", "sf")):
         return
     fair = {procedure.name for procedure in find_callees(algorithm, process)}
@@ -162,7 +172,7 @@ def _check_fairness(algorithm: Algorithm, process: Routine, options: Options) ->
 
 
 def _check_initial_sets(process: Routine) -> Iterator[str]:
-    """In `variables a = self, b \\in 0..a`, all processes get the set of one of them."""
+    r"""Warns that in `variables a = self, b \in 0..a`, all processes get the set of one of them."""
     varying = {"self"}
     for variable in process.variables:
         used = find_names(variable.value) & varying
@@ -177,7 +187,10 @@ def _check_initial_sets(process: Routine) -> Iterator[str]:
 
 
 def _check_renamed_variables(algorithm: Algorithm, routine: Routine) -> Iterator[str]:
-    """A variable is renamed in its own routine only, and not in the procedures that it calls."""
+    """Warns of a procedure that uses a variable of its caller which has been renamed.
+
+    A variable is renamed in its own routine only, and not in the procedures that it calls.
+    """
     renamed = {v.token.text for v in routine.variables if v.name != v.token.text}
     reached = _find_reachable(algorithm, _list_calls(routine)) if renamed else {}
     for procedure in algorithm.procedures:
@@ -193,7 +206,10 @@ def _check_renamed_variables(algorithm: Algorithm, routine: Routine) -> Iterator
 
 
 def _check_renamed_labels(routine: Routine) -> Iterator[str]:
-    """Of two labels `cs`, one becomes `cs_`, but `pc[p] = "cs"` stays as it is."""
+    """Warns of a test like `pc[p] = "cs"` for a label that has been renamed.
+
+    Of two labels `cs`, one becomes `cs_`, but the string in the test stays as it is.
+    """
     renamed = [label for label in routine.labels if label.action != label.name]
     text = _TRANSLATION_OR_COMMENT.sub("", routine.token.source.text) if renamed else ""
     for label in renamed:

@@ -8,6 +8,7 @@ the search needs only the first that it finds. By induction, a term is symmetric
 - each of its other operators ignores the order of model values (operators.py), or has no choice
   among values that contain permuted ones. The search checks that as it goes (guards.py).
 
-A guard is symmetric itself, so if it passes in the stored states, it passes in all.
+Such a check during the search is a *guard*: for example, that a CHOOSE among nodes has only one
+candidate. A guard is symmetric itself, so if it passes in the stored states, it passes in all.
 sets.py keeps the sets that remain, and the reason why each other one was given up.
 """

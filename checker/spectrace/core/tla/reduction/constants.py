@@ -1,8 +1,16 @@
-r"""Evaluates the largest constant parts of the terms that a search uses.
+r"""Collects the constants in a TLA+ model, which decide what `check --reduce` may permute.
 
-Only their values matter: `{a, b}` is symmetric though `a` is not, and `CHOOSE n \in Node : TRUE`
+`--reduce` looks for model values that the model treats alike, so that the search needs only one of
+the states that differ by permuting them. Permuting must leave every constant unchanged. So this
+module evaluates the largest constant subterms of all that a search uses, and sets.py keeps the
+permutations that preserve their values.
+
+Only the values matter: `{a, b}` is symmetric though `a` is not, and `CHOOSE n \in Node : TRUE`
 singles out one node and leaves the others alike. A constant that is infinite, costly or undefined
 is taken apart like any other term, which can only find less symmetry.
+
+The same walk finds the *unknown* operators: those outside of constants that operators.py does not
+list as symmetric. A single one prevents the reduction.
 """
 
 from __future__ import annotations
@@ -31,7 +39,7 @@ ModelValues = frozenset[ModelValue]
 class Constant(NamedTuple):
     value: Value
     model_values: ModelValues
-    """Those that occur anywhere in the value."""
+    """The model values that occur anywhere in the value."""
     location: Location | None
     """Where it is written, or else used."""
 
@@ -51,11 +59,17 @@ class Constants:
         for root in model.list_searched_terms():
             self._visit(root, None, is_within_constant=False)
             if root is model.init and any(map(_needs_guard, self._seen - self.by_term.keys())):
-                # The initial states may be asymmetric, and then an orbit spans several levels.
+                # An initial predicate with a CHOOSE or the like may be asymmetric. Then
+                # permutations of one state may lie at different depths, so `TLCGet("level")` is not
+                # symmetric either.
                 self.unknown += filter(is_level, list_effects(model.list_searched_terms()))
 
     def name_sets(self) -> dict[str, ModelValues]:
-        """The declared sets of model values, and the defined ones that have other elements."""
+        """Returns the sets of model values that have names, for use in messages.
+
+        These are the declared constants, and the definitions that share no element with those or
+        with a smaller one.
+        """
         sets: dict[str, ModelValues] = {}
         for formula in self._evaluator.model.constants:
             constant = self._evaluate(formula.term, None)
@@ -72,6 +86,7 @@ class Constants:
         if term in self._seen:
             return
         self._seen.add(term)
+        # A source whose name is like "<Apalache>" is built in, so the place of the use is kept.
         if term.location and not term.location.source.name.startswith("<"):
             location = term.location
         if constant := self._evaluate(term, location):
@@ -98,6 +113,7 @@ class Constants:
 
 
 def _needs_guard(term: Term) -> bool:
+    """May the operator of a term depend on the order or the names of model values?"""
     return get_operator(term) in SPELLING or find_ordered_set(term) is not None
 
 

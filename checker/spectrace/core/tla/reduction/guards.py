@@ -1,18 +1,25 @@
-r"""Rewrites a model so that its search fails wherever the order of permuted values could matter.
+r"""Adds run-time checks to a TLA+ model, which make the symmetry reduction of `--reduce` sound.
 
-    CHOOSE x \in S : P        requires one candidate, or no permuted value in any candidate
+`check --reduce` explores only one of the states that differ by permuting some model values, the
+*moved* ones. That is wrong if an operator tells them apart, as CHOOSE does when it takes the least
+of two nodes. Whether that happens depends on the state. So each such operator gets a *guard*, a
+term that raises an error wherever the order of moved values could matter. The search then starts
+again with less symmetry (core/checking/tla/reduction.py).
+
+    CHOOSE x \in S : P        requires one candidate, or no moved value in any candidate
     (CHOOSE x \in S : P).f    also passes if the candidates agree on the field
     SetToSeq(S), folds        require the same of the elements of S
-    ToString(v)               requires that v has no permuted value
+    ToString(v)               requires that v has no moved value
     \E x \in S : P            evaluates P for all elements, and so does \A
     ENABLED A                 evaluates all ways to satisfy A, and so does \cdot
 
 The last two rules are about errors: evaluation stops at the first witness, and in a permuted state
-an element for which P is undefined may come before that. A formula is evaluated for all elements by
-counting its witnesses. That cannot replace an action, which assigns variables and evaluates the
+an element for which P is undefined may come before that. A formula is evaluated for all elements
+by counting its witnesses. That cannot replace an action, which assigns variables and evaluates the
 disjuncts after a true one. So there, `Q` becomes `(\E x \in S : P /\ FALSE) \/ Q`.
 
-Invariant: a guarded term has the value of the original, or it raises an EvaluationError.
+Invariant: a guarded term has the value of the original, or it raises an EvaluationError. Constant
+subterms need no guards, since the permutations are chosen to preserve their values (sets.py).
 """
 
 from __future__ import annotations
@@ -66,7 +73,10 @@ class Guards:
         self._guard_action = cache(self._guard_action_anew)
 
     def guard_model(self) -> Model:
-        """The initial predicate needs no guards, since all its states are generated anyway."""
+        """Returns the model with guards in its actions, properties and constraints.
+
+        The initial predicate needs none, since all its states are generated anyway.
+        """
         model = self._model
         primed = frozenset(make(Kind.NEXT, data=variable) for variable in model.variables)
         actions = [replace(x, term=self._guard_action(x.term, primed)) for x in model.actions]
@@ -90,7 +100,10 @@ class Guards:
         )
 
     def _guard_claim_anew(self, term: Term) -> Term:
-        r"""In a formula that must be true, an outer `\A` stops early only at a violation."""
+        r"""Guards a formula that must be true, such as an invariant.
+
+        An outer `\A` needs no guard there, since it stops early only at a violation.
+        """
         if term in self._constants:
             return term
         if term.kind is Kind.AND:
@@ -101,7 +114,11 @@ class Guards:
         return self._guard(term)
 
     def _guard_action_anew(self, term: Term, unassigned: frozenset[Term]) -> Term:
-        r"""While a variable has no next value, an action takes all elements of an `\E` anyway."""
+        r"""Guards an action. `unassigned` has the primed variables that have no value yet.
+
+        While there is one, the action takes all elements of an `\E` anyway, so that needs no
+        guard.
+        """
         if term in self._constants:
             return term
         if term.kind is Kind.AND:
@@ -123,6 +140,7 @@ class Guards:
         return with_operands(term, parts)
 
     def _guard_anew(self, term: Term) -> Term:
+        """Guards any expression, by the rules at the top of this file."""
         if term in self._constants:
             return term
         if _is_field_of_choice(term) and term.operands[0] not in self._constants:
@@ -149,7 +167,8 @@ class Guards:
         return make(term.kind, *operands, data=data, location=term.location)
 
     def _guard_message(self, term: Term) -> Term:
-        """Text that is only shown may spell out model values."""
+        """Guards the text of a `Print` or `Assert`. It is only shown, so it may name model
+        values."""
         if get_operator(term) in _MESSAGE_FORMS and term not in self._constants:
             return with_operands(term, map(self._guard_message, term.operands))
         return self._guard(term)
@@ -162,7 +181,11 @@ class Guards:
         return self._functions[old]
 
     def _guard_order(self, original: Term, field: Term | None = None) -> Term:
-        """field: the only part of the chosen element that is used."""
+        """Guards a CHOOSE, a fold or another operator that takes the elements of a set in order.
+
+        For any other term, only the operands are guarded. field: the only part of the chosen
+        element that is used.
+        """
         term = self._guard_operands(original)
         candidates = find_ordered_set(term)
         if candidates is None or self._is_unmoved(candidates):
@@ -175,6 +198,7 @@ class Guards:
         return _precede(make(Kind.OR, has_no_choice, self._require_unmoved(candidates)), term)
 
     def _guard_quantifier(self, original: Term) -> Term:
+        r"""Rewrites a `\E` or `\A` so that it evaluates its body for every element."""
         term = self._guard_operands(original)
         domain, body = term.operands
         if self._is_unmoved(domain):
@@ -200,7 +224,11 @@ class Guards:
         return get_operator(collection) == "Naturals!.."
 
     def _require_unmoved(self, collection: Term) -> Term:
-        """Machine code asks the reference evaluator, and remembers the answer for each element."""
+        """Returns a formula that raises `OrderMatters` if an element of a set has a moved value.
+
+        It tests element by element, because a compiled search asks the Python evaluator for this
+        operator, and remembers the answer for each element.
+        """
         name = new_bound("element")
         test = _call(REQUIRE_UNMOVED, name, self._moved_term)
         return make(Kind.FORALL, collection, test, data=name)

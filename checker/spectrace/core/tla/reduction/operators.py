@@ -1,7 +1,15 @@
-"""How the built-in operators behave when model values are permuted.
+"""Says which built-in TLA+ operators treat all model values alike, for `check --reduce`.
 
-An operator that is in none of these tables prevents the reduction, unless it is part of a constant.
-So a new operator is harmless until somebody lists it.
+That option permutes model values to reduce the states, which is sound only if no operator tells
+them apart. There are three classes:
+
+- A *symmetric* operator, such as `Append`: permuting its arguments permutes its result.
+- One that takes the elements of a set in order, such as `SetToSeq` or CHOOSE.
+- One that spells out names, such as `ToString`.
+
+The last two get a *guard*, a check during the search that they meet no permuted values where that
+matters (guards.py). An operator that is in none of these tables prevents the reduction, unless it
+is part of a constant. So a new operator is harmless until somebody lists it.
 """
 
 from __future__ import annotations
@@ -43,9 +51,9 @@ SYMMETRIC = frozenset(
     f"{module}!{name}" for module, names in _SYMMETRIC_BY_MODULE.items() for name in names.split()
 )
 SPELLING = frozenset({"TLC!ToString", "TLCExt!TLCFP", "Json!ToJson"})
-"""Their results depend on the names of the model values in their argument."""
+"""The operators whose results depend on the names of the model values in their argument."""
 MESSAGES = {"TLC!Print": 0, "TLC!PrintT": 0, "TLC!Assert": 1}
-"""The position of an argument that is only shown."""
+"""For each operator that shows a message, the position of that argument."""
 
 # The position of the set, or of the function, whose elements or keys an operator takes in order.
 _ORDERED_SETS = {
@@ -89,7 +97,10 @@ def find_ordered_set(term: Term) -> Term | None:
 
 
 def _is_commutative_fold(term: Term) -> bool:
-    """Does it fold with an operator like `LAMBDA item, total : total + Weight(item)`?"""
+    """Is the term a fold with an operator like `LAMBDA item, total : total + Weight(item)`?
+
+    Then the order of the items does not matter.
+    """
     combine = term.operands[0]
     if combine.kind is not Kind.LAMBDA:
         return False

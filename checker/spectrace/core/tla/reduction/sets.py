@@ -1,8 +1,16 @@
-"""Partitions the model values into sets within which every permutation is a symmetry.
+"""Chooses the sets of model values that `check --reduce` permutes in a TLA+ model.
 
-Two values are in one set if swapping them changes no constant. That is an equivalence, since
-(a c) = (a b)(b c)(a b), and swaps generate all permutations. So `Node = {a, b, c}` with `Boss = a`
-leaves the set `{b, c}`. A set is given up as a whole when a guard fails for one of its values.
+Within each set, every permutation must be a symmetry of the model. Two values are in one set if
+swapping them changes none of the model's constants (constants.py). That is an equivalence, since (a
+c) = (a b)(b c)(a b), and swaps generate all permutations. So `Node = {a, b, c}` with `Boss = a`
+leaves the set `{b, c}`.
+
+What the text cannot show, such as that a CHOOSE never picks among nodes, is checked during the
+search by *guards* (guards.py). When one fails for a value, that value's set is given up as a whole,
+and the caller searches again. The reason for each loss is kept for the report.
+
+A SYMMETRY in the configuration is called *declared*. Sets are added to it only if it is itself
+among the symmetries that were found.
 """
 
 from __future__ import annotations
@@ -44,7 +52,7 @@ class SymmetricSets:
         used = self.declared_values.union(*(x.model_values for x in constants.by_term.values()))
         unused = [name for name, values in self.named.items() if values.isdisjoint(used)]
         self._reasons = dict.fromkeys(unused, "no action or property depends on its elements")
-        self._sets = [used]
+        self._sets = [used]  # at first one set of all values, which each constant may split
 
         for constant in {each.value: each for each in constants.by_term.values()}.values():
             if constant.model_values:
@@ -72,7 +80,10 @@ class SymmetricSets:
             self.give_up_all(f"{culprit} may fail if elements are taken in another order")
 
     def choose(self) -> list[ModelValues]:
-        """The sets for a search. They include the declared SYMMETRY, and add something to it."""
+        """Returns the sets to permute in a search, which include the declared SYMMETRY.
+
+        Returns none if they would add nothing to it, or if it is not proved.
+        """
         if not self._proves_declared():
             return []
         sets = self._limit_permutations()
@@ -93,7 +104,8 @@ class SymmetricSets:
         return replace(self._model, symmetry=symmetry, swaps=tuple(pairs))
 
     def describe(self, values: ModelValues) -> str:
-        r"""`Node`, `Node \ {n1}`, or `{n2, n3}` if no set with a name has these values."""
+        r"""Names a set for the user: `Node`, `Node \ {n1}`, or `{n2, n3}` if no named set has
+        it."""
         supersets = [name for name, whole in self.named.items() if values <= whole]
         if not supersets:
             return self._format_set(values)
@@ -139,7 +151,10 @@ class SymmetricSets:
         self._sets.sort(key=lambda values: min(map(self._evaluator.order.key, values)))
 
     def _proves_declared(self) -> bool:
-        """A wrong SYMMETRY loses states, and with further sets it would lose other ones."""
+        """Does each declared permutation move values only within the sets that were found?
+
+        A wrong SYMMETRY loses states, and with further sets it would lose other ones.
+        """
         moves = {move for permutation in self._declared for move in permutation.items()}
         return all(any(values.issuperset(move) for values in self._sets) for move in moves)
 

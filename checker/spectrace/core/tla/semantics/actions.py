@@ -1,8 +1,20 @@
-"""The ways to make a formula true by giving values to variables, in TLC's order.
+r"""Finds the states that satisfy a TLA+ action or initial predicate, as TLC does and in its order.
 
-Conjuncts are taken from left to right. `x' = e` and `x' \\in S` assign `x'` if it has no value
-yet, and are tests otherwise. While some variable has no value, every true disjunct and every
-witness of `\\E` is a way of its own, even if it assigns nothing.
+This is the part of the Python evaluator that generates states. It works on an *environment*: a
+dict from variables, primed variables and bound names to their values. A *way* to satisfy a formula
+is an environment in which the formula has given values to further variables.
+
+Conjuncts are taken from left to right. `x' = e` and `x' \in S` assign `x'` if it has no value yet,
+and are tests otherwise. While some variable has no value, every true disjunct and every witness of
+`\E` is a way of its own, even if it assigns nothing. So for x = 0, this action has four ways, with
+x' = 1, 2, 1 and 2:
+
+    (x = 0 \/ x < 5) /\ x' \in {1, 2}
+
+Each term is translated once into a closure of one of two sorts. A *solver* yields all ways, and
+copies the environment where it branches. Most conjuncts, such as `x' = x + 1`, have at most one
+way. They become a *step*, which changes the environment in place and returns whether it holds. The
+initial predicate is solved in the same manner, for unprimed variables.
 """
 
 from __future__ import annotations
@@ -27,15 +39,16 @@ from spectrace.core.tla.semantics.terms import Kind, Term, conjuncts, make, new_
 from spectrace.core.tla.semantics.values import Function, Value
 
 Solver = Callable[[Environment], Iterable[Environment]]
-"""Gives one environment for each way. It may change the one that it gets, and so may its caller
-those that it gives."""
+"""Gives one environment for each way. A solver may change the environment that it gets, and its
+caller may change those that it gives."""
 
 TARGETS = "targets"
-"""The key of the set of names that need a value. Once all have one, formulas are only tested."""
+"""In an environment, the key of the set of variables that need a value. Once all have one,
+formulas are only tested."""
 ACTION = "action"
-"""The key of the ACTION term of a step."""
+"""In an environment, the key of the ACTION term that names the transition in a trace."""
 NEVER_COMPLETE = frozenset({None})
-"""The targets within ENABLED."""
+"""The targets within ENABLED. None never gets a value, so formulas are always solved there."""
 
 _DEPTH = "depth"
 _DEEPEST_CALL = 1000
@@ -55,6 +68,7 @@ class Actions:
         self._pass_by_name = cache(_pass_by_name)
 
     def solver(self, term: Term) -> Solver:
+        """Returns the solver of a term. One that branches comes from the method `_solve_<kind>`."""
         solver = self._solvers.get(term)
         if solver is None:
             step = self._step(term)
@@ -138,6 +152,8 @@ class Actions:
         return for_all
 
     def _elements(self, term: Term, collection: Term) -> Callable[[Environment], Iterable[Value]]:
+        r"""Returns code that lists the choices of a quantifier, of `x' \in S` or of
+        `x' \subseteq S`."""
         code = self._expressions.value(collection)
         is_powerset = term.kind is Kind.SUBSETEQ
         order = self._context.elements if term.kind is Kind.FORALL else self._order_choices
@@ -157,6 +173,7 @@ class Actions:
         return self._context.elements(collection)
 
     def _unless_complete(self, term: Term, solver: Solver) -> Solver:
+        """Wraps a solver so that the term is only tested once every variable has a value."""
         test = None
 
         def solve(env: Environment) -> Iterable[Environment]:
@@ -169,6 +186,7 @@ class Actions:
         return solve
 
     def _solve_and(self, term: Term) -> Solver:
+        """Chains the conjuncts, from the last to the first. Adjacent steps share one loop."""
         solver: Solver | None = None
         steps: list[Test] = []
         for part in reversed(conjuncts(term)):
@@ -211,6 +229,8 @@ class Actions:
         return self.solver(quantifier.operands[1])
 
     def _solve_forall(self, term: Term) -> Solver:
+        r"""Solves `\A` as a conjunction over the elements, by backtracking with an explicit
+        stack."""
         name = term.data
         elements = self._elements(term, term.operands[0])
         body = self.solver(term.operands[1])
@@ -269,6 +289,11 @@ class Actions:
         return solve
 
     def _solve_call(self, term: Term) -> Solver:
+        """Solves the body of a recursive operator.
+
+        An argument such as `x'` may have no value yet, because the body is to assign it. Such an
+        argument is substituted into the body instead of being evaluated.
+        """
         bind = self._expressions.bind_arguments(term)
         assigned = {name for name in term.free if name.kind is self._assigned}
         arguments = list(zip(term.data.parameters, term.operands, strict=True))
@@ -293,6 +318,7 @@ class Actions:
         return self._unless_complete(term, solve)
 
     def _solve_compose(self, term: Term) -> Solver:
+        r"""Solves `A \cdot B`: each next state of A becomes the current state for B."""
         first, second = map(self.solver, term.operands)
         variables = self._context.model.variables
         current = [make(Kind.VARIABLE, data=variable) for variable in variables]
@@ -315,7 +341,8 @@ class Actions:
     # The formulas that search for states while they are evaluated
 
     def search_test(self, term: Term) -> Test:
-        """The test for an ENABLED; for any other action, whether it has a way."""
+        """Returns the test for an ENABLED term, or for any other action a test that it has a
+        way."""
         action = term.operands[0] if term.kind is Kind.ENABLED else term
         unassigned = term.data if term.kind is Kind.ENABLED else ()
         solver = self.solver(action)
@@ -359,16 +386,18 @@ def incomplete_state(names: Sequence[Term], env: Environment) -> IncompleteState
 def _pass_by_name(
     body: Term, parameter: Term, argument: Term, _depth: int
 ) -> tuple[Term, dict[Term, Term]]:
-    """The body of a recursive operator with an argument in it that it may have to assign.
+    """Substitutes an argument for a parameter in the body of a recursive operator.
 
-    The body may bind the argument's bound names again, so they get copies for each depth.
+    The body may bind the argument's bound names again, so they get copies. `_depth` serves only as
+    a key of the cache, so that each depth of recursion has its own. Returns the new body, and the
+    copy of each name.
     """
     copies = {name: new_bound(name.data.text) for name in argument.free if name.kind is Kind.BOUND}
     return substitute(body, {parameter: substitute(argument, copies)}), copies
 
 
 def _in_conjunct_order(elements: Iterable[Value]) -> list[Value]:
-    """TLC takes the first element of a `\\A`, and then the others from last to first."""
+    r"""Orders the elements of a `\A` as TLC does: the first, then the others from last to first."""
     listed = list(elements)
     return listed[:1] + listed[:0:-1]
 

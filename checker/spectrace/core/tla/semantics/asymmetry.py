@@ -1,4 +1,7 @@
-"""Finds the part of a formula that tells model values apart.
+"""Finds the part of a TLA+ formula that tells model values apart.
+
+When the audit of a declared SYMMETRY (core/checking/tla/audit_symmetry.py) finds a state that
+behaves unlike one of its permutations, this gives the place in the spec to show to the user.
 
 A term is symmetric if permuting its inputs permutes its value. If a term is not, then either one of
 its operands is not, or its own operator is the cause. Following such operands downwards ends at a
@@ -27,9 +30,10 @@ def locate_asymmetry(
     images = {name: permute(value, permutation, {}) for name, value in values.items()}
     try:
         expected = permute(evaluator.evaluate(term, bound=values), permutation, {})
+        # The empty permutation only expands lazy sets, as the other one has done for `expected`.
         if permute(evaluator.evaluate(term, bound=images), {}, {}) == expected:
             return None
-    except EvaluationError:  # a guard protects this part, or its value is an infinite set
+    except EvaluationError:  # an earlier condition excludes this part, or it is an infinite set
         return None
     with suppress(EvaluationError):
         for part, inner in _list_parts(evaluator, term, values):

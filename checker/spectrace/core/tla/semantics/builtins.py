@@ -1,6 +1,8 @@
-"""The modules that are built in, and the names and arities of their operators.
+"""The TLA+ modules that are built in, and the names and arities of their operators.
 
-`library/` has the implementations, under `Builtin.key`.
+These are TLC's standard modules and the Community Modules, which a spec can extend without having
+their files. The front end needs only this table to resolve names. library/ has the implementations,
+under `Builtin.key`, such as "Sequences!Append".
 """
 
 from __future__ import annotations
@@ -30,7 +32,8 @@ class Builtin:
 
 
 # For each module: the modules that it extends, and its operators as NAME/ARITIES, with one digit
-# for each parameter. A final `!` marks an impure operator.
+# for each parameter. So `SelectSeq/01` takes a value and an operator of one argument, and `Nat/`
+# takes nothing. A final `!` marks an impure operator.
 _MODULES: dict[str, tuple[str, str]] = {
     "Naturals": ("", r"Nat/ +/00 -/00 */00 ^/00 </00 >/00 <=/00 >=/00 %/00 \div/00 ../00"),
     "Integers": ("Naturals", "Int/ -./0"),
@@ -178,18 +181,19 @@ OVERRIDDEN = frozenset(
 )
 """The community operators that TLC computes in Java, even in a user's own copy of the module."""
 
+# The keys of internal operators. No spec can name them: they appear when terms are rewritten.
 SUBSETS_IN_ORDER = "FiniteSetsExt!kSubset in order"
-"""The elements of a `kSubset` as a sequence, in TLC's order. No spec can name this operator."""
+"""The elements of a `kSubset` as a sequence, in TLC's order."""
 ENVIRONMENT_ENTRY = "IOUtils!IOEnv entry"
-"""Likewise, `IOEnv` without the variables other than its argument."""
+"""`IOEnv`, restricted to the one environment variable that its argument names."""
 APPLY_OPERATOR = "Folds!apply operator"
-"""Likewise, a LAMBDA and its arguments."""
+"""Applies its first operand, a LAMBDA, to the others."""
 GET_RECENT = "TLC!TLCGet recent"
-"""Likewise, `TLCGet` where a value from a moment ago will do."""
+"""`TLCGet`, where a value from a moment ago will do."""
 REQUIRE_UNMOVED = "TLC!require unmoved"
-"""Likewise, TRUE if a value contains none of a set of model values, and else an error."""
+"""For `--reduce`: TRUE if a value contains none of some model values, and else an error."""
 FACTORIAL_AT = "Combinatorics!factorial at"
-"""Likewise, `factorial[n]`."""
+"""`factorial[n]`, as an operator of n."""
 
 
 @cache

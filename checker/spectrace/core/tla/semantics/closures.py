@@ -53,7 +53,11 @@ def _missing_value(name: Term) -> MissingValue:
 
 
 def blame_argument(error: Exception, errors: dict[Term, Exception], call: Term) -> Exception:
-    """The error to report for a call whose body has failed."""
+    """Returns the error to report for a call whose body has failed.
+
+    errors: for each parameter that has no value, the error of its argument. If the body has read
+    such a parameter, that error is the cause.
+    """
     error = locate(error, None)
     if isinstance(error, MissingValue):
         error = errors.get(error.name, error)
@@ -71,6 +75,7 @@ def conjoin(tests: list[Test]) -> Test:
 
 
 def delay(code: Code) -> Code:
+    """Returns code whose value is a function that evaluates `code` when it is called."""
     return lambda env: partial(code, env)
 
 

@@ -1,8 +1,16 @@
-"""Compares values as TLC does, which refuses values of two kinds.
+"""Equality of TLA+ values as in TLC, where comparing values of two kinds is an error.
+
+Python's `==` would say that `1 = "a"` is false, but TLC stops with an error, and so must the
+evaluator here. The kinds are numbers, strings, Booleans, sets, functions, and each type of model
+value. Only a model value without a type can be compared with everything.
 
 TLC walks two values in step, in their order (`order.py`), and stops at the first difference. It is
 an error if the parts that differ there are of two kinds: `<<1>> = <<"a">>` fails, but
-`<<1, 2>> = <<2, "a">>` is false. A set is sorted by such comparisons, so building one can fail too.
+`<<1, 2>> = <<2, "a">>` is false. A set is sorted by such comparisons, so building one, or looking
+for a value in it, can fail too.
+
+The answer itself comes from Python's `==` and hashing. Only for values that differ is TLC's walk
+repeated, to see whether it would have failed.
 """
 
 from __future__ import annotations
@@ -109,10 +117,10 @@ def _one_of_each_kind(collection: frozenset[Value]) -> Iterable[Value]:
 
 
 def _require_comparable(left: Value, right: Value, is_equation: bool = False) -> None:
-    """For values that differ.
+    """Raises EvaluationError if TLC would fail to compare two values that differ.
 
-    In an equation it matters which is on the left: `<<1, 2>> = [a |-> 1]` is false. In a set,
-    either may be.
+    In an equation it matters which is on the left: `<<1, 2>> = [a |-> 1]` is false, but the reverse
+    is an error. In a set, either may be on the left.
     """
     parts: Pair | None = left, right
     while parts:
@@ -126,6 +134,7 @@ def _require_comparable(left: Value, right: Value, is_equation: bool = False) ->
 
 
 def _list_parts(value: Value) -> Value:
+    """Returns a lazy function or a small lazy set in its listed form, and else the value."""
     if type(value) is LazyFunction and value.is_finite():
         return value.expand()
     return settle(value)
@@ -138,7 +147,7 @@ def _clash(left: Value, right: Value) -> bool:
 
 
 def _kind_of(value: Value) -> Any:
-    """Equal for values that can be compared; "" for a model value without a type."""
+    """Returns a key that is equal for values of one kind, or "" for an untyped model value."""
     if type(value) is ModelValue:
         return value.type
     if is_function(value):
@@ -147,7 +156,11 @@ def _kind_of(value: Value) -> Any:
 
 
 def _refuses(left: Value, right: Value) -> bool:
-    """A record refuses any other function, and a sequence one of its size over model values."""
+    """Does TLC fail to compare these two functions, with `left` on the left?
+
+    A record cannot be compared with a function that has no string among its keys. A sequence cannot
+    be compared with a function of its size that has a model value as a key.
+    """
     if type(left) is tuple:
         has_same_size = type(right) is Function and len(left) == len(right)
         return has_same_size and ModelValue in map(type, right)

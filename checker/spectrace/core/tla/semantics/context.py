@@ -1,4 +1,9 @@
-"""What the evaluation of one model depends on, besides the states."""
+"""What the evaluation of a TLA+ model depends on, besides the states.
+
+Operators such as `TLCGet`, `TLCSet`, `Print` and `RandomElement` read or change things outside the
+state. Each evaluator has one `Context` for these. The search keeps it up to date, and the built-in
+operators (library/) get it as their first argument.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +52,7 @@ class Statistics:
     traces: int = 0
     """The behaviours that a simulation has begun."""
     count_actions: Callable[[], dict[str, int]] = dict
-    """Gives the steps of each action in the last of these."""
+    """Gives the number of steps of each action in the latest behaviour of a simulation."""
     worker: int = 0
     configuration: dict[str, Value] = field(default_factory=dict)
     """The fields of `TLCGet("config")` that a command line has set."""
@@ -66,9 +71,9 @@ class Context:
         self.registers: MutableMapping[Value, Value] = {}
         """The values of `TLCSet`."""
         self.first_registers: dict[Value, Value] | None = None
-        """Those with which the search began, for repeating it."""
+        """The registers with which the search began, for repeating it."""
         self.other_registers: list[dict[Value, Value]] = []
-        """After a simulation, those of each further worker."""
+        """After a simulation, the registers of each further worker."""
         self.level = 0
         """The number of states in the behaviour up to the current one."""
         self.action: str | None = None
@@ -82,6 +87,7 @@ class Context:
         self.intermediate_states = 0
         """The states in the middle of `A \\cdot B` so far, which TLC counts as generated."""
         self.meter: Meter | None = None
+        """If the work is limited: counts it, and raises an exception at the limit."""
 
     def elements(self, collection: Value) -> Iterable[Value]:
         """The elements of a set, least first. Each is a unit of work."""
@@ -97,7 +103,10 @@ class Context:
             self.meter.spend(units)
 
     def note_string(self, text: str) -> str:
-        """Gives a string that was just computed its place in the order."""
+        """Gives a string that was just computed its place in the order, and returns it.
+
+        TLC orders strings by when it first saw them (order.py).
+        """
         self.order.rank(text)
         return text
 

@@ -46,12 +46,12 @@ class IncompleteState(EvaluationError):
     """The initial predicate or an action gives no value to some variables."""
 
     state: tuple[object, ...] = ()
-    """With None for those."""
+    """The partial state, with None for each variable that has no value."""
     action: Term | None = None
 
 
 class SetTooLarge(EvaluationError):
-    """A set has more elements than the reference evaluator builds. Machine code builds more."""
+    """A set has more elements than the Python evaluator builds. A compiled search builds more."""
 
 
 class NotComputable(EvaluationError):
@@ -65,7 +65,10 @@ class AssertionFailed(EvaluationError):
 
 
 class OrderMatters(EvaluationError):
-    """A guard of `--reduce` has failed: an operator could tell these model values from others."""
+    """An operator such as CHOOSE could tell apart model values that `--reduce` permutes.
+
+    The checks that core/tla/reduction/guards.py adds to a model raise it.
+    """
 
     def __init__(self, values: frozenset[object]) -> None:
         super().__init__("the result depends on the order or the names of model values")

@@ -1,4 +1,14 @@
-"""The reference evaluator of TLA+, which has TLC's behaviour and judges the engines."""
+"""The reference evaluator of TLA+: a Python interpreter that behaves as TLC does.
+
+It gives the value of an expression, the initial states of a model, and the successors of a state.
+Searches normally run compiled code. This evaluator defines what that code must compute, and
+confirms the counterexamples that it finds.
+
+`Evaluator` is the front of two translators from terms (terms.py) to closures: expressions.py for
+values, and actions.py for formulas that give variables their values. A state is a tuple with the
+value of each variable. The closures work on an *environment* instead: a dict from the terms for `x`
+(VARIABLE), `x'` (NEXT) and bound names (BOUND) to their values.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +56,8 @@ class Step:
 class Evaluator:
     """Evaluates the terms of one model. It is not safe to share it between threads.
 
-    Its methods raise `EvaluationError`, and count their work on the active meter.
+    Its methods raise `EvaluationError`. If the caller has limited the work with a `Meter`, they
+    count their work on it.
     """
 
     def __init__(
@@ -88,7 +99,10 @@ class Evaluator:
 
     @contextmanager
     def session(self) -> Iterator[None]:
-        """Makes many calls in a block cheaper, by preparing the stack once."""
+        """Makes many calls in a `with` block cheaper.
+
+        The recursion limit and the order of values are then set once, instead of for each call.
+        """
         outer = self._in_session
         self._in_session = True
         try:
@@ -130,7 +144,7 @@ class Evaluator:
         return self.context.elements(collection)
 
     def initial_states(self) -> Iterator[State]:
-        """In TLC's order, with duplicates."""
+        """Yields the initial states in TLC's order, with duplicates."""
         init = self.model.init
         if init is None:
             return
@@ -147,7 +161,7 @@ class Evaluator:
             yield state
 
     def successors(self, state: State) -> list[Step]:
-        """In TLC's order, with duplicates."""
+        """Returns the steps from a state in TLC's order, with duplicates."""
         steps: list[Step] = []
         self.visit_successors(state, steps.append)
         return steps

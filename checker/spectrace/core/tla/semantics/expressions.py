@@ -1,10 +1,16 @@
-"""The value of a term: each term becomes a Python closure over an environment.
+"""Evaluates TLA+ expressions, by translating each term (terms.py) once into a Python closure.
 
-The environment maps VARIABLE, NEXT and BOUND terms to their values. A closure never changes the
-environment that it is given.
+This is the half of the reference evaluator that computes values; actions.py finds next states. A
+closure takes an *environment*, which maps variables (VARIABLE), primed variables (NEXT) and bound
+names (BOUND) to their values, and never changes it. A term of some kind is translated by the method
+`_translate_<kind>`, unless a table has it. `strict` makes a closure that evaluates all operands,
+applies a function, and adds the term to any error (closures.py).
 
-Definitions are expanded by name, so a LET that is used twice would be evaluated twice. A costly
-term therefore remembers its results, by the values of its free names.
+Definitions are inlined, so a LET that is used twice would be evaluated twice. A costly term
+therefore remembers its results in a *memo*, by the values of its free names.
+
+Sets such as `SUBSET S` are *lazy*: they keep their form instead of listing their elements
+(sets.py). Before a value goes into another one it is *settled*: a small lazy set is listed.
 """
 
 from __future__ import annotations
@@ -87,7 +93,7 @@ _COMPARISONS = {
     "Naturals!>": operator.gt,
     "Naturals!>=": operator.ge,
 }
-"""Guards are full of these, so they skip the library."""
+"""Conditions are full of these operators, so they bypass the library's implementations."""
 
 
 def literal_value(term: Term) -> Value:
@@ -100,7 +106,10 @@ class Expressions:
     """Translates terms to closures, each once."""
 
     def __init__(self, context: Context, action_test: Callable[[Term], Test]) -> None:
-        """`action_test` translates ENABLED and `\\cdot`, which search for states."""
+        r"""Starts with empty caches.
+
+        action_test: translates ENABLED and `\cdot`, which search for states.
+        """
         self.context = context
         self.memos: list[dict[Any, Value]] = []
         self._action_test = action_test
@@ -135,7 +144,7 @@ class Expressions:
         return test
 
     def item(self, term: Term) -> Code:
-        """Like `value`, for a part of a set or a function."""
+        """Like `value`, but settles the result, which is to be a part of a set or a function."""
         code = self.value(term)
         return code if term.kind in _NEVER_LAZY else strict(term, settle, [code])
 
@@ -172,6 +181,10 @@ class Expressions:
         return translate(term)
 
     def _remember(self, term: Term, code: Code) -> Code:
+        """Adds a memo to the code of a term if the term is constant or costly, and has no effects.
+
+        The cost is the number of its operators. An operand with a memo of its own counts as 3.
+        """
         if term.data == "TLCExt!TLCCache" and not term.free:
             return once(code)
         if term.has_effects or not (term.operands or term.kind is Kind.BUILTIN):
@@ -357,7 +370,10 @@ class Expressions:
         return self._over_set(term, self.item(term.operands[1]), build)
 
     def _lazy_function(self, term: Term) -> Code:
-        """Each point has its own environment, because it may need another point."""
+        r"""Returns code for `[x \in S |-> e]` that computes a point only when it is applied.
+
+        Each point has its own environment, because it may need another point.
+        """
         keys = strict(term, as_set, [self.value(term.operands[0])])
         image = self.item(term.operands[1])
 
@@ -373,7 +389,10 @@ class Expressions:
         return strict(term, lambda *items: make_set(items), list(map(self.item, term.operands)))
 
     def _translate_in(self, term: Term) -> Test:
-        """TLC does not sort a written set to look into it, so `1 \\in {1, "a"}` is true."""
+        r"""Translates `x \in S`. A short written set is searched from left to right.
+
+        TLC does not sort such a set to look into it, so `1 \in {1, "a"}` is true and no error.
+        """
         element, collection = term.operands
         items = collection.operands
         if collection.kind is not Kind.SET or len(items) > _LONGEST_SEARCHED_LIST:
@@ -398,7 +417,10 @@ class Expressions:
         return strict(term, lambda *values: sets.RecordSet(fields, values), factors)
 
     def _translate_union(self, term: Term) -> Code:
-        """The sets are not put into a set first, which would expand the lazy ones."""
+        """Translates UNION, if possible without building the set of sets.
+
+        Putting them into a set would expand the lazy ones.
+        """
         family = term.operands[0]
         elements = self.context.elements
         if family.kind is Kind.SET:
@@ -481,7 +503,7 @@ class Expressions:
         return lambda env: make_operator(env.copy())
 
     def bind_arguments(self, call: Term) -> Callable[[Environment], tuple[Environment, Any]]:
-        """Gives the environment for the body of a call, and the errors in its arguments.
+        """Returns code that gives the environment for a call's body, and its arguments' errors.
 
         TLC evaluates an argument only when it is needed. Here a parameter whose argument fails has
         no value, and `blame_argument` raises the error if the body reads it.

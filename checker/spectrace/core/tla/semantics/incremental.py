@@ -1,7 +1,15 @@
-r"""Tests an invariant along a behaviour, where most of it reads nothing that has changed.
+r"""Tests a TLA+ invariant along one behaviour, and skips the parts whose inputs have not changed.
 
-`\A i, j \in Node : Agree(log[i], log[j])` is split into one condition for each pair. Each keeps the
-values of `log[i]` and `log[j]` with which it was last true, and is evaluated only for others.
+When a log is checked against a model, the invariants are tested after every step, but a step
+changes little of a large state. Two forms of invariant profit from that:
+
+- `\A i, j \in Node : Agree(log[i], log[j])` is split into one condition for each pair, an
+  *instance*. Each keeps the values of `log[i]` and `log[j]` with which it was last true, and is
+  evaluated only for others.
+- A type such as `f \in [S -> T]` keeps the last value of f that had it, and tests only the entries
+  that differ.
+
+Both need a constant set. Any other formula, and one with side effects, is evaluated as usual.
 """
 
 from __future__ import annotations
@@ -48,7 +56,10 @@ def _test_new_parts(expressions: Expressions, term: Term) -> Test:
 
 
 def _is_member(value: Value, collection: Value, member: Value) -> bool:
-    """Is a value in a set, of which `member` is an element, or None?"""
+    """Is a value in a set? Only the parts in which it differs from `member` are tested.
+
+    member: a value that is known to be in the set, or None.
+    """
     forms = type(collection), type(value), type(member)
     if forms == (sets.PowerSet, frozenset, frozenset):
         return sets.is_subset(value - member, collection.base)
@@ -64,6 +75,7 @@ def _is_member(value: Value, collection: Value, member: Value) -> bool:
 
 
 def _skip_unchanged(expressions: Expressions, term: Term) -> Test:
+    """Returns a test that is true at once if the term reads what it did when it was last true."""
     test = make_incremental(expressions, term)
     names = [name for name in term.free if name.kind is Kind.BOUND]
     reads = [expressions.value(part) for part in _list_reads(term)]

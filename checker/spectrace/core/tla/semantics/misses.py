@@ -1,12 +1,19 @@
-r"""Finds the conjuncts at which an action comes nearest to a step.
+r"""Explains why a TLA+ action is disabled: finds the conjuncts at which it comes nearest to a step.
 
-Every attempt to solve a formula ends at a false conjunct, and most of these say nothing:
+Reports use this, for example when a log has a step that the model cannot take. The evaluator
+solves an action from left to right, and tries each disjunct and each witness of `\E` (actions.py).
+Each such *attempt* at a disabled action ends at a false conjunct, a *miss*. Most of these say
+nothing:
 
     \/ m.type = "vote" /\ ...
     \/ m.type = "ack" /\ m.term = term[n] /\ ...
 
 For an ack of an old term, the reason is the term, and not that it is no vote. So an attempt counts
-the conditions that it has passed, and the *nearest misses* are those with the highest count.
+the conditions that it has passed, its *progress*, and the *nearest misses* are those with the
+highest count.
+
+`TracedActions` is the evaluator's solver with this counting added. An attempt keeps its count in
+its environment, the dict with the values of its variables and bound names.
 """
 
 from __future__ import annotations
@@ -24,29 +31,31 @@ from spectrace.core.tla.semantics.terms import Kind, Level, Term
 from spectrace.core.tla.semantics.values import State, Value
 
 PROGRESS = "progress"
-"""The key of the number of conditions that an attempt has passed."""
+"""In an environment, the key of the number of conditions that an attempt has passed."""
 LEVEL = "level"
+"""The key of the value of `TLCGet("level")` at the time of a miss."""
 DEFINITIONS = "definitions"
 """The key of the ACTION terms of the definitions that an attempt is in, outermost first."""
 
 
 class Mismatch(NamedTuple):
-    """A value is given for a name, which it cannot have."""
+    """A log gives a value for an argument or a bound name, which that name cannot have."""
 
     name: str
     given: object
     value: Value = None
-    """That of the name, or of `collection`; None if the attempt does not bind the name."""
+    """The value of the name, or of `collection`; None if the attempt does not bind the name."""
     collection: Term | None = None
+    """The set that the name ranges over, if the given value is not in it."""
 
 
 class Miss(NamedTuple):
-    """The end of an attempt."""
+    """The term at which an attempt has failed, and the environment at that point."""
 
     term: Term
     env: Environment
     mismatch: Mismatch | None = None
-    """Without one, the term is false."""
+    """None if the term is simply false."""
 
 
 class NearestMisses:
@@ -76,9 +85,11 @@ class NearestMisses:
 
 
 class TracedActions(Actions):
-    """Solves formulas with marked definitions, and notes the misses if `nearest` is given.
+    """Solves actions, and reports each miss to `nearest` if that is given.
 
-    Unlike TLC, it does not repeat a step for each way in which a guard is true.
+    The formulas may come from `Model.mark_definitions`, which wraps every use of a definition in an
+    ACTION term, so that a miss knows which definitions it is in. Unlike TLC, this solver does not
+    repeat a step for each way in which a condition on the current state is true.
     """
 
     def __init__(
@@ -94,10 +105,12 @@ class TracedActions(Actions):
             self._nearest.add(miss, miss.env.get(PROGRESS, 0))
 
     def _count_conditions(self, term: Term) -> int:
+        """Returns the progress that a true term is worth: conjuncts add up, alternatives do not."""
         counts = [self._weigh(part) for _, part in list_subactions(term)]
         return sum(counts) if term.kind is Kind.AND else max(counts, default=1)
 
     def _translate_step(self, term: Term) -> Test | None:
+        # A formula that can assign nothing is one test, however many disjuncts it has.
         if term.level < self._level and term.kind is not Kind.ACTION:
             return self._trace(term, self._expressions.test(term))
         if is_definition(term) and not (term.data.is_target or self._nearest):
@@ -107,6 +120,7 @@ class TracedActions(Actions):
         return step if step is None or is_compound else self._trace(term, step)
 
     def _trace(self, term: Term, test: Test) -> Test:
+        """Wraps a test so that it adds to the progress if it is true, and notes a miss if not."""
         if self._nearest is None:
             return test
 
@@ -156,6 +170,7 @@ class TracedActions(Actions):
         return traced
 
     def _solve_action(self, term: Term) -> Solver:
+        """Solves an ACTION term, which marks either an action of `Next` or a definition."""
         body = self.solver(term.operands[0])
 
         def solve_leaf(env: Environment) -> Iterable[Environment]:

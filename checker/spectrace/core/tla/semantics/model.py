@@ -1,4 +1,10 @@
-"""A TLA+ module together with its configuration: everything that a check needs, as terms."""
+"""A TLA+ module together with its configuration: everything that a check needs, as terms.
+
+language/load.py builds a `Model`, and the evaluator, the compiler and the provers read it. A term
+(terms.py) is an expression with all definitions and constants inlined. Words such as ACTION, BOUND
+and OR below are kinds of terms: an ACTION term wraps a formula with the name and the arguments that
+a trace shows for its steps, and a BOUND term is a name that a quantifier binds.
+"""
 
 from __future__ import annotations
 
@@ -42,17 +48,17 @@ class Action:
     """The ACTION term. Its first operand is the formula."""
     location: Location
     definition: Location | None = None
-    """In TLC's division: the body of the definition that names it, if there is one."""
+    """If `Next` was split as TLC does it: the body of the definition that names the action."""
 
 
 class Definition(NamedTuple):
     """The data of an ACTION term that marks the use of a definition in `Model.mark_definitions`."""
 
     names: tuple[str, ...]
-    """Its own, then others such as `Instance!Name`."""
+    """The definition's own name, then others such as `Instance!Name`."""
     parameters: tuple[str, ...]
     is_target: bool = False
-    """Is it the one that a route leads to?"""
+    """Is it the use to which routes.py has restricted the next-state relation?"""
 
 
 @dataclass(frozen=True)
@@ -63,11 +69,11 @@ class Algorithm:
     translation: Literal["matches", "stale", "missing"]
     """The state of the translation in the file."""
     problem: str = ""
-    """Why that is stale."""
+    """Why the translation in the file is stale."""
     flags: tuple[str, ...] = ()
-    """Those with which the translator makes the matching translation that is checked."""
+    """The flags with which the translator makes the matching translation that is checked."""
     labels: Mapping[str, ActionLabel] = field(default_factory=dict)
-    """By the names of their actions; none unless the algorithm is checked."""
+    """Its labels, by the names of their actions; none unless the algorithm is checked."""
     text: str = ""
     """The translation that is checked, if it was made in memory."""
     warnings: tuple[str, ...] = ()
@@ -139,10 +145,10 @@ class Model:
     intended: tuple[str, ...] = ()
     """What the configuration declares as `not_checked`."""
     periodic: Formula | None = None
-    """Is evaluated now and then during a long run, and must not be false."""
+    """The formula of `_PERIODIC`, which a long run evaluates now and then. It must not be false."""
     algorithms: tuple[Algorithm, ...] = ()
     data_hashes: dict[str, str] = field(default_factory=dict, compare=False)
-    """Of the files and environment variables that have been read so far. Copies share it."""
+    """The hashes of the files and environment variables read so far. Copies share the dict."""
     constant_draws: list[Term] = field(default_factory=list, compare=False)
     """The random definitions that were replaced by one value while it was loaded."""
     mark_definitions: Callable[[], Term] = lambda: FALSE

@@ -1,4 +1,9 @@
-"""Checks that an operand is of the kind that its operator needs."""
+"""Checks that a TLA+ value is of the kind that an operator needs, and converts it to that form.
+
+TLA+ is untyped, so every operator of the evaluator passes its operands through an `as_...`
+function, which raises EvaluationError for another kind. A *lazy* set or function, such as
+`SUBSET S`, has not listed its elements (values.py); to *expand* it is to list them.
+"""
 
 from __future__ import annotations
 
@@ -90,12 +95,12 @@ def overflow() -> EvaluationError:
 
 
 def settle(value: Value) -> Value:
-    """A value to put inside another one: a small lazy set is expanded."""
+    """Prepares a value to be put inside another one: a small lazy set is expanded."""
     if isinstance(value, LazySet) and value.is_finite() and value.max_size() <= _LARGEST_SETTLED:
         return value.expand()
     return value
 
 
 def expand(value: Value) -> Value:
-    """A value to put into a state."""
+    """Prepares a value to be put into a state: any lazy set or function is expanded."""
     return value.expand() if isinstance(value, (LazySet, LazyFunction)) else value

@@ -1,4 +1,9 @@
-"""The operators on functions."""
+"""Application, DOMAIN and EXCEPT on the TLA+ values that are functions.
+
+A function is a tuple if its domain is `1..n`, a `LazyFunction` if its values are computed on
+demand, and else a `Function`, which is a dict (values.py). As in TLC, a key that cannot be compared
+with those of the domain is an error.
+"""
 
 from __future__ import annotations
 

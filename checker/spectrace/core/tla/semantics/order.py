@@ -1,4 +1,14 @@
-"""TLC's order of values, which decides CHOOSE and the order of successors."""
+"""TLC's order of TLA+ values, which decides CHOOSE and the order of successors.
+
+TLC goes through a set in sorted order, and CHOOSE takes the first element that fits. To give the
+same values and traces, the evaluator sorts in the same way. `Order.key` maps a value to a tuple
+that Python compares as TLC compares the value. It starts with the kind: 3 has the key
+`(_NUMBER, 3)`, and a set has `(_SET, size, sorted keys of its elements)`.
+
+The order of strings depends on the model and the run, so each model has its own `Order`. It starts
+with the strings of the spec (language/tlc_order.py), and a string that is computed later comes
+after them. The position of a string is its *rank*.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +41,7 @@ def _position_keys(length: int) -> list[tuple[int, int]]:
 
 
 class TextTable(Protocol):
-    """Numbers texts in the order in which it gets them, also from machine code."""
+    """Ranks texts in the order in which it gets them. Compiled code shares it with `Order`."""
 
     def rank(self, text: str) -> int: ...
 
@@ -50,7 +60,7 @@ class Order:
         self._ranks: dict[str, int] = {}
         self._keys: dict[Value, Any] = {}
         self._sorted: dict[frozenset[Value], tuple[Value, ...]] = {}
-        self._is_closed = False
+        self._is_closed = False  # are there so many strings that new ones get no stored rank?
         self.table: TextTable | None = None
         """Once it is set, it has all known texts, and ranks the new ones."""
         for name in names:
@@ -70,6 +80,7 @@ class Order:
         if text in self._ranks:
             return self._ranks[text]
         if self._is_closed:
+            # The text read as a number: after all stored ranks, and different for each text.
             return len(self._ranks) + int.from_bytes(b"\1" + text.encode(errors="surrogatepass"))
         return self._ranks.setdefault(
             text, self.table.rank(text) if self.table else len(self._ranks)

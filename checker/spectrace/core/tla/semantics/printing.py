@@ -1,4 +1,8 @@
-"""Values in TLA+ syntax, as TLC prints them."""
+"""Writes values in TLA+ syntax as TLC prints them, for traces, `Print` and error messages.
+
+A *lazy* set, such as `SUBSET S`, has not listed its elements (sets.py). If it is large or infinite,
+it is shown by that form.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +51,8 @@ def show(value: Value, order: Order | None = None) -> str:
             return show(value.expand(), order)
         return f"[x \\in {show(value.domain, order)} |-> ...]"
     if isinstance(value, LazySet):
-        must_list = value.has_condition and not isinstance(order, _Alphabetical)  # not in messages
+        # The form of a filter lacks its condition, which is good enough only for a message.
+        must_list = value.has_condition and not isinstance(order, _Alphabetical)
         if value.is_finite() and (must_list or value.max_size() <= _LARGEST_LISTED):
             return show(value.expand(), order)
         return value.describe(lambda part: show(part, order))

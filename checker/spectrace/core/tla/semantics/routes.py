@@ -1,4 +1,7 @@
-r"""Restricts the next-state relation to the steps that use one definition.
+r"""Restricts the next-state relation of a TLA+ model to the steps that use one definition.
+
+A log names its steps after definitions, such as `Send`. To follow it, the checker needs the steps
+of `Next` that go through that definition (core/models/tla/solver.py).
 
 A *route* is the relation without the alternatives to one use of the definition. In
 
@@ -10,6 +13,9 @@ there are two routes to `Send`:
     \E n \in Node : up[n] /\ ~full /\ Send(Peer(n))
 
 Each route implies `Next`. Solving only the body of `Send` would lose `Node` and the guards.
+
+Definitions are inlined in a model, so routes are cut from `Model.mark_definitions()`: a copy of
+`Next` in which an ACTION term with the definition's names wraps each use.
 """
 
 from __future__ import annotations
@@ -33,12 +39,16 @@ from spectrace.core.tla.semantics.terms import (
 class Route(NamedTuple):
     formula: Term
     arguments: dict[str, Term]
-    """Those of the definition, by the names of its parameters."""
+    """The arguments of this use of the definition, by the names of its parameters."""
     binders: dict[Term, Term]
     """The BOUND terms of the `\\E` around the definition and inside it, with their sets."""
 
     def list_choices(self) -> Iterator[tuple[str, Term, Term]]:
-        """The bound names that are no arguments, each with its BOUND term and its value."""
+        r"""Yields (name, BOUND term, value) for each name that an `\E` binds and is no argument.
+
+        `\E <<a, b>> \in S` has one BOUND term with the text "<<a, b>>", and the values of a and b
+        are its components.
+        """
         for binder in self.binders:
             text = binder.data.text
             for position, name in enumerate(text.strip("<>").split(", "), 1):
@@ -47,7 +57,10 @@ class Route(NamedTuple):
                     yield name, binder, value
 
     def require_choices(self, names: Collection[str]) -> Route:
-        """The route without disjuncts that do not bind these names, and may be infinite."""
+        """Returns the route without the disjuncts that do not bind these names.
+
+        A step for which a log gives those names cannot come from them, and they may be infinite.
+        """
         formula = self.formula
         for name in names:
             if binders := {binder for each, binder, _ in self.list_choices() if each == name}:
@@ -106,7 +119,7 @@ class Routes:
         self._relation = model.mark_definitions()
         self._names_within = cache(self._collect_names)
         self.names = list(self._names_within(self._relation))
-        """Of all definitions and PlusCal labels. The first is that of the whole relation."""
+        """The names of all definitions and PlusCal labels. The first names the whole relation."""
 
     def find(self, name: str) -> list[Route]:
         return list(self._restrict(self._relation, name))
@@ -144,7 +157,7 @@ class Routes:
 
 
 def _require(term: Term, position: int, part: Term) -> Term:
-    """A formula in which `part` replaces an operand, and must be true."""
+    """Returns `term` with `part` as the operand at a position, restricted to steps that take it."""
     operands = term.operands
     if term.kind is Kind.OR:
         return part
@@ -154,7 +167,10 @@ def _require(term: Term, position: int, part: Term) -> Term:
 
 
 def _find_process(action: Term) -> dict[str, Term]:
-    """The action of a single PlusCal process has no parameter, but begins with `pc[id] = "a"`."""
+    """Returns {"self": id} for the action of a single PlusCal process, or else nothing.
+
+    Such an action has no parameter, but begins with `pc[id] = "a"`.
+    """
     while action.kind is Kind.ACTION:
         action = action.operands[0]
     guard = conjuncts(action)[0]

@@ -1,8 +1,15 @@
-"""The random choices of a simulation. Machine code makes the same ones from the same seed.
+r"""The random choices with which the Python evaluator simulates a TLA+ model.
 
-`\\E p \\in 1..2 : A(p) \\/ B(p)` has four *instances*. They are tried in random order until
-one has a step, so registers count, and `RandomElement` draws, only for those. With `-generate`,
-each disjunction and `\\E` inside the action is tried in random order too, up to the first step.
+A simulation takes random walks, and does not list all successors of a state. It picks among
+*instances*: actions with values for the quantifiers around them. `\E p \in 1..2 : A(p) \/ B(p)`
+has four. They are tried in random order until one has a step (core/checking/tla/sampling.py), so
+side effects such as `TLCSet` and `RandomElement` happen only in those that are tried. With TLC's
+option `-generate`, each disjunction and `\E` inside the action is tried in random order too, up to
+the first step. Such an instance *draws values*.
+
+Compiled code makes the same choices from the same seed, so that the evaluator can repeat its
+walks. That is why this file has its own generator and shuffle. A *way* is one assignment of
+variables that satisfies a formula (actions.py).
 """
 
 from __future__ import annotations
@@ -29,7 +36,11 @@ _WORD = 2**64
 
 
 class SplitMix(Random):
-    """The generator of the kernels, whose state is the first of some unsigned words."""
+    """The random generator of the compiled code, with the interface of Python's.
+
+    Its state is `words[0]`, an unsigned 64-bit word. Each draw adds a constant to it, scrambles the
+    sum, and takes the top 53 bits as a fraction.
+    """
 
     def __init__(self, words: Any) -> None:
         super().__init__(0)
@@ -56,8 +67,8 @@ class SplitMix(Random):
 
 
 def shuffle_lazily(items: Sequence[T], random: Random) -> Iterator[T]:
-    """The Fisher-Yates shuffle, at a cost for only the items that are taken."""
-    moved: dict[int, int] = {}
+    """Yields items in the order of a Fisher-Yates shuffle, at a cost for only those taken."""
+    moved: dict[int, int] = {}  # for each position that was swapped, the index of its item
     for last in reversed(range(len(items))):
         index = int(random.random() * (last + 1))
         yield items[moved.get(index, index)]
@@ -65,7 +76,11 @@ def shuffle_lazily(items: Sequence[T], random: Random) -> Iterator[T]:
 
 
 def is_guard(term: Term, missing: Iterable[Term]) -> bool:
-    """Does only the number of its ways matter, while these variables have no value?"""
+    """Is the term a mere condition, whose ways need no random order?
+
+    It is if it mentions none of the `missing` variables, which have no value yet, and has no side
+    effects in branches. Then its ways are all alike, and only their number matters.
+    """
     branches = term.kind in (Kind.OR, Kind.EXISTS, Kind.IF, Kind.IMPLIES, Kind.AND, Kind.ACTION)
     return term.free.isdisjoint(missing) and not (branches and term.has_effects)
 
@@ -88,6 +103,11 @@ class RandomActions(Actions):
         return solve
 
     def _order_choices(self, collection: Value) -> Iterator[Value]:
+        """Yields the elements of a set in random order.
+
+        A large set is not shuffled. Elements are drawn, perhaps twice, and in the end all are
+        listed, so that none is missed.
+        """
         context = self._context
         elements = context.elements(collection)
         size = sets.cardinality(collection)
@@ -122,7 +142,11 @@ class Instance(NamedTuple):
 def group_instances(
     evaluator: Evaluator, by_name: bool, draws_values: bool
 ) -> dict[str, list[Instance]]:
-    """For TLC, all instances are equally likely, and so in one group. Raises EvaluationError."""
+    """Returns the instances of all actions, in groups. Raises EvaluationError.
+
+    by_name: make a group for each name of an action, as a weighted simulation needs. Otherwise all
+    are in the group "", since for TLC all instances are equally likely.
+    """
     groups: dict[str, list[Instance]] = {}
     for action in evaluator.model.actions:
         term, bindings = _bind_quantifiers(evaluator, action)
@@ -132,6 +156,10 @@ def group_instances(
 
 
 def _bind_quantifiers(evaluator: Evaluator, action: Action) -> tuple[Term, list[dict[Term, Value]]]:
+    """Returns the formula of an action's instances, and the values of the bound names for each.
+
+    The outer quantifiers over constant sets are enumerated. The others stay in the formula.
+    """
     bindings: list[dict[Term, Value]] = [{}]
     binders = list(action.binders)
     while binders and binders[0][1].level is Level.CONSTANT:
@@ -161,7 +189,10 @@ class InstanceSolver:
         }
 
     def solve(self, instance: Instance, state: State | None, level: int) -> Iterator[Step]:
-        """Computes each step only when it is wanted. Without a state, they are initial states."""
+        """Yields the steps of an instance, each computed only when it is wanted.
+
+        Without a state, it yields initial states.
+        """
         evaluator = self._evaluator
         targets = evaluator.primed if state else evaluator.unprimed
         actions = self._actions[Kind.NEXT if state else Kind.VARIABLE, instance.draws_values]

@@ -1,10 +1,13 @@
-"""The lazy sets, and the operators on sets.
+r"""The set operators of the TLA+ evaluator, and the sets that it does not list.
 
-A set is either a frozenset or a `LazySet`, which keeps its form. A type invariant can thus test a
-function against `[S -> Nat]` entry by entry, without listing that set.
+A set is either a frozenset or a `LazySet` (values.py), which keeps its *form*: the operator and
+the operands that it was made from. A type invariant can thus test a function against `[S -> Nat]`
+entry by entry, without listing that set. A lazy set is listed only when its elements are needed,
+and an `OrderedSet` can generate them one at a time in TLC's order (order.py).
 
 `is_finite` and `is_infinite` are both false where the form does not decide, as for a filter of
-`Nat`.
+`Nat`. As in TLC, looking for a value among elements of another kind, as in `"a" \in Nat`, is an
+error (comparison.py).
 """
 
 from __future__ import annotations
@@ -36,8 +39,8 @@ Show = Callable[[Value], str]
 
 _LONGEST_LISTED_INTERVAL = 1024
 _LARGEST_LISTED_AT_ONCE = 20_000
-_LARGEST_SORTED_AGAIN = 64
-_LARGEST_KEPT = 200_000
+_LARGEST_SORTED_AGAIN = 64  # a larger set that gains one element inherits its sorted order
+_LARGEST_KEPT = 200_000  # the elements of a larger lazy set are generated again for each use
 _LARGEST_FACTOR = 1 << 22  # its elements are in memory while their combinations are listed
 _LARGEST_EXPONENT = 256
 """Bounds of sizes need not be exact above this power of two."""
@@ -73,7 +76,7 @@ def is_infinite(collection: Value) -> bool:
 
 
 def _is_nonempty(collection: Value) -> bool:
-    """False if that is unknown."""
+    """Is the set known to have an element?"""
     return is_infinite(collection) or (is_finite(collection) and cardinality(collection) > 0)
 
 
@@ -176,6 +179,8 @@ class OrderedSet(LazySet):
         return self._ordered
 
     def _keep_if_finished(self, generated: Iterable[Value]) -> Iterator[Value]:
+        """Yields the elements, and caches them if the caller takes all and they are not too
+        many."""
         kept: list[Value] = []
         for element in generated:
             if len(kept) <= _LARGEST_KEPT:

@@ -1,4 +1,10 @@
-"""When two states count as one: SYMMETRY and VIEW, as in TLC."""
+"""Decides when two states of a TLA+ model count as one, under SYMMETRY and VIEW as in TLC.
+
+A search in Python stores a state under the key that `Canonicalizer` gives it. With a SYMMETRY,
+every permutation of the group is applied to the model values in the state, and the least result in
+TLC's order of values (order.py) stands for them all. With a VIEW, the key is the value of that
+expression in the least state.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +17,7 @@ from spectrace.core.tla.semantics.printing import describe
 from spectrace.core.tla.semantics.values import Function, ModelValue, State, Value, is_set
 
 Permutation = dict[ModelValue, ModelValue]
-"""It has only the model values that it moves."""
+"""A permutation has entries only for the model values that it moves."""
 
 _CACHE_SIZE = 500_000
 
@@ -23,6 +29,7 @@ class Canonicalizer:
         self._evaluator = evaluator
         self.permutations = _close_group(_read_permutations(evaluator))
         """The group that SYMMETRY generates, without the identity."""
+        # For each permutation, a cache of the images of values.
         self._renamed: list[dict[Value, Value]] = [{} for _ in self.permutations]
 
     def key(self, state: State) -> Hashable:
@@ -97,6 +104,7 @@ def _is_permutation(function: Value) -> bool:
 
 
 def _close_group(generators: list[Permutation]) -> list[Permutation]:
+    """Returns all products of the generators, except the identity."""
     group: list[Permutation] = [{}]
     seen: set[frozenset[tuple[ModelValue, ModelValue]]] = {frozenset()}
     needed: list[Permutation] = []

@@ -1,7 +1,14 @@
-"""The terms of a TLA+ model: a shared graph without definitions, modules or primes.
+"""Terms: the form in which a loaded TLA+ model is evaluated, compiled and analysed.
 
-Equal terms are one object, so terms are compared and hashed by identity. The location is a part
-of a term; `location_stripper` gives the graph in which equal text at different places is shared.
+A term is an expression in which definitions, modules and instances have been inlined, and only
+variables are primed (language/ does that). It has a `Kind`, operands, and some `data` that depends
+on the kind. `x' = x + 1` is
+
+    EQUAL(NEXT x, BUILTIN "Naturals!+" (VARIABLE x, NUMBER 1))
+
+Equal terms are one object, so terms form a shared graph, and are compared and hashed by identity.
+The location is a part of a term; `location_stripper` gives the graph in which equal text at
+different places is shared.
 """
 
 from __future__ import annotations
@@ -297,7 +304,7 @@ def with_operands(term: Term, operands: Iterable[Term]) -> Term:
 
 
 def sort_terms(terms: Iterable[Term]) -> tuple[Term, ...]:
-    """In the order of their creation, which is the same in every run."""
+    """Sorts terms in the order of their creation, which is the same in every run."""
     return tuple(sorted(terms, key=lambda term: term.serial))
 
 

@@ -1,7 +1,9 @@
-"""The operators of the built-in modules, as Python functions on values.
+"""The operators of the built-in TLA+ modules, as Python functions on values (../values.py).
 
-An operator that is an argument arrives as a Python function. Where the community modules leave a
-result open, such as the order of a fold, it is the one that TLC computes.
+Each file implements some standard or community modules, and registers its functions under keys such
+as "Sequences!Append" (registry.py). An operator that is an argument arrives as a Python function.
+Where the community modules leave a result open, such as the order of a fold, it is the one that TLC
+computes.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""Bags and BagsExt. A bag is a function from its elements to their positive counts."""
+"""The operators of the TLA+ modules Bags and BagsExt, for the Python evaluator.
+
+A bag is a function from its elements to their positive counts. `define` registers a function as an
+operator (registry.py). As in TLC, it is an error if the elements of a bag cannot be compared with
+each other, such as a number and a string.
+"""
 
 from __future__ import annotations
 
@@ -143,7 +148,7 @@ def fold(context: Context, combine: Operator, base: Value, bag: Value) -> Value:
 def map_then_fold(
     context: Context, combine: Operator, base: Value, image: Operator, _: Operator, bag: Value
 ) -> Value:
-    """The copies of each element are folded from `base`, and then those results."""
+    """Folds the copies of each element from `base`, and then folds those results."""
     result = base
     for element, count in reversed(list(_copies(context, bag))):
         copies = base

@@ -1,4 +1,9 @@
-"""SVG and GraphViz. An SVG element is a record with its name, attributes, children and text."""
+"""The operators of the TLA+ community modules SVG and GraphViz, with which specs draw states.
+
+An SVG element is a record with its name, attributes, children and text. `define` registers a
+function as an operator of the evaluator (registry.py). `context.note_string` gives each new string
+its place in TLC's order, which is that of first appearance.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,11 @@
-"""Json, CSV and IOUtils."""
+"""The operators of the TLA+ modules Json, CSV and IOUtils, which use files and the environment.
+
+`define` registers a function as an operator of the evaluator (registry.py). A spec may write files
+only with `--allow-writes`, and cannot start programs. Each file and environment variable that it
+reads is hashed with `note_data`, because a saved search is valid only for the same data.
+`context.note_string` gives each new string its place in TLC's order, which is that of first
+appearance.
+"""
 
 from __future__ import annotations
 
@@ -81,6 +88,7 @@ def _split_lines(text: str) -> list[str]:
 
 
 def write_file(context: Context, path: Value, text: str, append: bool = False) -> Value:
+    """Writes a file for the spec, unless this evaluation only repeats an earlier one."""
     file = _locate(context, path)
     if not context.options.allow_writes:
         raise UnsupportedOperator(
@@ -198,7 +206,7 @@ def read_json_lines(context: Context, path: Value) -> Value:
 
 @define("CSV!CSVWrite")
 def write_row(context: Context, template: Value, values: Value, path: Value) -> Value:
-    """The template has `%s` for the next value, or `%1$s` for the first."""
+    """Appends a line. The template has `%s` for the next value, or `%1$s` for the first."""
     texts = [show(value, context.order) for value in as_sequence(values)]
     unnumbered = iter(range(len(texts)))
 

@@ -1,4 +1,9 @@
-"""Folds, Functions and FiniteSetsExt."""
+"""The operators of the TLA+ community modules Folds, Functions and FiniteSetsExt.
+
+`define` registers a function as an operator of the Python evaluator (registry.py). An `Operator`
+argument is a Python function. `context.elements` lists a set in TLC's order, which decides the
+result of a fold.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +38,7 @@ def map_then_fold(
     choose: Operator,
     collection: Value,
 ) -> Value:
-    """The element that is chosen first is combined last."""
+    """Folds the images of a set's elements. The element that is chosen first is combined last."""
     remaining = as_finite_set(collection)
     images = []
     while remaining:
@@ -90,7 +95,7 @@ def pointwise(context: Context, left: Value, right: Value, combine: Operator) ->
 
 @define("Functions!Inverse")
 def inverse(context: Context, function: Value, sources: Value, targets: Value) -> Value:
-    """Each target gets its least source; one that is no value gets the least of all."""
+    """Maps each target to its least preimage, or to the least source if it is not in the range."""
     values = function_range(function)
     preimages = {}
     for target in context.elements(targets):
@@ -218,8 +223,9 @@ def subsets_of_size(size: Value, collection: Value) -> Value:
 
 @define(SUBSETS_IN_ORDER)
 def list_subsets_of_size(context: Context, size: Value, collection: Value) -> Value:
-    """By their greatest elements first: {1, 2}, {1, 3}, {2, 3}, {1, 4}."""
+    """Lists a `kSubset` as TLC does, by greatest elements: {1, 2}, {1, 3}, {2, 3}, {1, 4}."""
     subsets = subsets_of_size(size, collection)
+    # Item 2 of a set's sort key has the keys of its elements, least first.
     return tuple(sorted(subsets, key=lambda subset: context.order.key(subset)[2][::-1]))
 
 

@@ -1,7 +1,9 @@
-"""Relation, Graphs and UndirectedGraphs.
+"""The operators of the TLA+ community modules Relation, Graphs and UndirectedGraphs.
 
 A relation is a function from pairs to Booleans. A graph is a record with the sets `node` and
-`edge`; an edge is a pair, or a set in an undirected graph.
+`edge`; an edge is a pair, or a set in an undirected graph. All three are turned into a `Related`, a
+Python test of two nodes, so that they share one search for paths. `define` registers a function as
+an operator of the evaluator (registry.py).
 """
 
 from __future__ import annotations
@@ -56,6 +58,8 @@ def _as_related(relation: Value) -> Related:
 
 
 def _define_property(name: str, axioms: list[str]) -> None:
+    """Registers a test such as `IsTransitive`, and `IsTransitiveUnder`, which takes an operator."""
+
     def satisfies(context: Context, related: Related, collection: Value) -> Value:
         items = list(context.elements(collection))
         for axiom in axioms:
@@ -239,7 +243,7 @@ def symmetric_subgraphs(graph: Value) -> Value:
 
 @define("Graphs!IsTreeWithRoot")
 def is_tree(graph: Value, root: Value) -> Value:
-    """The edges lead towards the root."""
+    """Is the graph a tree whose edges lead towards this root?"""
     nodes = _nodes(graph)
     if not is_directed(graph) or root not in nodes:
         return boolean(False)

@@ -1,4 +1,9 @@
-"""Bitwise, Combinatorics, DyadicRationals and Statistics."""
+"""The operators of the community modules Bitwise, Combinatorics, DyadicRationals and Statistics.
+
+`define` registers a function as an operator of the TLA+ evaluator (registry.py). As in TLC, numbers
+have 32 bits. A dyadic rational is a record with the fields `num` and `den`, whose denominator is a
+power of two.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,7 @@ from spectrace.core.tla.semantics.values import Function, LazyFunction, Value, b
 
 _BITS = 32
 _LARGEST_FACTORIAL = 12
-"""The last one that fits into 32 bits."""
+"""The largest number whose factorial fits into 32 bits."""
 
 refuse("Statistics!ChiSquare", "it needs a Java library")
 
@@ -32,7 +37,7 @@ def invert_bits(number: Value) -> int:
 
 @define("Bitwise!shiftR")
 def shift_right(number: Value, distance: Value) -> int:
-    """Java's `>>>`."""
+    """Shifts right without the sign, as Java's `>>>` does."""
     places = as_number(distance) % _BITS
     return (as_number(number) % 2**_BITS) >> places if places else as_number(number)
 

@@ -1,4 +1,13 @@
-"""The table of the implementations of built-in operators."""
+"""The table in which the TLA+ evaluator finds the Python function for each built-in operator.
+
+The other files of this folder fill it when they are imported, with the key "Module!Name":
+
+    @define("Sequences!Append", stored=(1,))
+    def append(sequence, item): ...
+
+The evaluator normally passes the value of each argument. `stored` and `delayed` list the positions,
+from 0, of the arguments that need other treatment.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +29,8 @@ class Implementation:
     needs_context: bool
     """Is its first parameter the `Context`?"""
     stored: tuple[int, ...]
-    """The arguments that become a part of the result, so that small lazy sets are expanded."""
+    """The arguments that become a part of the result. If one is a small set that is given by its
+    form, such as `SUBSET S`, its elements are listed first."""
     delayed: tuple[int, ...]
     """The arguments that arrive unevaluated, as functions without parameters."""
 

@@ -1,4 +1,10 @@
-"""SequencesExt and VectorClocks."""
+"""The operators of the TLA+ community modules SequencesExt and VectorClocks.
+
+`define` registers a function as an operator of the Python evaluator (registry.py). A sequence is a
+tuple, whose positions count from 1. As in TLC, some operators also take strings.
+`context.note_string` gives each new string its place in TLC's order, which is that of first
+appearance.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +43,7 @@ def _text_or_sequence(value: Value) -> Value:
 
 
 def _alike(*values: Value) -> list[Value]:
-    """Either all strings or all sequences."""
+    """Returns the values if all are strings, and else requires that all are sequences."""
     if all(type(value) is str for value in values):
         return list(values)
     return [as_sequence(value) for value in values]
@@ -92,6 +98,7 @@ def _find(items: tuple[Value, ...], positions: Iterable[int], test: Operator) ->
 
 
 def _positions(context: Context, sequence: Value, first: Value, last: Value) -> range:
+    """Returns the positions `first..last`. Like SubSeq, it fails if the sequence lacks one."""
     subsequence(context, sequence, first, last)
     return range(first, last + 1)
 
@@ -121,7 +128,7 @@ def find_last(sequence: Value, test: Operator) -> int:
 def find_first_in(
     context: Context, sequence: Value, first: Value, last: Value, test: Operator
 ) -> int:
-    """The position counts from the start of the whole sequence, as in TLC."""
+    """Returns the position of the first match, counted in the whole sequence as in TLC."""
     return _find(as_sequence(sequence), _positions(context, sequence, first, last), test)
 
 
@@ -247,7 +254,7 @@ def scattered_parts(sequence: Value) -> Value:
 
 
 def _index(part: Value, whole: Value, start: int = 0) -> int | None:
-    """The offset of the first occurrence."""
+    """Returns the offset from 0 at which `part` first occurs in `whole`, or None."""
     offsets = range(start, len(whole) - len(part) + 1)
     return next((at for at in offsets if equal(whole[at : at + len(part)], part)), None)
 
@@ -279,7 +286,7 @@ def replace_first_part(context: Context, new: Value, old: Value, sequence: Value
 
 @define("SequencesExt!ReplaceAllSubSeqs")
 def replace_all_parts(context: Context, new: Value, old: Value, sequence: Value) -> Value:
-    """An empty `old` occurs in front of each item."""
+    """Replaces each occurrence of `old`. An empty `old` occurs in front of each item."""
     new, old, rest = _alike(new, old, sequence)
     if rest == old:
         return new
@@ -335,7 +342,7 @@ def zip_sequences(left: Value, right: Value) -> Value:
 
 @define("SequencesExt!Interleave")
 def interleave(left: Value, right: Value) -> Value:
-    """Each item is wrapped in a sequence of its own."""
+    """Alternates the items of two sequences, each wrapped in a sequence of its own."""
     if length(left) != length(right):
         raise EvaluationError("Interleave needs two sequences of the same length")
     return tuple([(item,) for pair in zip_sequences(left, right) for item in pair]) or ((), ())
@@ -346,7 +353,7 @@ def interleave(left: Value, right: Value) -> Value:
 
 @define("VectorClocks!IsCausalOrder")
 def is_causal_order(context: Context, log: Value, clock: Operator) -> Value:
-    """No entry may have a clock that is at most that of an earlier entry."""
+    """Is it true that no entry of the log has a clock that is at most that of an earlier one?"""
     clocks = [as_mapping(clock(entry)) for entry in as_sequence(log)]
     for earlier, later in itertools.combinations(clocks, 2):
         nodes = context.elements(frozenset(later))  # their order decides which error is reached
@@ -359,7 +366,10 @@ def is_causal_order(context: Context, log: Value, clock: Operator) -> Value:
 def sort_causally(
     context: Context, log: Value, clock: Operator, node: Operator, nodes: Operator
 ) -> Value:
-    """In rounds, each node gives its next entry if all that it has heard of are out."""
+    """Sorts a log so that each entry follows all entries that its vector clock has seen.
+
+    Each node has a queue of its entries. In rounds, each gives its next one if that is ready.
+    """
     queues: dict[Value, list[Value]] = {}
     for entry in as_sequence(log):
         queues.setdefault(node(entry), []).append(entry)

@@ -1,4 +1,10 @@
-"""Naturals, Integers, Reals, Sequences and FiniteSets."""
+r"""The operators of TLA+'s standard modules Naturals, Integers, Reals, Sequences and FiniteSets.
+
+`define` registers a function as an operator of the Python evaluator (registry.py). As in TLC, a
+number beyond 32 bits is an error, and `Len`, `\o`, `Tail` and `SubSeq` also take strings.
+`context.note_string` gives each new string its place in TLC's order, which is that of first
+appearance.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""TLC, TLCExt, Toolbox, Randomization and _Possible."""
+"""The operators of the modules that come with TLC: TLC, TLCExt, Toolbox, Randomization, _Possible.
+
+`define` registers a function as an operator of the Python evaluator (registry.py). Many of these
+print, draw random values, or read the progress of the search, all through the evaluator's `Context`
+(../context.py).
+
+A *register* is a global cell outside the state, which `TLCSet(key, value)` writes and `TLCGet(key)`
+reads. Its key is a natural number or a string that starts with "s:". Other strings, such as "level"
+or "stats", ask for facts about the run, and those with "-D" for properties of Java.
+"""
 
 from __future__ import annotations
 
@@ -98,6 +107,7 @@ def permutations(collection: Value) -> Value:
 
 @define(REQUIRE_UNMOVED, stored=(0,))
 def require_unmoved(value: Value, moved: Value) -> Value:
+    """Fails if a value contains one of the model values that `--reduce` permutes."""
     if found := collect_model_values(value).intersection(moved):
         raise OrderMatters(found)
     return TRUE
@@ -105,7 +115,7 @@ def require_unmoved(value: Value, moved: Value) -> Value:
 
 @define("TLC!SortSeq")
 def sort_sequence(sequence: Value, precedes: Operator) -> Value:
-    """By insertion from the right, which decides the result for ties and for partial orders."""
+    """Sorts by insertion from the right, which decides the result for ties and partial orders."""
     ordered: list[Value] = []
     for item in as_sequence(sequence):
         position = len(ordered)
@@ -194,7 +204,8 @@ def _configuration(context: Context) -> Function:
 
 
 def _all_registers(context: Context, kind: type) -> Value:
-    """One value for each worker that has the register."""
+    """Returns the registers with keys of one type, each with a value for every worker that has
+    it."""
     keys = [key for key in context.registers if type(key) is kind and _is_register(key)]
     workers = [context.registers, *context.other_registers]
     return make_function({key: tuple(own[key] for own in workers if key in own) for key in keys})
@@ -243,7 +254,7 @@ def assert_equal(context: Context, left: Value, right: Value) -> Value:
 
 @define("TLCExt!AssertError", delayed=(1,))
 def assert_error(_: Value, expression: Callable[[], Value]) -> Value:
-    """Any error counts, because the messages differ from TLC's."""
+    """Is TRUE if the expression fails. Any error counts, because the messages differ from TLC's."""
     try:
         expression()
     except UnsupportedOperator:
