@@ -97,8 +97,7 @@ class Expander:
         self._reset()
 
     def _reset(self) -> None:
-        """Forgets all that was expanded, which may be incomplete or out of date after an
-        exception."""
+        """Forgets all that was expanded, which an exception may have left incomplete."""
         # Three caches, by a definition or an instance, its home and its arguments.
         self._calls: dict[tuple[Symbol, Frame, tuple[Value, ...]], Term] = {}
         self._contexts: dict[tuple[Symbol, Frame, tuple[Value, ...]], Context] = {}
@@ -448,8 +447,7 @@ class Expander:
         return bind_values(draws, term, definition.body.location)
 
     def define_recursive_function(self, definition: Definition, home: Frame) -> Term:
-        r"""Turns `f[x \in S] == e` into `[x \in S |-> F(x)]`, where F is a `Function` with body
-        e."""
+        r"""Turns `f[x \in S] == e` into `[x \in S |-> F(x)]`, for a `Function` F with body e."""
         binding = definition.body
         assert isinstance(binding, syntax.Binding)
         location = binding.location

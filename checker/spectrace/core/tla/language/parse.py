@@ -296,8 +296,7 @@ class _Reader:
         return Construct(self.locate(node), _CONSTRUCTS[node.type], self.read_all(_children(node)))
 
     def check_arrow(self, node: Node) -> None:
-        r"""Refuses `[x \in S -> e]`, a slip for `|->` that the grammar reads as a set of
-        functions."""
+        r"""Refuses `[x \in S -> e]`, a slip for `|->` that the grammar takes for a set."""
         symbol = _children(node)[0].child_by_field_name("symbol")
         if symbol is not None and symbol.type == "in":
             arrow = next(child for child in node.children if child.type == "maps_to")

@@ -11,7 +11,7 @@ This is one of the last passes of loading a TLA+ model; definitions are already 
 A `StateView` maps each variable to its term in one state, and translates terms for that state. To
 translate `e'` is to translate e in the view of the following state.
 
-`ENABLED A` asks whether A has a step to some other next state, so it binds the NEXT terms in A. In
+`ENABLED A` asks whether A has a step to any next state at all, so it binds the NEXT terms in A. In
 `(ENABLED A)'`, unprimed variables are already NEXT terms, so A gets fresh ones for its primes.
 
 In `INSTANCE M WITH v <- e`, each use of v is a SUBSTITUTED term with both v and e. It is normally

@@ -62,8 +62,7 @@ def apply_primitive(name: str, operands: list[Term], context: Context, location:
 
 
 def make_fairness(kind: Kind, operands: list[Term], context: Context, location: Location) -> Term:
-    """Returns the term for `WF_v(A)` or `SF_v(A)`, with operands `ENABLED <<A>>_v` and
-    `<<A>>_v`."""
+    """Returns `WF_v(A)` or `SF_v(A)` as a term with operands `ENABLED <<A>>_v` and `<<A>>_v`."""
     subscript, action = operands
     taken = make(Kind.CHANGING_STEP, action, subscript, location=location)
     return make(kind, _make_enabled(taken, context, location), taken, location=location)

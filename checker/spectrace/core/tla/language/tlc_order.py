@@ -92,8 +92,7 @@ _BUILTIN_WORDS: dict[str, tuple[str, str, str]] = {
 
 
 def order_strings(config: Config, root: Module, modules: dict[str, Module]) -> tuple[str, ...]:
-    """Returns all texts that may be strings of the model, in the order in which TLC first sees
-    them.
+    """Returns all texts that may be strings of the model, in the order in which TLC sees them.
 
     That is: the values in the configuration, then the words of the modules as they are parsed, then
     the string literals as the modules are analysed.

@@ -429,8 +429,7 @@ class _Parser(_Reader):
         return syntax.While(token, test, blocks=[self.parse_filled_branch()])
 
     def parse_with(self, token: Token) -> syntax.With:
-        """Parses a `with`. Each further name that it binds becomes a `with` inside the one
-        before."""
+        """Parses a `with`. Each further name becomes a `with` inside the one before."""
         bound = self.parse_binding()
         end = ")" if self.has_braces else "do"
         if not self.accept(",", ";") and not self.sees(end):

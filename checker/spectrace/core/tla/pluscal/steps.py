@@ -50,8 +50,7 @@ def is_endless(routine: Routine) -> bool:
 
 
 def find_subscript(algorithm: Algorithm, routine: Routine) -> Text:
-    """Returns what selects a routine's own part of `pc`, `stack` and its variables, like
-    `[self]`."""
+    """Returns the subscript, such as `[self]`, for a routine's part of `pc` and other variables."""
     if not algorithm.is_multiprocess:
         return ()
     is_single = routine.kind == "process" and not routine.is_set
@@ -182,8 +181,7 @@ class _Cutter:
             raise statement.place.error(SYNTAX, "this `return` is not in a procedure", hint)
 
     def lower_return(self, statement: syntax.Return) -> Block:
-        """Returns assignments that restore `pc` and the procedure's variables, and pop the
-        frame."""
+        """Returns assignments that restore `pc` and the local variables, and pop the frame."""
         self.check_return(statement)
         saved = ["pc", *(v.name for v in self.routine.variables + self.routine.parameters)]
         return [

@@ -167,8 +167,7 @@ class Guards:
         return make(term.kind, *operands, data=data, location=term.location)
 
     def _guard_message(self, term: Term) -> Term:
-        """Guards the text of a `Print` or `Assert`. It is only shown, so it may name model
-        values."""
+        """Guards the text of a `Print` or `Assert`, which is only shown and so may name values."""
         if get_operator(term) in _MESSAGE_FORMS and term not in self._constants:
             return with_operands(term, map(self._guard_message, term.operands))
         return self._guard(term)

@@ -104,8 +104,7 @@ class SymmetricSets:
         return replace(self._model, symmetry=symmetry, swaps=tuple(pairs))
 
     def describe(self, values: ModelValues) -> str:
-        r"""Names a set for the user: `Node`, `Node \ {n1}`, or `{n2, n3}` if no named set has
-        it."""
+        r"""Names a set for the user: `Node`, `Node \ {n1}`, or `{n2, n3}` if no name fits."""
         supersets = [name for name, whole in self.named.items() if values <= whole]
         if not supersets:
             return self._format_set(values)

@@ -152,8 +152,7 @@ class Actions:
         return for_all
 
     def _elements(self, term: Term, collection: Term) -> Callable[[Environment], Iterable[Value]]:
-        r"""Returns code that lists the choices of a quantifier, of `x' \in S` or of
-        `x' \subseteq S`."""
+        r"""Returns code that lists the choices of a quantifier, `x' \in S` or `x' \subseteq S`."""
         code = self._expressions.value(collection)
         is_powerset = term.kind is Kind.SUBSETEQ
         order = self._context.elements if term.kind is Kind.FORALL else self._order_choices
@@ -229,8 +228,7 @@ class Actions:
         return self.solver(quantifier.operands[1])
 
     def _solve_forall(self, term: Term) -> Solver:
-        r"""Solves `\A` as a conjunction over the elements, by backtracking with an explicit
-        stack."""
+        r"""Solves `\A` as a conjunction over the elements, backtracking with its own stack."""
         name = term.data
         elements = self._elements(term, term.operands[0])
         body = self.solver(term.operands[1])
@@ -341,8 +339,7 @@ class Actions:
     # The formulas that search for states while they are evaluated
 
     def search_test(self, term: Term) -> Test:
-        """Returns the test for an ENABLED term, or for any other action a test that it has a
-        way."""
+        """Returns the test for an ENABLED term, or for any other action whether it has a way."""
         action = term.operands[0] if term.kind is Kind.ENABLED else term
         unassigned = term.data if term.kind is Kind.ENABLED else ()
         solver = self.solver(action)

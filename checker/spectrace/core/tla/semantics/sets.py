@@ -179,8 +179,7 @@ class OrderedSet(LazySet):
         return self._ordered
 
     def _keep_if_finished(self, generated: Iterable[Value]) -> Iterator[Value]:
-        """Yields the elements, and caches them if the caller takes all and they are not too
-        many."""
+        """Yields the elements, and caches them if all are taken and they are not too many."""
         kept: list[Value] = []
         for element in generated:
             if len(kept) <= _LARGEST_KEPT:

@@ -204,8 +204,7 @@ def _configuration(context: Context) -> Function:
 
 
 def _all_registers(context: Context, kind: type) -> Value:
-    """Returns the registers with keys of one type, each with a value for every worker that has
-    it."""
+    """Returns the registers with keys of one type, each with its values in all workers."""
     keys = [key for key in context.registers if type(key) is kind and _is_register(key)]
     workers = [context.registers, *context.other_registers]
     return make_function({key: tuple(own[key] for own in workers if key in own) for key in keys})
