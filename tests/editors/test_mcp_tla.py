@@ -204,5 +204,8 @@ def test_output_progress_hints_and_weak_properties(tmp_path):
             text = "\n".join((await agent.ask("prove", spec=PAIRS, config=config))["lines"])
             assert "`invariants`; or try `find_lemmas`" in text and "--" not in text
             assert "n: 5" in text.partition("1  Next")[0]
+            misplaced = {"spec": "two_phase_commit", "invariants": ["Consistent"]}
+            response = await agent.client.call_tool("prove", misplaced)
+            assert response.structured_content["error"]["message"].startswith("`invariants` is")
 
     asyncio.run(work())

@@ -1,4 +1,12 @@
-"""Runs each call of a tool in a process of its own, so that cancelling it stops its work."""
+"""Runs each call of an MCP tool in a process of its own, so that cancelling it stops its work.
+
+The process is an ordinary `spectrace` command, such as `check --json`. Its output is adapted for an
+agent: temporary paths are removed, and hints name the arguments of tools in place of flags.
+
+Each call has a numbered folder. If the command finds a TLA+ counterexample, it pickles the states
+there (states.py), and the answer gets a handle such as `"trace": "trace3"`. The tools `evaluate`
+and `why_not_enabled` take that handle, and start another process that loads the states.
+"""
 
 from __future__ import annotations
 
@@ -23,6 +31,7 @@ from spectrace.editors.mcp.strict import error_result
 RESULT_CODES = {*VERDICTS.values(), Exit.NEVER}  # any other exit code is an error
 GRACE_SECONDS = 30  # for a command to report that it has reached its time limit
 STATES_FILE = "states.pickle"
+# COMMAND and QUESTION are the Python source of the two kinds of child process.
 STATES = "from spectrace.editors.mcp import states; "
 COMMAND = f"{STATES}states.keep(sys.argv.pop(1)); from spectrace.cli import main; main()"
 QUESTION = f"{STATES}states.answer()"
@@ -46,11 +55,15 @@ ARGUMENTS = {
     "--binding": "binding",
     "--kinds": "kinds",
 }
-FLAG = re.compile(rf"(?<=[ (])(`?)({'|'.join(ARGUMENTS)})(?![\w-])\1")
+FLAG = re.compile(rf"(?<=[ (\"])(`?)({'|'.join(ARGUMENTS)})(?![\w-])\1")
 
 
 class Runner:
-    """The calls of one client. folder: where their texts and counterexamples are kept."""
+    """Runs the calls of one client, and remembers their counterexamples.
+
+    folder: where the temporary folder for their texts and counterexamples is made.
+    seconds: the time limit of each call.
+    """
 
     def __init__(self, folder: Path | None, seconds: float) -> None:
         self._temporary = TemporaryDirectory(dir=folder, ignore_cleanup_errors=True)
@@ -69,6 +82,7 @@ class Runner:
         sizes: dict[str, int | bool | str] | None = None,
         faults: str = "",
     ) -> Inputs:
+        """Starts a call: makes its folder, and writes the texts among its arguments there."""
         self._calls += 1
         folder = self._folder / str(self._calls)
         folder.mkdir()
@@ -80,7 +94,7 @@ class Runner:
     async def run(
         self, command: str, inputs: Inputs, flags: Sequence[str], arguments: Sequence[str] = ()
     ) -> tuple[int, str, str]:
-        """The exit code, stdout and stderr of a command."""
+        """Runs a command, and returns its exit code, stdout and stderr."""
         words = [command, *inputs.list_flags(), *flags, "--", inputs.spec, *arguments]
         program = python_command(COMMAND, str(inputs.folder / STATES_FILE), *words)
         code, output, errors = await self._communicate(program, inputs.stdin, inputs)
@@ -90,7 +104,8 @@ class Runner:
     async def run_for_json(
         self, command: str, inputs: Inputs, flags: Sequence[str], arguments: Sequence[str] = ()
     ) -> dict[str, Any]:
-        """The JSON of a command, with the `trace` by which to ask about a counterexample."""
+        """Runs a command and returns its JSON, plus the handle `trace` if it saved a
+        counterexample."""
         code, output, errors = await self.run(command, inputs, [*flags, "--json"], arguments)
         more: dict[str, Any] = {}
         if output and (printed := errors.splitlines()):  # with --json, a spec prints on stderr
@@ -141,7 +156,7 @@ def _reword_hints(text: str) -> str:
 
 
 def _read_answer(code: int, output: str, errors: str, more: dict[str, Any]) -> dict[str, Any]:
-    """Marked as an error if it is one."""
+    """Returns a command's JSON with the keys of `more`, as an MCP error result if it failed."""
     data: dict[str, Any] = json.loads(output) if output else {"exit": code, "error": errors}
     data |= more
     if code not in RESULT_CODES or ("error" in data and "verdict" not in data):
