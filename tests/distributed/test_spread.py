@@ -29,7 +29,7 @@ from spectrace.core.engines.native.searching.search import (
 )
 from spectrace.distributed import search as distributed
 from spectrace.distributed.copies import ShareCopy, repartition
-from spectrace.distributed.search import DistributedSearch, ShareLost
+from spectrace.distributed.search import DistributedSearch, ShareLost, StatesLost
 from spectrace.distributed.share import Share, reopen_levels, split_by_owner
 
 MEMORY = 16 << 20
@@ -207,6 +207,15 @@ def test_repeated_losses_in_the_same_level_end_the_search(
     monkeypatch.setattr(distributed, "CHECKPOINT_SHARE", 1e9)  # after each level
     with pytest.raises(ShareLost, match="keep dying in level 3"):
         spread(two_phase_kernel(3), tmp_path, losses=(11, 2, 2, 2))
+
+
+def test_a_query_that_kills_its_worker_is_not_repeated_for_ever(tmp_path: Path) -> None:
+    search, _ = spread(two_phase_kernel(3), tmp_path)
+    search.shares.calls_until_loss = 1
+    search.shares.losses = iter([1] * 10)
+    with pytest.raises(StatesLost, match="keep dying after the search"):
+        search.sample(1)
+    search.close()
 
 
 @pytest.mark.usefixtures("narrow")

@@ -33,8 +33,8 @@ from spectrace.core.spec.typed.ir import Expr
 from spectrace.core.system.clocks import perf_counter
 from spectrace.distributed.cluster import RayCluster
 from spectrace.distributed.copies import remove_stale_copies
-from spectrace.distributed.search import DistributedSearch, ShareLost
-from spectrace.distributed.worker import SpecWorker, StatesLost, Workers, WorkerTask
+from spectrace.distributed.search import DistributedSearch, ShareLost, StatesLost
+from spectrace.distributed.worker import SpecWorker, Workers, WorkerTask
 
 LOCAL_STATES = 1 << 20  # states found locally before the workers take over
 

@@ -28,6 +28,7 @@ from typing import Any, Protocol
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.core.base.errors import Error
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.engines.native.kernels import fields as k
@@ -54,6 +55,10 @@ MAX_FETCHED = 1 << 20  # states that `thin_out` takes from the workers
 
 class ShareLost(Exception):
     """A share has died, and its unsaved states are lost."""
+
+
+class StatesLost(Error):
+    """A worker's states are lost for good: its machine is gone, or its replacements die too."""
 
 
 class Shares(Protocol):
@@ -367,11 +372,12 @@ class DistributedSearch(StateStore):
 
         All levels are saved by now, so a lost share can be restored and asked again.
         """
-        while True:
+        for _ in range(ATTEMPTS):
             try:
                 return self.shares.all(method, *args)
             except ShareLost:
                 self._restore()
+        raise StatesLost("workers keep dying after the search")
 
     def find(self, row: Rows) -> int | None:
         wanted = self._canonical(np.array(row, np.uint64).reshape(1, -1))[0]

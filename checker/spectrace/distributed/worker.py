@@ -22,7 +22,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.errors import Error, UsageError
+from spectrace.core.base.errors import UsageError
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.engines.native.run import Exploration
 from spectrace.core.engines.native.searching.checkpoint import CheckpointError, SearchFolder
@@ -33,7 +33,7 @@ from spectrace.core.engines.native.searching.worker import Rows
 from spectrace.core.system.memory import available_memory
 from spectrace.distributed.cluster import READY_SECONDS, RayCluster, WorkerPlacement
 from spectrace.distributed.copies import SORTED_FILES, ShareCopy, repartition
-from spectrace.distributed.search import ShareLost
+from spectrace.distributed.search import ShareLost, StatesLost
 from spectrace.distributed.serialization import deserialize, serialize
 from spectrace.distributed.share import Packet, Send, Share, reopen_levels
 
@@ -242,10 +242,6 @@ class SpecWorker(ShareWorker):
     def ask(self, method: str, *args: Any) -> Any:
         """Calls a method of the exploration."""
         return getattr(self.exploration, method)(*args)
-
-
-class StatesLost(Error):
-    """A worker's states were lost together with its machine."""
 
 
 @dataclass

@@ -28,11 +28,10 @@ from spectrace.core.engines.native.tla.disk import TlaDiskSearch
 from spectrace.core.engines.native.tla.heap import Context
 from spectrace.core.engines.native.tla.machine import Machine
 from spectrace.core.engines.native.tla.saving import adopt_atoms, list_atoms
-from spectrace.distributed.search import ATTEMPTS, DistributedSearch, ShareLost
+from spectrace.distributed.search import ATTEMPTS, DistributedSearch, ShareLost, StatesLost
 from spectrace.distributed.share import LevelFindings
 from spectrace.distributed.tla.levels import Counts, SharedRecords
 from spectrace.distributed.tla.share import SHARE_SHIFT, find_owners
-from spectrace.distributed.worker import StatesLost
 
 MAX_FETCHED = 1 << 16  # states that `thin_out` takes from the shares
 
