@@ -182,7 +182,7 @@ class InstanceBuilder:
         name = self.decl.name
         return tuple(s for s in self.model.scenarios if not s.instances or name in s.instances)
 
-    # networks, faults and properties
+    # `LocalInstanceBuilder` of spectrace_impl overrides some of the following methods.
 
     def network(self) -> NetworkBuilder:
         return NetworkBuilder(self.binder, self.variables)
