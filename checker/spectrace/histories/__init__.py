@@ -1,4 +1,5 @@
-"""Checks the calls and replies of clients: `linearizable`, also for isolation levels.
+"""`spectrace linearizable`: checks a recorded history of the calls and replies of a store's
+clients, for linearizability or, with `--isolation`, for an isolation level of transactions.
 
     lines ─ objects/ ─▶ operations ─ choice.py ─▶ subhistories ─ objects/linearize.py ─▶ result.py
                             └─ isolation/ ─▶ dependencies and their cycles ─▶ isolation_result.py

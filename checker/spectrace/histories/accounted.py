@@ -1,4 +1,13 @@
-"""What the results for linearizability and for isolation levels have in common."""
+"""The base class of the results of `spectrace linearizable`, with and without `--isolation`.
+
+A history is a log of clients' calls and replies, in a format that is largely guessed. ACCEPT would
+mislead if, say, the field with the replies had never been read. So each result carries an
+*account*: a list of `NotChecked` entries for whatever the log contains and the verdict does not
+cover. The user can declare an entry as *intended* (`--not-checked field:node`, or in the log's
+header), and `--strict` fails on the others.
+
+This module gathers the entries, most of which come from objects/account.py and objects/caveats.py.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +38,7 @@ class AccountedResult(ReportedResult):
     history: History
     warnings: list[str]
     intended: Sequence[str] = ()
-    """The argument `not_checked`."""
+    """The patterns of the entries that the user has declared with `--not-checked`."""
 
     @property
     def not_checked(self) -> list[NotChecked]:
@@ -40,12 +49,14 @@ class AccountedResult(ReportedResult):
         return mark_intended(entries, [*self.intended, *self.history.intended], DeclaredIn.FLAG)
 
     def _list_unread_fields(self) -> list[str]:
-        """Those that may have caused a rejection, and that the user has not declared."""
+        """Returns the log's fields that were neither read nor declared. They may explain a
+        rejection."""
         unread = (self._spell(x) for x in list_unused(self.history) if x.kind is Unchecked.FIELD)
         return sorted({entry.subject for entry in self._mark(unread) if not entry.intended})
 
     def _spell(self, entry: NotChecked) -> NotChecked:
-        """The entry with the name that its field has in the file."""
+        """Returns the entry with its field's name as the file spells it, not as it was
+        normalised."""
         if entry.kind not in (Unchecked.FIELD, Unchecked.CLOCK):
             return entry
         return replace(entry, subject=self.history.spellings.get(entry.subject, entry.subject))
@@ -53,7 +64,11 @@ class AccountedResult(ReportedResult):
     def _settle(
         self, keys: list[Any], initial: InitialValues, doubts: Iterable[NotChecked] = ()
     ) -> None:
-        """Makes the account and the warnings, once the verdict is known."""
+        """Computes the entries and the warnings. A subclass calls this once the verdict is known.
+
+        keys: those that the history uses.
+        doubts: further entries from the subclass.
+        """
         history = self.history
         entries = [*history.omissions, *list_unread_fields(history, self.verdict)]
         entries += [*initial.list_unused(keys), *doubts, *list_assumed(history)]
@@ -64,12 +79,14 @@ class AccountedResult(ReportedResult):
         account = Account()
         for entry in list_unused(history) if self.verdict != "reject" else ():
             account.supply(entry)
+        # Where a specific entry has the same subject, it replaces the generic one for unused input.
         for entry in entries:  # these say more
             account.use(entry.kind, entry.subject)
         self._entries = list(map(self._spell, dict.fromkeys([*entries, *account.list_unused()])))
 
     def _count_totals(self) -> dict[str, int]:
-        """All operations, and those that cannot affect the verdict."""
+        """Counts all operations, and the *dropped* ones, which cannot affect the verdict: they
+        failed, or are reads with an unknown outcome."""
         history = self.history
         lost_reads = sum(not op.known and only_reads(op) for op in history.operations)
         operations = len(history.operations) + history.failed

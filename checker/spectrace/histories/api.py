@@ -1,4 +1,20 @@
-"""`linearizable`: searches for a linearization of a history of clients."""
+"""`linearizable`: checks a recorded history of clients' calls and replies against an object.
+
+The *object* is the sequential specification, such as a register. The check reads the logs
+(objects/histories.py), chooses the object and splits the operations by key (choice.py), and
+searches each such *subhistory* for a linearization (objects/linearize.py). With `isolation`, it
+checks transactions for a weaker level instead (isolation/).
+
+The meaning of a log is partly guessed, and a wrong guess must not lead to ACCEPT. So the history
+may be read and checked again, under another *reading*. From the inside out:
+
+- `check` gives the verdict for one reading.
+- `judge` checks a second one if the first has left `questions`, such as whether `push` and `pop`
+  are those of a stack or a queue. If only one is accepted, the verdict is "inconclusive". It also
+  starts over if a reply such as "fail" turns out to be a proper result of the user's object.
+- `_judge_absent_replies` repeats all that if reads have answered 404 or "not found", which may mean
+  an unknown outcome or a read of null.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +47,8 @@ from spectrace.histories.objects.spec_object import SpecObject
 from spectrace.histories.result import MAX_STATES, HistoryResult
 from spectrace.logs.files.lines import Log
 
-# configurations in the first search of each key, and the factor for each retry
+# The limit on the configurations (an object's state with the set of linearized operations) in the
+# first search of each key, and its factor for each retry.
 FIRST_SEARCH_STATES = 5_000
 RETRY_FACTOR = 10
 STATES_PER_OPERATION = 4  # in addition, as even an easy history needs about two
@@ -154,7 +171,8 @@ def linearizable(
 
 
 def _find_own_results(result: HistoryResult) -> set[tuple[str, str]]:
-    """The results that were taken for outcomes, although the user's object has them."""
+    """Returns the replies that were taken for a failure or an unknown outcome, although the user's
+    object can return them as results."""
     if not (result.history.has_custom_object and isinstance(result.object, SpecObject)):
         return set()
     dropped = {name_result(operation): operation for operation in list_dropped(result.history)}
@@ -190,7 +208,7 @@ def _judge_absent_replies(
 
 
 def _reconcile(first: HistoryResult, second: HistoryResult | None) -> HistoryResult:
-    """The result for two readings of a history. It is accepted only if both are."""
+    """Combines the results for two readings of a history. It is accepted only if both are."""
     if second is not None and second.reason == "interrupted":
         return second
     questions = first.history.questions
@@ -241,7 +259,7 @@ def _search(
 
 
 def _parse_uncertainty(uncertainty: float | str) -> float:
-    """A length of time: seconds, or a text with a unit. Raises UsageError."""
+    """Returns the clock skew in seconds, given a number or a text like "5ms". Raises UsageError."""
     seconds = length_of(uncertainty)
     if seconds is None or seconds < 0:
         raise UsageError(

@@ -1,12 +1,18 @@
 """Chooses the sequential objects for a history, and splits it into independent subhistories.
 
+This prepares the search of `spectrace linearizable`. The *object* defines what the operations do
+when they run one at a time. It is a spec that ships with spectrace (OBJECTS), a spec or TLA+ module
+of the user's, or the built-in store for transactions, which is called NAME. Of an operation, `f` is
+the name, `given` the argument and `answer` the result; it is `known` if it surely took effect.
+
 A history is linearizable exactly if the operations on each object are (Herlihy and Wing, 1990), and
 the search is exponential in those that overlap. So each key is searched by itself. Transactions tie
 keys together, and are split only into groups that share no key.
 
 Unless the user names an object, it is the first shipped one that has all the operations and fits
 their results: `read`, `write` and `cas` give a register. If none has them all, each key gets its
-own. `push` and `pop` fit both a stack and a queue, so the history has two readings then.
+own. `push` and `pop` fit both a stack and a queue, so both are checked then: the choice is
+noted in `history.questions`, and api.py calls again with `history.is_second_reading` set.
 """
 
 from __future__ import annotations
@@ -61,7 +67,10 @@ def _list_objects_with(names: Collection[str]) -> Iterator[str]:
 
 
 def _apply_conventions(history: History, spec: str | Path | Model | None, whole: bool) -> None:
-    """Translates the operations for a shipped object. Raises UsageError."""
+    """Rewrites deletes, named locks and decrements as a shipped object expects them.
+
+    Raises UsageError.
+    """
     if all(map(kind, {operation.f for operation in history.operations + history.aborted})):
         return  # reads, writes and transactions need no translation
     if spec in (None, "deletable_register", "register", "append_register", NAME):
@@ -85,6 +94,7 @@ def _find_matching_object(operations: list[ClientOperation]) -> str | None:
         candidates = [
             n for n in candidates if all(isinstance(x, READ_TYPES.get(n, object)) for x in read)
         ]
+    # A read of an empty string that nobody wrote points to `append_register`, which starts as one.
     reads_empty = "" in [operation.answer for operation in operations]
     if reads_empty and all(op.given != "" for op in operations) and "append_register" in candidates:
         return "append_register"
@@ -92,7 +102,10 @@ def _find_matching_object(operations: list[ClientOperation]) -> str | None:
 
 
 def _choose_container(history: History, operations: list[ClientOperation]) -> str:
-    """Some libraries call the operations of a queue `push` and `pop`, too."""
+    """Returns the object for `push` and `pop`: a stack, or in the second reading a queue.
+
+    Some libraries use these names for a queue, too. With `peek`, only a stack is tried.
+    """
     if any("peek" in possible_actions(operation.f) for operation in operations):
         reason = "`push`, `pop` and `peek` are checked as a stack"
         remedy = "confirm it with --object lifo_stack"
@@ -116,9 +129,11 @@ def choose_objects(
     max_states: int,
     accepted: dict[str, AcceptedKey],
 ) -> list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]]:
-    """The objects, each with its operations by key, or by group of connected keys.
+    """Returns the objects, each with its operations by key, or by group of connected keys.
 
-    The keys of a long history that are linearized without a spec go into `accepted` instead.
+    spec: the object that the user has named, if any; `tla` is set if that is a TLA+ module. whole:
+    do not split the history by key. accepted: an output. The keys of a long register history that a
+    quick search in plain Python linearizes go there instead, and need no further search.
     """
     operations = history.operations
     if spec in (None, NAME) and are_transactions(operations):
@@ -178,6 +193,7 @@ def choose_objects(
 
 
 def _omit_properties(history: History, places: dict[str, str], intended: Sequence[str]) -> None:
+    """Reports the properties of the user's object, by name and place, as not checked."""
     reason = "only the actions of the object are used"
     remedy = f"leave it to `spectrace check`, and {DECLARE}"
     entries = (NotChecked(Unchecked.PROPERTY, x, reason, remedy, places[x]) for x in places)
@@ -185,7 +201,7 @@ def _omit_properties(history: History, places: dict[str, str], intended: Sequenc
 
 
 def _group_by_key(operations: list[ClientOperation]) -> dict[str, list[ClientOperation]]:
-    """The operations by the first spelling of each key."""
+    """Groups the operations by key. Each group is named as its first operation spells the key."""
     keys = [operation.key for operation in operations]
     if not (have_types(keys, str) or have_types(keys, int)):
         keys = list(map(identity_name, keys))
@@ -208,6 +224,7 @@ def _load_object(
             # Unlike the shipped objects, it may count the members of a sort, or choose among them.
             members = obj.find_members(operations, initial.values)
             obj = TypedObject(model, operations, instance, initial.values, members)
+    # A spec with exactly the actions of the shipped queue or stack gets its Python implementation.
     for name, container in CONTAINERS.items():
         if (
             instance is None
@@ -243,6 +260,7 @@ def _find_object_by_names(operations: list[ClientOperation]) -> str:
 def make_subhistories(
     obj: SpecObject | StoreObject, groups: dict[str, list[ClientOperation]], initial: InitialValues
 ) -> dict[str, Subhistory]:
+    """Returns the search problem for each group of operations, with its initial state."""
     if isinstance(obj, StoreObject):
         if initial.anything:
             raise UsageError(

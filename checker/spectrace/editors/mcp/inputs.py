@@ -1,4 +1,10 @@
-"""Turns the arguments of a tool, each a path or a text, into those of a command."""
+"""Turns the arguments of an MCP tool into those of the `spectrace` command that does its work.
+
+An agent may pass a spec, a configuration or a log either as a path or as the text itself, in the
+same argument, whereas commands take files. So `Inputs` tells the two apart by their looks, and
+writes texts to a temporary folder. A TLA+ module is saved as `Name.tla`, where EXTENDS can find it.
+A text in spectrace's own language is piped to the command's stdin.
+"""
 
 from __future__ import annotations
 
@@ -14,10 +20,10 @@ from spectrace.core.interface.files import spec_files
 
 @dataclass
 class Inputs:
-    """The model of one call. Raises UsageError."""
+    """The spec and the options of one call of a tool. The methods raise UsageError."""
 
     folder: Path
-    """For its texts. Answers leave this path out."""
+    """The temporary folder for the texts of this call. Its path is removed from the answer."""
     spec: str = ""
     stdin: bytes = b""
     config: str = ""
@@ -27,6 +33,7 @@ class Inputs:
     faults: str = ""
 
     def add_spec(self, spec: str, config: str, modules: Sequence[str]) -> None:
+        """Sets the spec and its configuration, each a path or a text, and saves further modules."""
         self.spec = spec
         if spec_files.find_module_name(spec):
             self.spec = str(self._write_module(spec))
@@ -44,6 +51,7 @@ class Inputs:
         if modules:
             self.library.insert(0, str(self.folder))
         self.config = config
+        # Several words that name no file are the text of a configuration, such as `INIT Init`.
         if config.strip() and len(config.split()) > 1 and not os.path.isfile(config):
             self.config = self.write(f"{Path(self.spec).stem}.cfg", config)
 
@@ -61,7 +69,8 @@ class Inputs:
         return str(self.folder / name)
 
     def find_file(self, given: str, name: str) -> str:
-        """The path that was given, or that of a file with this text."""
+        """Returns `given` if it is a path. If it is a text, saves it as `name` and returns that
+        file's path."""
         is_text = "\n" in given or given.lstrip().startswith(("{", "["))
         return self.write(name, given) if is_text and not os.path.isfile(given) else given
 

@@ -1,4 +1,9 @@
-"""The tools that `spectrace mcp` offers over the Model Context Protocol."""
+"""The tools that `spectrace mcp` offers to AI agents over the Model Context Protocol.
+
+Most tools translate their arguments into flags, and let `Runner` (running.py) run a `spectrace`
+command in a child process. The signature and the docstring of each tool are sent to the agent as
+its description, and INSTRUCTIONS as that of the server.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +18,7 @@ from spectrace.core.interface.commands import guide as language_guide
 from spectrace.editors.mcp.running import RESULT_CODES, Runner
 from spectrace.editors.mcp.strict import StrictServer, error_result
 
-MAX_LINES = 400  # of an explanation
+MAX_LINES = 400  # in an answer of the tool `explain`
 INSTRUCTIONS = """Checks specs of distributed protocols, in TLA+, PlusCal or spectrace's language.
 Call `guide` before you write one in the latter: it is neither Python nor TLA+.
 
@@ -36,7 +41,11 @@ Sizes = dict[str, int | bool | str] | None
 
 
 def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPServer[Any]:
-    """The time limit applies to each call. folder: where temporary files go."""
+    """Returns a server with all tools.
+
+    time_limit: applies to each call.
+    folder: where temporary files go.
+    """
     server = StrictServer(
         "spectrace",
         instructions=INSTRUCTIONS,

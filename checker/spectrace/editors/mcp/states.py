@@ -1,7 +1,14 @@
-"""Keeps the states of a TLA+ counterexample, and answers questions about them.
+"""Saves the states of a TLA+ counterexample, so that an agent can ask about them in later calls.
 
-This runs in the process of a call. The states are kept as the evaluator has them, since JSON does
-not tell a string from a model value.
+This implements the MCP tools `evaluate` (the value of an expression in a state) and
+`why_not_enabled` (which conjunct of an action is false there). Each call of a tool runs in a child
+process of its own (running.py), so there are two entry points:
+
+- `keep` runs before a command such as `check`, and has its counterexample pickled to a file.
+- `answer` runs in a later process. It loads that file and the module, and answers one question.
+
+The states are pickled as the evaluator has them, since JSON does not tell a string from a model
+value.
 """
 
 from __future__ import annotations
@@ -43,18 +50,24 @@ CALL = re.compile(r"\s*([\w!]+)\s*(?:\((.*)\))?\s*", re.S)
 
 
 class KeptTrace(NamedTuple):
+    """A counterexample as it is pickled.
+
+    rows: its states, each as the values of `variables`.
+    loop: for a lasso, the index of the state at which its cycle begins.
+    """
+
     variables: list[str]
     rows: list[Row]
     loop: int | None
     constants: dict[str, str]
-    """`prove` may have chosen others than the configuration."""
+    """The values of the constants as text. Those that `prove` chose may not be the configured."""
 
 
 def keep(file: str) -> None:
-    """Writes the trace of the result that the command is going to get."""
+    """Arranges that the TLA+ counterexample of the coming command, if any, is pickled to `file`."""
 
     def observe(result: object, *_: object) -> None:
-        Path(file).unlink(missing_ok=True)  # it is that of an inner call
+        Path(file).unlink(missing_ok=True)  # an earlier result was that of a nested command
         shown = getattr(getattr(result, "trace", None), "drawer", None)
         if shown is not None and isinstance(shown, ShownBehaviour):
             names = [variable.name for variable in shown.model.variables]
@@ -66,7 +79,10 @@ def keep(file: str) -> None:
 
 
 def _show_constants(model: Model, evaluator: Evaluator) -> dict[str, str]:
-    """The texts of the constants whose values a configuration can have spelled out."""
+    """Returns the values, as text, of the constants that consist only of literals and sets.
+
+    A configuration can spell out only such values.
+    """
     simple = {*LITERALS, Kind.SET}
     plain = [x for x in model.constants if all(t.kind in simple for t in walk([x.term]))]
     return {x.name: show(evaluator.evaluate(x.term), evaluator.order) for x in plain}
@@ -74,7 +90,7 @@ def _show_constants(model: Model, evaluator: Evaluator) -> dict[str, str]:
 
 @with_deep_stack
 def answer() -> None:
-    """Reads a request from stdin."""
+    """Reads a question as JSON from stdin (see `Runner.ask`), and prints the answer as JSON."""
     request = json.load(sys.stdin)
     try:
         inspector = StateInspector(request["file"], request["spec"], request["loading"])
@@ -90,7 +106,10 @@ def answer() -> None:
 
 
 class StateInspector:
-    """The files are read anew, so a question may use a definition that was added since."""
+    """Answers questions about the states of a saved counterexample.
+
+    The module is read anew, so a question may use a definition that was added since the check.
+    """
 
     def __init__(self, file: str, spec: str, loading: dict[str, Any]) -> None:
         self._trace: KeptTrace = pickle.loads(Path(file).read_bytes())
@@ -114,6 +133,8 @@ class StateInspector:
 
     def _compute(self, step: int, expression: str) -> Value:
         rows, loop = self._trace.rows, self._trace.loop
+        # Primes refer to the first of these states. After the last state of a lasso, that is within
+        # its cycle.
         following = rows[step + 1 :] or ([] if loop is None else rows[min(loop + 1, step) :])
         term = self.machine.opened.parse_condition(expression).term
         if term.level is Level.TEMPORAL:
@@ -133,6 +154,10 @@ class StateInspector:
         return {"value": text}
 
     def explain(self, step: int, call: str) -> dict[str, Any]:
+        """Returns the steps of an action in a state, or else the reasons why it is disabled.
+
+        call: such as `Send` or `Send(n1, 2)`; empty for all actions.
+        """
         machine, presenter = self.machine, self._presenter
         state = machine.make_state(self._trace.rows[step])
         if not call.strip():
@@ -156,6 +181,7 @@ class StateInspector:
         return {"enabled": bool(steps), "steps": steps, "why": why}
 
     def _describe(self, state: State, steps: Any, number: int) -> list[dict[str, Any]]:
+        """Returns the label and the changed variables for each of the first MAX_LISTED steps."""
         rows = []
         for step in islice(steps, MAX_LISTED + 1):
             after = step.require_state()

@@ -1,7 +1,7 @@
-"""An MCP server that refuses unaccepted arguments, and reports progress during every call.
+"""An MCP server that refuses unknown arguments, and reports progress during every call.
 
-The package `mcp` would drop such arguments silently. A client that hears nothing may give up before
-the server's time limit.
+The package `mcp` would drop an argument that a tool does not have, so a misspelt option would be
+ignored silently. And a client that hears nothing may give up before the server's time limit.
 """
 
 from __future__ import annotations
@@ -59,6 +59,7 @@ async def _report_progress(tool: str, context: Context[Any, Any]) -> None:
 
 
 def error_result(text: str, data: dict[str, Any] | None = None) -> CallToolResult:
-    """A result that is marked as an error. A tool may return it in place of its declared type."""
+    """Returns a result marked as an error, which a tool may return in place of its declared
+    type."""
     content = TextContent(type="text", text=text)
     return CallToolResult(content=[content], structured_content=data, is_error=True)

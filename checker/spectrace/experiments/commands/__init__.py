@@ -1,1 +1,1 @@
-"""The commands of this part, one file each."""
+"""The command-line front ends of `spectrace sweep` and `spectrace weaken`, one file each."""

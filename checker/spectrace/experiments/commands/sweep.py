@@ -1,4 +1,9 @@
-"""`spectrace sweep`: many runs over sizes, parameters, faults and seeds."""
+"""`spectrace sweep`: many runs over sizes, parameters, faults and seeds.
+
+This is only the command line. ../sweeps/ reads the TOML file, executes its runs and writes the
+tables and plots. `derive_flags` takes the options from the signature of the library function
+`sweep`; FLAGS adds to them or rewords their help.
+"""
 
 from __future__ import annotations
 
@@ -47,6 +52,7 @@ def command(
     interrupted.
     """
     plan = read_plan(file)
+    # If a table is written to stdout, the report must not be mixed into it.
     aside = any(is_stdout(path, printer.json) for path in output or ())
     store_path = choose_store(file, store)
     result, lines = run_and_save(

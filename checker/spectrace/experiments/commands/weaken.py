@@ -1,4 +1,9 @@
-"""`spectrace weaken`: which small changes of a spec does no property notice?"""
+"""`spectrace weaken`: which small changes of a spec does no property notice?
+
+This is the command line of mutation testing, which ../mutants/ implements. `derive_flags` takes the
+options from the signature of the library function `weaken`; FLAGS adds to them or rewords their
+help.
+"""
 
 from __future__ import annotations
 

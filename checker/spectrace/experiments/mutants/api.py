@@ -1,4 +1,13 @@
-"""`spectrace weaken`: which small changes of a spec does no property notice?"""
+"""`spectrace weaken`: which small changes of a spec does no property notice?
+
+This is the entry point of mutation testing. A *change*, or mutant, is the spec with one edit, such
+as a dropped guard, and it is *noticed* if model checking it fails. `weaken` generates the changes,
+and hands them to one of three runners: for TLA+ (tla_trials.py), for one instance, that is one
+finite configuration of a `.spec` file (trials.py), or for all its instances (instances.py).
+
+Each runner yields the outcomes one by one, so a limit or Ctrl-C still leaves a report of the
+changes tried so far.
+"""
 
 from __future__ import annotations
 
@@ -137,7 +146,10 @@ def _collect(
     max_memory: int | None,
     progress: Callable[[int, int, str], None] | None,
 ) -> tuple[list[MutantOutcome], StopCause | None]:
-    """The outcomes in the order of the mutants, and the limit that has stopped them, if any."""
+    """Runs the generator `results` within the limits. `end` is the deadline.
+
+    Returns the outcomes in the order of the mutants, and the limit that has stopped them, if any.
+    """
     outcomes: list[MutantOutcome] = []
     stopped: StopCause | None = None
     try:

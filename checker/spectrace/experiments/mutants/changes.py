@@ -1,7 +1,16 @@
-"""Generates small changes (mutants) of a spec.
+"""Generates the small changes (mutants) of a `.spec` file that `spectrace weaken` model checks.
 
-They are made in the `Model`, so each is bound like any other spec. Only the protocol is changed:
-actions, and the definitions and quorums that they use. Properties keep the original definitions.
+A mutant that violates no property shows that the properties may be too weak. KINDS lists the kinds
+of change. edits.py enumerates the edits within one body; this module applies them to each action,
+restart handler and definition, and adds smaller quorums and the loss of `durable`.
+
+The changes are made in the `Model`, the typed syntax tree, so each mutant is then bound to the
+sizes of an instance like any other spec. A mutant also records which actions it may affect, so that
+trials.py need compile only those.
+
+Only the protocol is changed: actions, and the definitions and quorums that they use. Properties
+keep the original definitions, or an invariant that shares a definition with a guard would be
+weakened along with it.
 """
 
 from __future__ import annotations
@@ -69,7 +78,11 @@ class SpecMutant:
 
 
 def generate_mutants(model: Model, *instances: InstanceDecl) -> list[SpecMutant]:
-    """All changes of a spec, the important kinds first, each kind in the order of the text."""
+    """Returns all changes of a spec, ordered by their kind as in KINDS, then by their position.
+
+    instances: those on which they will be tried. Changes of `durable` are made only for processes
+    that can crash in one of them.
+    """
     mutator = _Mutator(model, instances)
     mutants = [
         *mutator.change_actions(),
@@ -89,7 +102,7 @@ def generate_mutants(model: Model, *instances: InstanceDecl) -> list[SpecMutant]
 
 
 def _find_enabled_targets(model: Model, instance: InstanceDecl) -> set[int]:
-    """The indices of the actions that some `enabled` refers to."""
+    """Returns the indices of the actions that some `enabled` expression refers to."""
     nodes: list[ir.Node | None] = [model.terminal, instance.bound, instance.steps, *instance.view]
     nodes += [d.body for d in model.defs.values()]
     nodes += [v.init for v in model.vars.values()]
@@ -106,9 +119,11 @@ def _find_enabled_targets(model: Model, instance: InstanceDecl) -> set[int]:
 
 
 def with_body(action: Action, body: Block) -> Action:
-    """The action with another body.
+    """Returns the action with another body.
 
-    A `discard` is both its first guard and a condition for the network.
+    A handler that begins with `discard c` lets the network drop the messages for which c holds. The
+    model has c twice: as the first guard, `require not c`, and in `receive.discard`. So the latter
+    is updated to match the new body.
     """
     if action.receive is None or action.receive.discard is None:
         return replace(action, body=body)
@@ -144,11 +159,12 @@ class _Mutator:
                     yield self._affect_all_actions(mutant)
 
     def _affect_all_actions(self, change: SpecMutant) -> SpecMutant:
-        """A change of a `discard`, which any step may carry out."""
+        """Marks all actions as changed. That is for an edit of a `discard`, as any step may drop
+        the messages that it has made useless."""
         return replace(change, actions=frozenset(range(len(self.model.actions))), faults=True)
 
     def change_restarts(self) -> Iterator[SpecMutant]:
-        """Changes of what a process does after a crash."""
+        """Yields the changes of what a process does after a crash."""
         for p in self.model.processes.values():
             for body, edit in self.editor.block(p.on_restart):
                 changed = {**self.model.processes, p.name: replace(p, on_restart=body)}
@@ -161,7 +177,7 @@ class _Mutator:
                 )
 
     def drop_durability(self) -> Iterator[SpecMutant]:
-        """Changes of what a crash resets."""
+        """Yields a change for each durable variable, in which a crash resets it."""
         for v in self.model.vars.values():
             changed = {
                 instance.name: replace(instance, volatile=(*instance.volatile, v.name))
@@ -184,6 +200,7 @@ class _Mutator:
                     yield self._redefine(edit, d, body)
 
     def shrink_quorums(self) -> Iterator[SpecMutant]:
+        # A spec may claim that its quorums intersect. That is checked for the smaller ones, too.
         claimed = any(q.meets for q in self.model.quorums.values())
         for q in self.model.quorums.values():
             d = self.model.defs[q.name]
@@ -219,6 +236,7 @@ class _Mutator:
         return frozenset(i for i, calls in enumerate(self._calls) if d.name in calls)
 
     def _redefine(self, edit: Edit, d: Def, body: ir.Expr) -> SpecMutant:
+        """Returns the mutant in which actions see `body` as the definition `d`."""
         m = self.model
         model = redefine_for_actions(m, {d.name: body})
         site = Site("definition", d.name, body)
@@ -242,10 +260,10 @@ def survives_crash(v: VarDecl, instance: InstanceDecl) -> bool:
 
 
 def redefine_for_actions(model: Model, bodies: dict[str, ir.Expr]) -> Model:
-    """The spec whose actions use these bodies for some definitions.
+    """Returns the spec whose actions use `bodies` for the definitions with those names.
 
-    Actions call copies of all definitions, since any of them may call a changed one. Properties
-    keep the originals.
+    Actions call copies of all definitions, named `NAME#changed`, since any of them may call a
+    changed one. Properties keep the originals.
     """
 
     def call(e: ir.Expr) -> ir.Expr:
@@ -272,7 +290,7 @@ def _called_definitions(body: Block, model: Model) -> set[str]:
 
 
 def _add_smaller_sets(family: ir.Expr) -> ir.Expr:
-    """The family plus its sets with one member removed.
+    """Returns an expression for a set of quorums plus each of them with one member removed.
 
     That is `{q for q in subsets(S) if exists a: S. q | {a} in family}`.
     """

@@ -1,4 +1,19 @@
-"""Enumerates single edits of a block of statements or of an expression."""
+"""Enumerates single edits of a block of statements or of an expression, for mutation testing.
+
+`spectrace weaken` checks each edited spec, to see whether a property notices the difference. The
+edits work on the typed syntax tree (`ir`). For `require a and x < y`, they are
+
+    require x < y            a conjunct is dropped
+    require a
+    require a and x <= y     the comparison is moved by one
+    require a and x > y      the comparison is reversed
+
+Other edits delete a statement, swap `min` and `max`, or let `len(votes) > n` count one extra vote.
+
+The generators yield pairs of a new node and the `Edit` that describes it. Only the path to the
+edited node is rebuilt. All other nodes are shared with the original, which schemata.py relies on to
+find the edit again. A node without a span has no text to show to the user, and is not edited.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +30,7 @@ from spectrace.core.spec.typed.traversal import map_parts, parts, rewrite
 
 OTHER_COMPARISONS = {"lt": ("le",), "le": ("lt",), "gt": ("ge",), "ge": ("gt",), "eq": ("le", "ge")}
 REVERSED = {"lt": "gt", "le": "ge", "gt": "lt", "ge": "le"}
+# `min2` is the minimum of two values, and `minset` that of a set.
 OPPOSITE_EXTREMES = {"min2": "max2", "max2": "min2", "minset": "maxset", "maxset": "minset"}
 OPPOSITE_FOLDS = {"min": "max", "max": "min"}
 SIGNS = {"lt": "<", "le": "<=", "gt": ">", "ge": ">=", "eq": "=="}
@@ -39,12 +55,14 @@ class EditEnumerator:
         self.source = source
 
     def block(self, body: Block) -> Iterator[tuple[Block, Edit]]:
-        """The block with one statement changed or left out."""
+        """Yields each version of the block that has one statement changed or left out."""
         for i, s in enumerate(body):
             for new, edit in self._statement(s):
                 yield (*body[:i], *new, *body[i + 1 :]), edit
 
     def _statement(self, s: ir.Stmt) -> Iterator[tuple[Block, Edit]]:
+        """Yields each replacement of a statement, as a block. An empty one deletes it."""
+
         def edit_field(
             name: str, edits: Iterator[tuple[Any, Edit]]
         ) -> Iterator[tuple[Block, Edit]]:
@@ -80,14 +98,18 @@ class EditEnumerator:
             yield (), Edit(kind, f"without `{snippet(self.source, s.span)}`", s.span)
 
     def _condition(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
-        """Edits of the condition of an `if` or a `choose`, including its replacement by true."""
+        """Yields the edits of the condition of an `if` or `choose`, and its replacement by true."""
         if e != TRUE and e.span and not _is_and(e):
             text = f"without the condition `{snippet(self.source, e.span)}`"
             yield TRUE, Edit("condition", text, e.span)
         yield from self.expression(e)
 
     def expression(self, e: ir.Expr, kind: str = "condition") -> Iterator[tuple[ir.Expr, Edit]]:
-        """The expression with one comparison changed, or one conjunct removed."""
+        """Yields each version of the expression that has one conjunct removed or an operator
+        changed.
+
+        kind: the kind under which the removal of one of its own conjuncts is reported.
+        """
         if _is_and(e):
             for part in _conjuncts(e):
                 if part.span and (rest := _without(e, part)):
@@ -96,6 +118,7 @@ class EditEnumerator:
         yield from self._inside(e)
 
     def _inside(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
+        """Yields the edits of `expression`, except those that remove a conjunct of `e` itself."""
         if isinstance(e, ir.Apply) and e.op in OTHER_COMPARISONS and e.span:
             yield from self._smaller_quorum(e, e.span)
             yield from self._other_comparisons(e, e.span)
@@ -104,11 +127,12 @@ class EditEnumerator:
             yield from ((replace(e, args=args), edit) for args, edit in self._arguments(e.args))
             return
         for i, part in enumerate(parts(e)):
+            # The conjuncts of a nested `and` were already removed at the outermost one.
             changes = self._inside if _is_and(e) and _is_and(part) else self.expression
             yield from ((_with_part(e, i, new), edit) for new, edit in changes(part))
 
     def _opposites(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
-        """The expression with one comparison reversed, or `min` and `max` swapped once."""
+        """Yields only the edits that reverse a comparison, or swap `min` and `max`."""
         for new, edit in self._inside(e):
             if edit.kind in ("reversal", "extremum"):
                 yield new, edit
@@ -158,7 +182,7 @@ class EditEnumerator:
 
 
 def _sizes(e: ir.Expr) -> Iterator[ir.Expr]:
-    """The subexpressions `len(S)`, for a set S, in a sum or product."""
+    """Yields the subexpressions `len(S)`, for a set S, in a sum or product."""
     if isinstance(e, ir.Apply) and e.op == "len" and isinstance(e.args[0].type, types.Set):
         yield e
     elif isinstance(e, ir.Fit) or (isinstance(e, ir.Apply) and e.op in ("add", "mul")):
@@ -172,6 +196,7 @@ def _add_one(e: ir.Expr, size: ir.Expr) -> ir.Expr:
 
 
 def _is_and(e: ir.Expr) -> bool:
+    """Is this a conjunction? The tree represents `a and b` as `if a then b else false`."""
     return isinstance(e, ir.If) and e.orelse == FALSE
 
 
@@ -185,7 +210,7 @@ def _conjuncts(e: ir.Expr) -> Iterator[ir.Expr]:
 
 
 def _without(e: ir.Expr, part: ir.Expr) -> ir.Expr | None:
-    """A conjunction without this part of it; None if nothing is left."""
+    """Returns a conjunction without one of its conjuncts; None if nothing is left."""
     if e is part:
         return None
     if not (isinstance(e, ir.If) and _is_and(e)):

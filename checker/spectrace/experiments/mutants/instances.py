@@ -1,4 +1,17 @@
-"""Judges changes by all instances of a spec: the smallest first, until one notices."""
+"""`weaken --all-instances`: tries each mutant of a spec on its instances until one notices it.
+
+A mutant, or *change*, is the spec with one small edit. An *instance* is a finite configuration that
+the spec declares, with its expected verdict and perhaps its number of states. It *notices* a change
+if the result is no longer as expected. The smallest instances go first, so that the large ones see
+only the changes that survive. There are two passes:
+
+1. Each instance screens all surviving changes with a single compilation (`InstanceJudge.screen` in
+   verdicts.py). It postpones those that it cannot judge that way, as when liveness may fail.
+2. Each change that still survives is checked by itself on the instances that postponed it.
+
+A change that survives both is "same" if it had no effect in any instance, "undecided" if a search
+hit a limit, and "unnoticed" otherwise.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +42,12 @@ class _Survivor:
     """The instances that have yet to check it on its own."""
 
     def add(self, found: MutantOutcome) -> None:
-        """Combines the outcomes of several instances."""
+        """Merges the outcome on one more instance into `self.outcome`.
+
+        The verdict only rises, from "same" over "unnoticed" to "undecided". `instance` names the
+        best example: the first with an effect, unless a later one is undecided or is the first to
+        reach new states (`more`).
+        """
         outcome = self.outcome
         has_effect = found.has_other_steps or found.verdict in ("unnoticed", "undecided")
         if has_effect and outcome.verdict == "same":
@@ -85,6 +103,7 @@ class InstanceTrials:
             yield self._finish(survivor)
 
     def _applies(self, mutant: SpecMutant, declaration: InstanceDecl) -> bool:
+        """Can the change matter in this instance? The loss of `durable` needs a crash."""
         if mutant.site.kind != "variable":
             return True
         return survives_crash(self.model.vars[str(mutant.site.key)], declaration)

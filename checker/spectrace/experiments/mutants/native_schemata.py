@@ -1,7 +1,21 @@
-"""Explores the variants of an instance whose actions branch on a selector variable.
+"""Explores many mutants of a spec with one compilation to machine code, for `weaken`.
 
-The instance is compiled once. Stored states always have the selector 0: a wrapper sets it before
-each expansion and clears it in the successors. So the states of all variants are comparable.
+schemata.py has merged the mutants into one spec, a *schema*, whose actions branch on a *selector*
+variable: 0 gives the original, and n the *variant* with the n-th edit. `Schema` compiles it once,
+and lets verdicts.py ask two things about a variant:
+
+- `find_effect`: do its steps differ from the original's in any state that the original reaches? If
+  not, it has the same state graph, and needs no search.
+- `observe`: what does a full search of it find?
+
+A state is a *row* of 64-bit words, in which the selector has a few bits. If these stayed set, no
+two variants would have a state in common. So stored states always have the selector 0: a small LLVM
+wrapper around `expand`, the compiled successor function, sets it in a copy of the source state and
+clears it in the successors. To switch variants is to write one global word.
+
+`find_effect` does not store successors. For each state and action, it compares a *summary*: the
+errors and violations reported, the number of self-loops, and the sum of the hashes of the other
+successors, which does not depend on their order.
 """
 
 from __future__ import annotations
@@ -42,6 +56,7 @@ SELF_LOOPS = 5
 MOVES = 6  # the sum of the hashes of the other successors
 SUMMARY_WORDS = 7
 
+# The constants of the multiply-xorshift hash of a state.
 SEED = 0x6A09E667F3BCC908
 HASH_ROUNDS = ((0x9E3779B97F4A7C15, 32), (0xBF58476D1CE4E5B9, 29))  # a multiplier and a shift
 
@@ -49,6 +64,8 @@ HASH_ROUNDS = ((0x9E3779B97F4A7C15, 32), (0xBF58476D1CE4E5B9, 29))  # a multipli
 REAL_EXPAND = 0  # the address of the function that is wrapped
 SELECTOR = 1  # the number of the variant, shifted into place
 
+# The parameters of the two generated functions. `out` is a buffer for `cap` successors. `expand`
+# returns their true number, even if they do not fit.
 EXPAND = [("ptr", "src"), ("ptr", "out"), ("i64", "cap"), ("ptr", "stats"), ("ptr", "result")]
 SUMMARISE = [
     ("ptr", "action"),
@@ -82,7 +99,7 @@ class _Wrappers:
         return fn
 
     def _build_summarise(self) -> FunctionBuilder:
-        """Writes the summary of an action for each of `n` rows."""
+        """Generates the function that writes the summary of an action for each of `n` rows."""
         fn = FunctionBuilder("summarise", SUMMARISE, "i64")
         words = self.layout.words
         with fn.loop("%n") as (i, _, _):
@@ -99,7 +116,7 @@ class _Wrappers:
         return fn
 
     def _call(self, fn: FunctionBuilder, function: str, source: str, last_arguments: str) -> str:
-        """Calls a function on a copy of the source in which the selector is set."""
+        """Emits a call of `function` on a copy of the source state in which the selector is set."""
         row = fn.alloca(self.layout.words)
         fn.copy(row, source, self.layout.words)
         fn.store(fn.or_(fn.load(row, self.word), fn.load("@setting", SELECTOR)), row, self.word)
@@ -107,7 +124,8 @@ class _Wrappers:
 
     @contextmanager
     def _each_successor(self, fn: FunctionBuilder, count: str) -> Iterator[str]:
-        """A loop over the successors, if they have fitted into the buffer."""
+        """Emits a loop over the successors. It is skipped if they have not fitted into the
+        buffer."""
         with fn.loop(fn.select(fn.icmp("ule", count, "%cap"), count, 0)) as (i, _, _):
             yield fn.word("%out", fn.mul(i, self.layout.words))
 
@@ -148,7 +166,10 @@ class Observation:
 
 
 class Schema:
-    """The compiled instance. Variant 0 is the original. Raises TooWide."""
+    """The compiled schema for one instance. Variant 0 is the original.
+
+    Creating it raises TooWide if a value needs too many bits.
+    """
 
     def __init__(self, instance: Instance, selector: str, deadlock: bool) -> None:
         self._exploration = Variants(instance, deadlock).original
@@ -159,10 +180,12 @@ class Schema:
         self._engine, _ = build_module(_Wrappers(layout, selector).generate_ir(), Effort.FULL)
         address = self._engine.get_global_value_address("setting")
         self._setting = (ctypes.c_uint64 * 2).from_address(address)
+        # Put the wrapper in the place of `expand`, so that the ordinary search calls it.
         self._setting[REAL_EXPAND] = self._code.addresses["expand"]
         self._run_summarise = wrap_function(self._engine.get_function_address("summarise"), 6)
         self._code.addresses["expand"] = self._engine.get_function_address("expand")
         self._cap = first_cap(layout.words)
+        # The summaries of variant 0, by the action and the index of the first row of a batch.
         self._original_summaries: dict[tuple[int, int], NDArray[np.uint64]] = {}
 
     def _select(self, variant: int) -> None:
@@ -207,9 +230,10 @@ class Schema:
         return OVERFLOW if site.kind is ErrorKind.OVERFLOW else "spec fault"
 
     def find_effect(self, variant: int, actions: Sequence[int], rows: Rows) -> Effect:
-        """Compares some actions with the original's. `rows` must be the same in each call.
+        """Compares some actions of a variant with the original's, in the states `rows`.
 
-        This is much cheaper than a search. Successors are compared by 64-bit hashes.
+        This is much cheaper than a search. Successors are compared by 64-bit hashes. `rows` must be
+        the same in each call, since the original's summaries are cached.
         """
         effect = Effect.NONE
         for start, batch in _split_into_batches(rows):
@@ -227,6 +251,7 @@ class Schema:
         return effect
 
     def _summarise(self, variant: int, action: int, rows: Rows) -> NDArray[np.uint64]:
+        """Returns the summary of an action for each row. Retries if the buffer was too small."""
         self._select(variant)
         while True:
             out = np.empty((self._cap + 1, rows.shape[1]), np.uint64)
@@ -246,6 +271,7 @@ class Schema:
 
 
 def _split_into_batches(rows: Rows) -> Iterator[tuple[int, Rows]]:
+    """Yields ever larger slices, each with its offset, so that an early difference costs little."""
     start = 0
     size = FIRST_BATCH
     while start < len(rows):

@@ -1,4 +1,17 @@
-"""The result of `spectrace weaken`, as text and as JSON."""
+"""The result of `spectrace weaken`, as text and as JSON.
+
+`weaken` is mutation testing: it makes one small *change* to the spec at a time, and model checks
+the result. The outcome of each, a *trial*, has one of four verdicts:
+
+    noticed     a property fails, or with --all-instances a declared count (COUNTS) is off
+    unnoticed   all properties hold, but the states or steps differ: a property may be missing
+    same        the change has no effect
+    undecided   its search hit a limit
+
+The report lists the unnoticed changes, first those that reach new states (`more`), as these may
+hide bugs, and then those that only lose states (`less`) or alter steps. It ends with the number of
+changes that each property notices. One that notices none is *idle*, and may be a tautology.
+"""
 
 from __future__ import annotations
 
@@ -88,6 +101,7 @@ class Weakening(CommandResult):
         )
 
     def _list_omissions(self) -> list[NotChecked]:
+        """Returns the entries for the properties and instances that took no part in the trials."""
         entries = [] if self.instances else list_omitted_properties(self.instance)
         for name in self.skipped:
             reason, remedy = "too many states", "raise --max-states"
@@ -249,7 +263,10 @@ class Weakening(CommandResult):
 
 
 class TlaWeakening(Weakening):
-    """The changes of a TLA+ model, which stands in `instance`. original: its own check."""
+    """The result for a TLA+ model, which takes the place of `instance`.
+
+    original: the report of the check of the unchanged model.
+    """
 
     def __init__(self, original: TlaReport, *findings: Any) -> None:
         super().__init__(cast(Instance, original.model), *findings)

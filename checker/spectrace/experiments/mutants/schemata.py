@@ -1,7 +1,18 @@
-"""Merges many changes into one spec, a mutant schema (Untch, Offutt and Harrold, 1993).
+"""Merges many mutants into one spec, a mutant schema (Untch, Offutt and Harrold, 1993).
 
-The variable SELECTOR, which no action assigns, says which change is active; 0 is the original. So
-an instance is bound and compiled once for all changes.
+`weaken --all-instances` tries many small edits of a spec (*changes*) on each of its instances, and
+compiling each would be slow. In the schema, the variable SELECTOR, which no action assigns, says
+which change is active; 0 is the original. So an instance is bound to its sizes and compiled once
+for all changes. If change 1 turns `<` into `<=`, and change 2 deletes the assignment:
+
+    require x < y            require (if SELECTOR == 1 then x <= y else x < y)
+    x := y           ──▶     if SELECTOR == 2 then skip else x := y
+
+A mutant supplies only the whole new body of its *site*: an action, a restart handler or a
+definition. `_Merger` compares that with the original tree to put the branch as deep as possible. A
+change that makes a variable lose `durable` becomes a conditional reset when its process restarts.
+
+`and` is represented as `if a then b else false` in these trees.
 """
 
 from __future__ import annotations
@@ -35,12 +46,15 @@ def can_merge(model: Model, instance: InstanceDecl, mutant: SpecMutant) -> bool:
     if mutant.site.kind == "variable":
         v = model.vars[str(mutant.site.key)]
         is_read_initially = any(v.name in other.after for other in model.vars.values())
+        # The schema resets the variable by assigning its initial value. That is right only for a
+        # plain one: not for a choice among values, a program counter, or initial values that read
+        # each other.
         return not (v.choice or v.after or v.counter or is_read_initially)
     return True
 
 
 def merge_mutants(model: Model, mutants: Sequence[SpecMutant]) -> Model:
-    """The schema in which `mutants[i]` has the number i + 1."""
+    """Returns the schema in which the selector value i + 1 activates `mutants[i]`."""
     selector_type = types.Int(0, len(mutants))
     merger = _Merger(ir.Read(selector_type, SELECTOR))
     sites: dict[tuple[str, Key], Alternatives] = defaultdict(list)
@@ -86,8 +100,11 @@ class _Merger:
         return apply("eq", self.selector, number(n))
 
     def merge(self, old: Any, alternatives: Alternatives) -> Any:
+        """Returns the node or tuple `old` with a branch on the selector for each alternative."""
         if not alternatives:
             return old
+        # An alternative that differs in one child only is passed down to that child (`inside`). The
+        # others replace or delete this node as a whole (`here`).
         inside: dict[Key, Alternatives] = defaultdict(list)
         here: Alternatives = []
         for n, new in alternatives:
@@ -109,7 +126,7 @@ class _Merger:
         return merged
 
     def _skip(self, n: int, s: ir.Stmt) -> ir.Stmt:
-        """The statement, except in change n."""
+        """Returns a statement that does nothing in change n, and acts as `s` otherwise."""
         if not isinstance(s, ir.Require):
             return ir.IfStmt(self.is_active(n), (), (s,))
         if isinstance(s.cond, ir.Apply) and s.cond.op == "not":  # a `discard` must keep this form
@@ -118,7 +135,10 @@ class _Merger:
         return replace(s, cond=self._choose(n, TRUE, s.cond))
 
     def _select(self, n: int, old: ir.Expr, merged: ir.Expr, new: ir.Expr) -> ir.Expr:
-        """`new` in change n, and `merged` otherwise."""
+        """Returns an expression that is `new` in change n, and `merged` otherwise.
+
+        merged: `old`, with the branches for other changes so far.
+        """
         if isinstance(old, ir.If) and old.orelse == FALSE and isinstance(merged, ir.If):
             # Dropping a conjunct need not copy the others, unless `merged` is already a choice.
             is_conjunction = merged.span is not None and merged.span == old.span
@@ -133,7 +153,11 @@ class _Merger:
 
 
 def _find_difference(old: Any, new: Any) -> tuple[Key, Any] | None:
-    """The key and value of the only part of `new` that differs; None if it differs as a whole."""
+    """Returns the key and the new value of the only child in which `new` differs from `old`.
+
+    The value is None for a deleted statement. The whole result is None if the difference cannot be
+    confined to one child.
+    """
     if isinstance(old, tuple):
         changed = [i for i, (a, b) in enumerate(zip(old, new, strict=False)) if a is not b]
         if len(new) < len(old):
@@ -170,7 +194,7 @@ def _are_interchangeable(old: Any, new: Any) -> bool:
 
 
 def find_affected_actions(schema: Instance, count: int) -> list[list[int]]:
-    """For each of `count` changes, the indices of the actions that test for it.
+    """Returns, for each of `count` changes, the indices of the actions that test for it.
 
     There are none if the parameters of the instance switch the changed code off.
     """
@@ -182,6 +206,7 @@ def find_affected_actions(schema: Instance, count: int) -> list[list[int]]:
 
 
 def _find_tested_numbers(body: Block, count: int) -> set[int]:
+    """Returns the numbers that a block compares the selector with; all if that cannot be told."""
     numbers: set[int] = set()
     visited: set[int] = set()
 

@@ -1,5 +1,6 @@
-"""Generates small changes (mutants) of a TLA+ model.
+"""Generates small changes (mutants) of a TLA+ model, for `spectrace weaken`.
 
+Each is then model checked (tla_trials.py). One that violates nothing hints at a missing property.
 A loaded model has no definitions: each use is expanded into terms that remember where they were
 written. So a change is a function that is applied to all terms from one place in the text. In
 
@@ -11,6 +12,14 @@ the guard is dropped or negated, `>` becomes `>=` or `<`, or `stock` stays uncha
 Only the protocol changes, which is `Next` and its fairness. A property that shares a definition
 with a guard keeps the original, or it would be weakened along with the guard. But an ENABLED or a
 fairness condition in a property speaks about the protocol, and changes with it.
+
+TLA+ marks neither guards nor assignments, and has no types. So much of this module classifies
+terms: `x' = e` is an assignment unless x' already has its value there, a conjunct that assigns
+nothing is a guard, and `=` becomes `<=` only if its operands look like numbers. Assertions, the
+standard modules, and the handling of `pc` and `stack` in translated PlusCal are left alone.
+
+Among the kinds of terms, `Kind.NEXT` is a primed variable, and `Kind.ACTION` a named action whose
+first operand is its body.
 """
 
 from __future__ import annotations
@@ -84,7 +93,7 @@ class TlaMutant:
 
 
 def generate_tla_mutants(model: Model) -> list[TlaMutant]:
-    """All changes of a model, the important kinds first, each kind in the order of the text."""
+    """Returns all changes of a model, ordered by their kind as in KINDS, then by their position."""
     assert model.next
     mutator = _Mutator(model)
     mutator.visit(model.next, is_required=True)
@@ -108,7 +117,10 @@ class _Mutator:
         self._has_algorithm = any(each.is_checked for each in model.algorithms)
 
     def visit(self, term: Term, is_required: bool) -> None:
-        """is_required: the term is an action, or a conjunct of the guard of one."""
+        """Collects the changes of a term and of its operands.
+
+        is_required: the term is an action, or a conjunct of the guard of one.
+        """
         location = term.location
         if term in self._seen or _is_assertion(term) or self._is_control_flow(term):
             return
@@ -122,6 +134,8 @@ class _Mutator:
             self.visit(operand, is_required and (term.kind is Kind.AND or self._assigns(operand)))
 
     def _change(self, term: Term, location: Location, is_required: bool) -> None:
+        """Adds the changes of this one term. In their descriptions, `{}` stands for its text."""
+
         def add(kind: str, text: str, rewrite: Rewrite, at: Location = location) -> None:
             is_statement = at is location and self._assigns(term)
             edit = Edit(kind, text.replace("{}", f"`{_quote(at, is_statement)}`"), at.span)
@@ -160,7 +174,10 @@ class _Mutator:
         return not (is_statement or self._assigns(conjunct) or self._is_control_flow(conjunct))
 
     def _is_control_flow(self, term: Term) -> bool:
-        """Has the PlusCal translator added it? No mistake in the algorithm would change that."""
+        """Is the term bookkeeping of the PlusCal translator, such as `pc[self] = "Label"`?
+
+        No mistake in the algorithm would change that.
+        """
         if not (self._has_algorithm and term.location):
             return False
         if term.location.definition == "Terminating":
@@ -175,7 +192,7 @@ class _Mutator:
         return left.data.name == "pc" or (has_calls and "stack" in map(_find_root, term.free))
 
     def _name_comparison(self, term: Term) -> str | None:
-        """A key of SIGNS, if the term compares numbers."""
+        """Returns the operator's key in SIGNS, such as "lt", if the term compares numbers."""
         if term.kind is Kind.BUILTIN:
             return ORDERINGS.get(term.data)
         if term.kind is not Kind.EQUAL or self._is_assignment(term):
@@ -184,6 +201,7 @@ class _Mutator:
         return "eq" if has_number or self._numeric >= set(map(_find_root, term.operands)) else None
 
     def _keep(self, old: Term, assignment: Term) -> Term:
+        """Rewrites an assignment to the variable `old` as `old' = old`."""
         new = assignment.operands[0]
         # `Set(v) == v' = 0` may also be used for other variables. But the ENABLED of an
         # instantiated module has variables of its own, which stand for those of the model.
@@ -193,7 +211,7 @@ class _Mutator:
 
 
 def _quote(location: Location, is_statement: bool) -> str:
-    """The user's text, which for PlusCal is that of the algorithm.
+    """Returns the user's text at a location, which for PlusCal is that of the algorithm.
 
     If only the line of an expression is known there, its translation tells which one is meant.
     """
@@ -203,7 +221,7 @@ def _quote(location: Location, is_statement: bool) -> str:
 
 
 def _is_assertion(term: Term) -> bool:
-    """An assertion stands in an action, but it is a property."""
+    """Is the term an `Assert`? It stands in an action, but is a property, and so is not changed."""
     return term.kind in (Kind.BUILTIN, Kind.EFFECT) and term.data == "TLC!Assert"
 
 
@@ -212,9 +230,10 @@ def _may_assign(term: Term) -> bool:
 
 
 def _find_tests(model: Model) -> set[Term]:
-    """The formulas like `x' = 1` that only stand where x has its next value already.
+    """Returns the formulas like `x' = 1` that only stand where x has its next value already.
 
-    PlusCal has one for each comparison after an assignment, as in `x := x + 1; await x = 1`.
+    These are guards rather than assignments. PlusCal has one for each comparison after an
+    assignment, as in `x := x + 1; await x = 1`.
     """
     tests: set[Term] = set()
     assignments: set[Term] = set()
@@ -247,14 +266,17 @@ def _is_arithmetic(term: Term) -> bool:
 
 
 def _find_numeric(model: Model) -> Iterator[str]:
-    """The variables and fields that are added or ordered somewhere. TLA+ has no types to tell."""
+    """Yields the names of the variables and fields that are added or ordered somewhere.
+
+    They are taken for numbers, as TLA+ has no types to tell.
+    """
     for term in walk(model.list_searched_terms()):
         if _is_arithmetic(term) or (term.kind is Kind.BUILTIN and term.data in ORDERINGS):
             yield from filter(None, map(_find_root, term.operands))
 
 
 def _find_root(term: Term) -> str | None:
-    """The name that a value is stored under: `term` for `term[i]` and for `message.term`."""
+    """Returns the name that a value is stored under: `term` for `term[i]` and `message.term`."""
     if term.kind is Kind.APPLY:
         function, key = term.operands
         is_field = key.kind is Kind.STRING and _find_root(function) != "pc"

@@ -1,8 +1,18 @@
-"""The search of `check` for a TLA+ model, which also keeps the states and steps that it has found.
+"""The search of `check` for a TLA+ model, extended to record the state graph for `weaken`.
 
-A mutant that no property notices is compared with the original, to tell a change that allows new
-behaviour from one without any effect. Each search has its own ids for values, so states are
-compared as the reference evaluator has them, up to the SYMMETRY and the VIEW.
+`weaken` checks mutants, that is, copies of the model with one small edit. If a mutant violates no
+property, tla_trials.py compares its `Graph` with the original's, to tell a change that allows new
+behaviour from one without any effect.
+
+The search of the original numbers its states. That of a mutant looks its states up in the same
+table, and gives -1 to each that is missing. The compiled engine stores a state as a *row* of words
+with ids for values, and each search has its own ids. So rows are decoded, and states are compared
+as the reference evaluator (the Python interpreter of TLA+) has them, up to the SYMMETRY and the
+VIEW.
+
+There are two hooks, one for each engine: `GraphSearch._record` for the Python search, and
+`_GraphExploration.run` for the compiled one. Neither engine hands over its edges, so they are
+recomputed from the states, lazily: they are needed only if both models have the same states.
 """
 
 from __future__ import annotations
@@ -35,12 +45,12 @@ class Graph:
         self.numbers: dict[Hashable, int] = original.numbers if original else {}
         self.states: set[int] = set()
         self.edges: set[Edge] = set()
-        """Without stuttering steps, and only if the states are those of the original."""
+        """The steps other than stuttering. Empty unless the states are those of the original."""
         self.path_to_new: list[State] = []
         """A shortest behaviour that ends in a state which the original lacks."""
 
     def number(self, state: State) -> int:
-        """The number of a state in the original; -1 if that lacks it."""
+        """Returns the number of a state in the original's graph; -1 if the original lacks it."""
         if self.original:
             return self.numbers.get(self.key(state), -1)
         return self.numbers.setdefault(self.key(state), len(self.numbers))
@@ -48,7 +58,12 @@ class Graph:
     def fill(
         self, states: list[int], edges: Iterable[Edge], find_path: Callable[[int], list[State]]
     ) -> None:
-        """states: in the order of the search. find_path: takes a position in that order."""
+        """Records the result of a complete search.
+
+        states: the numbers of the states, in the order of the search.
+        edges: consumed only if they are needed.
+        find_path: returns the behaviour that leads to the state at a position in `states`.
+        """
         self.states = set(states)
         if -1 in self.states:
             self.path_to_new = find_path(states.index(-1))
@@ -57,7 +72,7 @@ class Graph:
 
 
 class GraphSearch(ModelSearch):
-    """Fills `graph`, if that is set and the search finds all states, with either engine."""
+    """A search that fills `graph`, if that is set and all states are found, with either engine."""
 
     graph: Graph | None = None
 
@@ -91,6 +106,8 @@ class GraphSearch(ModelSearch):
 
 
 class _GraphExploration(TlaExploration):
+    """The compiled engine's search, which fills `graph` after a complete run without a failure."""
+
     may_split = False  # that would compile each mutant twice
     graph: Graph | None = None
 
@@ -108,6 +125,7 @@ class _GraphExploration(TlaExploration):
         numbers: dict[bytes, int] = {}
 
         def number(row: Rows) -> int:
+            # Only the first `key_words` words identify a state; 0 means all of them.
             key = row[: machine.key_words or None].tobytes()
             if key not in numbers:
                 numbers[key] = graph.number(machine.decode_row(row))

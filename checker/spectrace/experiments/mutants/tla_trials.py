@@ -1,8 +1,13 @@
 """Checks each mutant of a TLA+ model, and finds all properties that notice it.
 
+This is `spectrace weaken` for TLA+. A mutant is the model with one small edit (tla_changes.py), and
+a property *notices* it by failing. The original is searched first, and must hold. If a mutant holds
+too, its state graph is compared with the original's (tla_search.py): it is "same" if they are
+equal, and otherwise "unnoticed", which hints at a missing property. At a limit it is "undecided".
+
 A search ends at its first failure. If only that counted, `TypeOK` or a deadlock would take the
-credit for most changes, and a good property would seem to notice nothing. So the search is
-repeated without what has failed, until the rest holds.
+credit for most changes, and a good property would seem to notice nothing. So the search is repeated
+without what has failed, until the rest holds.
 """
 
 from __future__ import annotations
@@ -44,7 +49,9 @@ MIN_SECONDS = 30
 # Once a change is noticed, the search for further properties that notice it is shorter.
 FURTHER_FACTOR = 3
 FURTHER_STATES = 1_000
-MAX_KEYS = 200_000  # that are cached: most mutants have the same states, and symmetry is costly
+# How many canonical forms of states are cached. Most mutants have the same states, and
+# canonicalizing under a symmetry is costly.
+MAX_KEYS = 200_000
 
 
 class TlaMutantRunner:
@@ -58,14 +65,17 @@ class TlaMutantRunner:
         self._seconds: float | None = None  # for one search
 
     def report_original(self) -> TlaReport:
-        """What `check` says about the unchanged model."""
+        """Returns the report of `check` for the unchanged model."""
         result = TlaModel(self.opened, {}).report(self._original, SearchOptions())
         report = result.reporter and result.reporter(result)
         assert isinstance(report, TlaReport)
         return report
 
     def run(self, mutants: list[TlaMutant]) -> Generator[MutantOutcome, None, None]:
-        """Yields their outcomes. Raises UsageError if the original does not hold, and at limits."""
+        """Searches the original, and then yields the outcome of each mutant.
+
+        Raises UsageError if the original does not hold, and an exception at the overall limits.
+        """
         evaluator = silence(self.opened.evaluator)
         limits = Limits(self.options.max_states)
         check_assumptions(self.opened, limits, may_compile=True)
@@ -99,7 +109,11 @@ class TlaMutantRunner:
         raise UsageError(f"{name} {problem}, so no change can be noticed", hint)
 
     def _prepare(self, mutant: TlaMutant | None, asserts: bool = True) -> TlaModel:
-        """The changed model, with the registers that the assumptions have left."""
+        """Returns the model with a mutant's change, or for None the original.
+
+        Its evaluator is a copy, with the `TLCSet` registers that the assumptions have left.
+        asserts: do the `Assert`s in its actions stay?
+        """
         opened = copy(self.opened)
         template = copy(opened.evaluator)
         opened.model = template.model = mutant.apply(self.model, asserts) if mutant else self.model
@@ -113,6 +127,8 @@ class TlaMutantRunner:
         search = GraphSearch(model.opened, options, end)
         search.graph = graph
         conclusion = model.complete(search.run(), options, end)
+        # The time limit of one search only leaves this mutant undecided. The overall one ends the
+        # run.
         is_own_limit = conclusion.result.stopped_by == StopCause.TIME and seconds == self._seconds
         if not is_own_limit:
             raise_if_stopped(conclusion.result.stopped_by)
@@ -139,7 +155,11 @@ class TlaMutantRunner:
     def _list_failures(
         self, mutant: TlaMutant, model: TlaModel, found: TlaConclusion, limits: Limits
     ) -> list[str]:
-        """The names of this failure, and of those that it has hidden."""
+        """Returns the names of the failure in `found`, and of those that it has hidden.
+
+        Each round turns off what has just failed (a property, the deadlock check, or all
+        assertions), and searches again.
+        """
         names = []
         asserts = True
         dropped: list[TlaConclusion] = []
@@ -160,7 +180,8 @@ class TlaMutantRunner:
 
 
 def _open_model(loading: TlaOptions, deadlock: bool) -> OpenModel:
-    """Translates PlusCal anew if that gives the same model, for the lines of the algorithm."""
+    """Loads the model. PlusCal is translated anew if that gives the same model, so that changes can
+    be reported at the lines of the algorithm."""
     opened = OpenModel(loading, deadlock=deadlock)
     if opened.model.next is None:
         hint = "add a SPECIFICATION, or INIT and NEXT"
@@ -179,6 +200,7 @@ def _name_failure(failure: Failure) -> str:
 
 
 def _label_steps(opened: OpenModel, path: list[State]) -> list[str]:
+    """Returns the label of the action that takes each step of a path."""
     inspector = Inspector(opened.model, opened.evaluator)
     display = TlaDisplay(opened.model, opened.evaluator.order)
     labels = []

@@ -1,5 +1,7 @@
 """Checks each mutant: does a property notice the change, and if not, do the states differ?
 
+This is what `spectrace weaken` does on one instance, that is, one finite configuration of a spec.
+
 A *mutant* is the spec with one small change. It is *noticed* if a property, a scenario or an
 assumption fails, or if it has a deadlock or an evaluation error. If not, its states and steps are
 compared with the original's. Without a difference it is the *same*, as when a `require` is removed
@@ -83,6 +85,8 @@ class MutantRunner:
         self.end = end
         self.variants = Variants(instance, deadlock)
         self.original = self.variants.original.explore_all(self._limits())
+        # A value has outgrown the capacity that was guessed for it. The ordinary search enlarges
+        # capacities until they suffice, so take its instance and start again.
         if self.original.stopped == StopCause.SIZE:
             self.variants.close()
             with explore_with(instance, self._limits(), deadlock) as (exploration, _):
@@ -101,6 +105,7 @@ class MutantRunner:
         byzantine = [i for i, a in enumerate(instance.actions) if a.kind == "byzantine"]
         # derived from the process's other actions, so any change may affect them
         self._byzantine = frozenset(byzantine)
+        # The actions for faults, such as crashes, come after the declared ones.
         self._faults = frozenset(range(len(instance.model.actions), len(instance.actions)))
 
     def _limits(self) -> Limits:
@@ -125,7 +130,6 @@ class MutantRunner:
             raise KeyboardInterrupt
 
     def run(self, change: SpecMutant) -> MutantOutcome:
-        """Tries one change."""
         if breaks_assumption(change, self.instance):
             return MutantOutcome(change, "noticed", ["assumption"])
         try:
@@ -192,6 +196,8 @@ def breaks_assumption(change: SpecMutant, instance: Instance) -> bool:
 
 
 def failure_name(result: Result) -> str:
+    """Returns the name of the failed property, or "deadlock" or "spec fault" (an evaluation
+    error)."""
     names = {Verdict.DEADLOCK: "deadlock", Verdict.SPEC_FAULT: "spec fault"}
     return names.get(result.verdict) or str(result.property)
 

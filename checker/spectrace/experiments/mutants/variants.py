@@ -1,9 +1,17 @@
-"""Explores many variants of an instance, each with a few actions changed.
+"""Explores many variants of a spec's instance, each with a few actions changed.
 
-For each variant only the changed actions are compiled, without optimisation, which takes
-milliseconds: small state spaces need no fast code. The other functions are those of the original,
-called by their addresses. So the state layout, the properties and the initial states must be those
-of the original; a variant with other properties is compiled as a whole.
+`spectrace weaken` (trials.py) model checks many mutants of one small instance, and compiling each
+in full would cost more than its search. The original is compiled to LLVM with a function `act0`,
+`act1`, … for each action, and `expand`, which calls them all to list the successors of a state.
+
+For each variant only the changed actions and a new `expand` are compiled, without optimisation,
+which takes milliseconds: small state spaces need no fast code. The other functions are those of the
+original, called by their addresses, which are patched into the text of the LLVM IR. So the state
+layout, the properties and the initial states must be those of the original; a variant with other
+properties is compiled as a whole.
+
+Thanks to the common layout, the packed states (*rows*) of a variant and of the original can be
+compared as bytes, to tell whether the change has added or removed any.
 """
 
 from __future__ import annotations
@@ -67,11 +75,15 @@ class Variant(Exploration):
     ) -> None:
         super().__init__(instance, deadlock=deadlock)
         self.changed = changed
+        # Preset these cached properties, so that `Exploration` does not compile the instance
+        # itself.
         vars(self).update(program=program, compiled=compiled)
 
     def explore_all(self, limits: Limits) -> VariantFindings:
         """Explores all states. Only a deadlock, an error or a violated step property ends it."""
         kernel = self._make_kernel()
+        # `stop` and `watch` are masks of predicates. A violated invariant is only to be recorded,
+        # with its first state as the witness, and not to stop the search.
         self.search = MemorySearch(
             replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits
         )
@@ -134,7 +146,7 @@ class Variant(Exploration):
 
 
 class _Functions(ProgramCompiler):
-    """The functions of the original, or those of the changed actions of a variant."""
+    """Generates the LLVM IR of the original, or that of the changed actions of a variant."""
 
     def __init__(self, program: Program, symmetry: bool, layout: StateLayout | None = None) -> None:
         super().__init__(program, symmetry, layout=layout, unoptimised=True)
@@ -142,12 +154,12 @@ class _Functions(ProgramCompiler):
         self.redundant_filters = frozenset()
 
     def generate_original(self) -> list[str]:
-        """All modules, with the functions of actions exported."""
+        """Returns all LLVM modules of the original, with the functions of actions exported."""
         main, *rest = self.build()
         return [_export_functions(main), *rest]
 
     def generate_changed(self, numbers: Collection[int], addresses: dict[str, int]) -> str:
-        """A module with the actions of these numbers, and `expand` for all actions.
+        """Returns an LLVM module with the actions of these numbers, and `expand` for all actions.
 
         addresses: those of the original's functions, which it calls for the other actions.
         """
@@ -171,7 +183,10 @@ def _export_functions(text: str) -> str:
 
 
 class Variants:
-    """The original, and what its variants share with it. Raises TooWide."""
+    """Compiles the original, makes variants of it, and compares them with it.
+
+    Creating it raises TooWide if a value needs too many bits.
+    """
 
     def __init__(self, instance: Instance, deadlock: bool = True) -> None:
         self.instance = instance
@@ -180,6 +195,8 @@ class Variants:
         self.symmetry = any(n > 1 for n in instance.sorts.values())
         functions = _Functions(self.program, self.symmetry)
         engines = [build_module(ir, Effort.NONE)[0] for ir in functions.generate_original()]
+        # The numbers by which compiled code reports the place of an evaluation error. Variants add
+        # to this table, so the numbers in the original's code stay valid for them.
         self.sites: dict[ErrorSite, int] = functions.sites
         names = ["expand", *SHARED, *(f"act{i}" for i in range(len(self.program.actions)))]
         addresses = find_functions(engines, names)
@@ -239,6 +256,8 @@ class Variants:
 
         Stuttering steps do not count.
         """
+        # First compare only the changed actions. Where they differ, another action may still take
+        # the same step, so those states are compared again with all actions.
         actions = [f"act{i}" for i in variant.changed]
         differing = {
             row

@@ -1,8 +1,24 @@
-"""Does one instance notice a change, that is, would `spectrace test` fail on it?
+"""Decides whether one instance notices a mutant, for `spectrace weaken --all-instances`.
 
-Compiling each changed spec would be slow. So `screen` merges many changes into one schema, in which
-a selector picks the variant and 0 is the original. A change with no effect in the original's states
-needs no search. What the schema cannot judge, such as liveness, is postponed to `check`.
+A mutant, or *change*, is the spec with one small edit. An *instance* is a finite configuration that
+the spec declares, with an expectation: a verdict (which may be a violation), and perhaps *counts*,
+namely of `states`, `orbits` (states up to symmetry), `transitions`, the `depth`, or the `length` of
+the counterexample. The instance *notices* a change if that expectation is no longer met, that is,
+if `spectrace test` would fail. The other verdicts are "same" (no effect), "unnoticed" (an effect,
+but all is as expected) and "undecided" (a limit was hit).
+
+Compiling each changed spec would be slow. So `screen` merges many changes into one spec, a *schema*
+(schemata.py), in which a selector variable picks the variant and 0 is the original. Then:
+
+1. It searches the original once.
+2. For each change, it compares the steps of the affected actions in the original's states. A change
+   with no effect there needs no search.
+3. It searches each other variant, and compares its failures and counts with the original's.
+
+A schema is searched only for safety. Whatever it cannot judge for certain is POSTPONED: liveness,
+refinements, scenarios, an instance with a view, or a value that outgrows the capacity guessed for
+it. The caller (instances.py) passes such a change to `check`, which compiles it by itself, if no
+other instance has noticed it by then.
 """
 
 from __future__ import annotations
@@ -39,7 +55,8 @@ from spectrace.experiments.mutants.trials import MutantOutcome, breaks_assumptio
 
 # Stands for a result that only `InstanceJudge.check` can give.
 POSTPONED = "postponed"
-EXPECTED_FAILURE = "expected failure"  # notices a change with which the instance holds
+# Stands for the noticing property if an instance should fail, but holds with the change.
+EXPECTED_FAILURE = "expected failure"
 # A search goes this far beyond the declared count, in the hope that a property fails, too.
 EXTRA_STATES = 2_000
 MAX_GROWTH = 10  # how much larger than the original a change may always make an instance
@@ -88,7 +105,10 @@ class InstanceJudge:
         return Limits(max_states, max_depth, time_limit=cap_timeout(self.options.end, None))
 
     def _max_changed_states(self, declared: int | None) -> int | None:
-        """The limit for a changed instance. declared: the count that it should have."""
+        """Returns the limit on the states of a changed instance.
+
+        declared: the count that it should have, if the spec gives one.
+        """
         if declared is not None:
             return declared + EXTRA_STATES
         if self.options.max_states is None:
@@ -144,7 +164,7 @@ class InstanceJudge:
         return bind(merge_mutants(self.model, mutants), self.instance.name)
 
     def _find_unbindable(self, mutants: Sequence[SpecMutant]) -> Sequence[SpecMutant]:
-        """The changes because of which a schema cannot be bound, by bisection."""
+        """Returns the changes because of which a schema cannot be bound, found by bisection."""
         if len(mutants) == 1:
             return mutants
         middle = len(mutants) // 2
@@ -171,6 +191,8 @@ class InstanceJudge:
         return bool(self.instance.temporal or self.instance.refinements or self.instance.scenarios)
 
     def _verify_original(self, original: Observation) -> None:
+        """Raises an error if the search of the unchanged instance is incomplete or not as
+        expected."""
         if original.stopped_by not in (None, StopCause.EVENT):
             raise TooManyStates
         may_fail_otherwise = self.expected_failure and self._has_further_properties
@@ -183,9 +205,12 @@ class InstanceJudge:
     def _judge(
         self, schema: Schema, original: Observation, mutant: SpecMutant, n: int, actions: list[int]
     ) -> MutantOutcome:
+        """Judges the variant n of a schema. actions: the indices of those that its edit affects."""
         effect = schema.find_effect(n, actions, original.rows)
         has_other_steps = Effect.OTHER_STEPS in effect
         needs_check = self._needs_check(original, actions, effect)
+        # Additional self-loops matter only if transitions are counted, or if they may remove an
+        # expected deadlock.
         self_loops_count = "transitions" in self.counts or self.expected_failure == "deadlock"
         if not effect or (effect == Effect.MORE_SELF_LOOPS and not self_loops_count):
             return self._outcome(mutant, POSTPONED if needs_check else "same")
@@ -264,7 +289,10 @@ class InstanceJudge:
         return outcome
 
     def _compare_plain_counts(self, schema: Schema, n: int, changed: Observation) -> str:
-        """The name of a count without symmetry that variant n does not meet, if there is one."""
+        """Returns "states" or "transitions" if variant n misses that declared count, and else "".
+
+        These counts are without symmetry reduction, so they may need another search.
+        """
         declared = self.counts.get("states")
         limits = self._limits(None if declared is None else declared + 1)
         if not self._has_counted_original:
@@ -302,7 +330,7 @@ class InstanceJudge:
         return self._outcome(mutant, verdict, reason)
 
     def _test(self, instance: Instance) -> tuple[str, str]:
-        """The verdict on a change, and what noticed it."""
+        """Checks an instance as `spectrace test` does. Returns the verdict, and what noticed it."""
         for symmetry in symmetry_settings(self.expect):
             counted = "orbits" if symmetry else "states"
             declared = self.counts.get(counted)

@@ -1,4 +1,14 @@
-"""`spectrace.sweep`: many runs over sizes, parameters, faults and seeds."""
+"""`spectrace.sweep`: many runs over sizes, parameters, faults and seeds.
+
+A sweep file is expanded into a *plan* (plan.py): a set of *runs*, each one execution of a command
+such as `check`, under a *key* that hashes its arguments and the text of its spec. `run_plan` looks
+the keys up in the *store*, a SQLite file with a row for each finished run. It executes only the
+missing runs, in local processes or on a Ray cluster, and stores each as it finishes. So an
+interrupted or extended sweep does not repeat work.
+
+An upgrade of spectrace may change the text of a spec that it ships, and with it the keys. So a run
+is also looked up under the keys that it had in earlier releases.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +61,7 @@ def sweep(
 
 
 def choose_store(file: str | Path | Mapping[str, object], store: str | Path | None) -> Path | None:
-    """The database of finished runs; None if they are not kept."""
+    """Returns the path of the database of finished runs; None if they are not to be kept."""
     if store is not None:
         return Path(store)
     if isinstance(file, Mapping):
@@ -78,6 +88,8 @@ def run_plan(
         releases = [_find_released_keys(plan, release) for release in RELEASES]
         stored = store.rows([*plan.runs, *(key for keys in releases for key in keys.values())])
         missing = []
+        # For each run, the key of the row that stands for it: its own, or that of an earlier
+        # release.
         row_keys = []
         for key, run in plan.runs.items():
             earlier = [keys[key] for keys in releases if is_done(run, stored.get(keys[key]), retry)]
@@ -101,6 +113,7 @@ def run_plan(
 
 
 def _read_omissions(row: Row) -> list[NotChecked]:
+    """Returns what a stored run has reported as not checked."""
     if row[OMISSIONS] is None and row["exit"] == Exit.OK:
         reason = "an earlier release has stored it without what it left out"
         return [NotChecked(Unchecked.RESULT, row["spec"], reason, "name a new --store")]
@@ -110,7 +123,7 @@ def _read_omissions(row: Row) -> list[NotChecked]:
 
 
 def _find_released_keys(plan: SweepPlan, release: str) -> dict[str, str]:
-    """For each run, its key with the shipped specs of a release.
+    """Maps the key of each run to the one that it has with the shipped specs of a release.
 
     A store outlasts an upgrade, and each row names the version and the text that it measured.
     """
@@ -122,7 +135,8 @@ def _find_released_keys(plan: SweepPlan, release: str) -> dict[str, str]:
 def _execute(
     plan: SweepPlan, tasks: list[tuple[str, SweepRun]], jobs: int | None, ray: str | None
 ) -> Iterator[Iterable[tuple[str, SweepRun, Row]]]:
-    """The runs with their measurements, in order of completion; locally or on a Ray cluster."""
+    """Executes runs locally or on a Ray cluster. The context's value yields each with its key and
+    its measurements, in order of completion."""
     if ray is None or not tasks:
         from spectrace.experiments.sweeps.pool import WorkerPool
 

@@ -1,4 +1,9 @@
-"""What a trace costs: steps, messages and message delays."""
+"""Measures what a trace of a protocol costs: steps, messages and message delays.
+
+`spectrace sweep` reports these for the witness of a `reachable` property and for random walks, so
+that protocols or sizes can be compared. Delays are counted as by a Lamport clock. If a coordinator
+broadcasts a request and three nodes reply, and all is received, that is 6 messages and 2 delays.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +16,7 @@ from spectrace.core.interface.search import Trace
 
 
 def measure_costs(trace: Trace | None) -> dict[str, Any]:
-    """The costs of a trace.
+    """Returns the costs of a trace, by name.
 
     messages: the number received, so a broadcast counts once for each receiver.
     delays: the length of the longest causal chain of messages.
@@ -34,6 +39,7 @@ def measure_costs(trace: Trace | None) -> dict[str, Any]:
             process_delays[process] = max(
                 process_delays.get(process, 0), message_delays.get(step.received, 0)
             )
+        # If equal messages are sent several times, the shortest chain counts.
         for message in step.sent:
             message_delays[message] = min(
                 message_delays.get(message, 1 << 62), process_delays.get(process, 0) + 1
@@ -46,7 +52,7 @@ def measure_costs(trace: Trace | None) -> dict[str, Any]:
 
 
 def message_figures(figure: str, counts: Mapping[str, float]) -> dict[str, float]:
-    """Message counts as figures: the total, and one for each message name."""
+    """Returns the total of `counts` under the name `figure`, and each as `figure.MESSAGE`."""
     return {
         figure: sum(counts.values()),
         **{f"{figure}.{name}": n for name, n in sorted(counts.items())},

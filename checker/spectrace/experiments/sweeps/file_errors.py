@@ -1,4 +1,11 @@
-"""Collects all errors in a sweep file, each with its line and key."""
+"""Collects all errors in the TOML file of `spectrace sweep`, each with its line and key.
+
+plan.py validates the parsed data, and notes each problem under the path of its value, such as
+`("run", 1, "sizes", "RM")`. The user gets all of them at once, as in `FILE:12: run 2, sizes.RM: …`.
+
+Parsed TOML has no positions. So the text is scanned again with regular expressions for table
+headers and keys. That is approximate, and only serves to find line numbers.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +30,7 @@ class ErrorCollector:
 
     file: str
     text: str
-    errors: list[tuple[int, str, str | None]] = field(default_factory=list)
+    errors: list[tuple[int, str, str | None]] = field(default_factory=list)  # line, text, hint
 
     def __post_init__(self) -> None:
         self.lines = {(): 0} | _index_lines(self.text)
@@ -71,7 +78,7 @@ def _index_lines(text: str) -> dict[KeyPath, int]:
     """The line number of each table and key, by its path."""
     line_numbers: dict[KeyPath, int] = {}
     table: KeyPath = ()
-    seen: Counter[str] = Counter()
+    seen: Counter[str] = Counter()  # how many `[[name]]` headers each name has had
     for number, line in enumerate(text.split("\n"), 1):
         if head := TABLE.match(line):
             first, *rest = _split_key(head[2])

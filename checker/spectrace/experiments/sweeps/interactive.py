@@ -1,4 +1,9 @@
-"""Runs a sweep in a terminal: with a progress bar, and with a hint after Ctrl-C."""
+"""Runs a sweep in a terminal: with a progress bar, and with a hint after Ctrl-C.
+
+A sweep is a batch of runs of commands, listed in a `SweepPlan`. It can take long, so the paths of
+its output files are validated before it starts. Finished runs are stored, which is why the hint can
+tell the user how to resume.
+"""
 
 from __future__ import annotations
 

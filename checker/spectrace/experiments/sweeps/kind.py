@@ -1,4 +1,13 @@
-"""What a sweep can run: a command, its settings, and the metrics (`Figure`) that it measures."""
+"""The types that describe what `spectrace sweep` can run, and validators for its file's values.
+
+A sweep executes a command many times with different arguments, and makes a table of the results.
+
+    RunKind        a command, such as `check`; measured.py defines those of the checker
+    SweepSetting   an option of it: a key in the sweep's TOML file, and the equivalent flag
+    Figure         a number that it measures, such as `states` (not a picture)
+    SweepRun       one execution, with a value for each size and setting
+    Row            the result of a run, by column: its arguments, verdict and figures
+"""
 
 from __future__ import annotations
 
@@ -10,8 +19,9 @@ from spectrace.core.interface.commands import parse_duration, parse_memory
 from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.spec import Model
 
-DATA = "data_hashes"  # among the stored figures: the files and variables that a run has read
-OMISSIONS = "not_checked"  # likewise: the entries of a run as JSON; earlier releases have none
+# Two keys that are stored among the figures of a run, but are no measurements.
+DATA = "data_hashes"  # hashes of the files and environment variables that it has read
+OMISSIONS = "not_checked"  # what its verdict does not cover; rows of earlier releases lack it
 FAILED = ("error", "crashed")  # verdicts of runs that have no result
 Row = dict[str, Any]
 # The columns that every run has: what was run and its verdict come first, its provenance last.

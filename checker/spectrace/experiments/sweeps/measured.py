@@ -1,4 +1,16 @@
-"""The commands of the checker that a sweep can run: `check`, `prove` and `simulate`."""
+"""The commands of the checker that a sweep can run: `check`, `prove` and `simulate`.
+
+A sweep executes a command many times with different arguments, and makes a table of the results.
+Each command is described by a `RunKind` (kind.py), whose arguments are, in order:
+
+- its name on the command line;
+- its settings: for each key of the sweep file, the equivalent flag and a validator;
+- its *figures*, the numbers that it can measure, each with a label and a unit;
+- a function that executes one run, and returns a `Row`: a dict of the verdict and the figures;
+- a function that adds default settings, given the names of the figures that the user wants.
+
+A spec is passed as a `Model`, or as a `Path` if it is a TLA+ module.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +55,10 @@ def sizes_of(instance: Instance) -> Row:
 
 
 def _list_sizes(report: SearchReport, run: SweepRun) -> Row:
-    """A constant of TLA+ that is a set or a function appears only if it is given, as its text."""
+    """Returns the sizes and parameters of a run, for the columns of its row.
+
+    A constant of TLA+ that is a set or a function appears only if the sweep gives it, as its text.
+    """
     sizes = report.sizes_data()
     return {name: x for name, x in sizes.items() if isinstance(x, int | str)} | run.sizes
 
@@ -71,6 +86,7 @@ def _measure_check(model: Model | Path, run: SweepRun) -> Row:
         **settings,
     )
     report = result.reporter and result.reporter(result)
+    # A write to the cache of compiled code shows that the code was compiled rather than loaded.
     was_compiled = count_writes() > writes_before
     used_symmetry = settings.get("symmetry", True) and result.engine == "native"
     if isinstance(model, Path):  # it is up to the configuration
@@ -107,7 +123,8 @@ def _check_reachable(model: Model, name: str) -> None:
 
 
 def _choose_symmetry(settings: dict[str, list[Any]], measured: set[str]) -> None:
-    """States are counted without symmetry, orbits with it."""
+    """Turns symmetry reduction off if `states` is wanted, and runs both ways if `orbits` is,
+    too."""
     if "symmetry" not in settings and "states" in measured:
         settings["symmetry"] = [False, True] if "orbits" in measured else [False]
 
@@ -191,7 +208,7 @@ def _measure_prove(model: Model, run: SweepRun) -> Row:
 
 
 def _choose_one_job(settings: dict[str, list[Any]], measured: set[str]) -> None:
-    """Several runs already execute in parallel."""
+    """Defaults to one solver job, since several runs already execute in parallel."""
     settings.setdefault("jobs", [1])
 
 

@@ -1,4 +1,9 @@
-"""A TLA+ module in a sweep: its configurations are the instances, and its constants the sizes."""
+"""Lets `spectrace sweep` treat a TLA+ module like a spec in spectrace's own language.
+
+A sweep runs a command for many instances and sizes of a spec, and plan.py validates their names
+against the spec's `Model` beforehand. `SweptModule` offers the same attributes for a module: its
+`.cfg` files are the instances, and its constants the parameters.
+"""
 
 from __future__ import annotations
 
@@ -27,6 +32,8 @@ class SweptModule:
         self.source = models[0].sources[0]
         self.instances = [config.stem for config in configs]
         self.params = list(dict.fromkeys(c.name for model in models for c in model.constants))
+        # `texts` is hashed to identify stored runs (`plan.hash_spec`), so it has to change whenever
+        # their results may.
         self.texts = list(dict.fromkeys(s.text for model in models for s in model.sources))
         config_texts = [model.texts[1:2] for model in models]
         if any(config_texts.count(text) > 1 for text in config_texts):
@@ -43,7 +50,10 @@ class SweptModule:
         return stem
 
     def validate_constant(self, name: str, value: Any) -> int | bool | str:
-        """A text is in the syntax of configurations, which the run checks."""
+        """Returns the value for a constant, or raises UsageError.
+
+        A string is in the syntax of configurations, such as "{a, b}", and only the run checks it.
+        """
         if name not in self.params:
             raise UsageError(
                 f"{self.name} has no constant `{name}`", suggest_name(name, self.params)

@@ -1,4 +1,9 @@
-"""A sweep as one self-contained HTML page: plots, tables, every run, and how to repeat it."""
+"""Renders the results of `spectrace sweep` as one self-contained HTML page, for `-o FILE.html`.
+
+A sweep runs a command over ranges of arguments, and has a `Row` of results for each run. The page
+has its plots, its summary tables, every run, and what is needed to repeat it: the versions, the
+machine and the sweep's TOML file. Notebooks show only the part from `render_results`.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +43,6 @@ Tables = list[tuple[str, list[list[str]]]]  # titles and cells
 def render_page(
     plan: SweepPlan, rows: list[Row], tables: Tables, columns: dict[str, list[Any]]
 ) -> str:
-    """The whole page."""
     title = plan.title or "Sweep"
     parts = [f"<h1>{escape(title)}</h1>"]
     if plan.about:

@@ -1,8 +1,19 @@
-"""Turns a sweep file into runs and plots. All errors are found before the first run.
+"""Turns the TOML file of `spectrace sweep` into a plan: the runs to execute, and the plots to draw.
+
+    measure = ["states"]            the *figures*, or measured numbers, to report
+    [[run]]
+    spec = "two_phase_commit"       the command is `check` by default
+    sizes = { RM = "1..6" }         six runs
+    [[plot]]
+    x = "RM"                        plots name columns of the results: sizes, settings, figures
+    y = "states"
 
 Each setting of a [[run]] table is an axis, and the runs are their product: two instances with
 `sizes = { N = "1..3" }` make six. A run is identified by a hash that includes the spec's text, so
 equal runs are made once, and a changed spec makes new ones.
+
+All errors are found before the first run. So `PlanReader` does not stop at an invalid value: it
+notes the error under the value's `path` of keys (file_errors.py), and goes on with a default.
 """
 
 from __future__ import annotations
@@ -84,7 +95,7 @@ class SweepPlan:
     measure: tuple[str, ...] = ()
     runs: dict[str, SweepRun] = field(default_factory=dict)
     plots: list[Plot] = field(default_factory=list)
-    # By `hash_spec`.
+    # The loaded specs by their `hash_spec`, which is the `source` of a run.
     models: dict[str, SweptSpec] = field(default_factory=dict)
 
 
@@ -199,7 +210,11 @@ class PlanReader:
         defaults: dict[str, Any],
         measured: set[str],
     ) -> Iterator[SweepRun]:
-        """Yields a run for each combination of the values in one [[run]] table."""
+        """Yields a run for each combination of the values in one [[run]] table.
+
+        defaults: the limits set at the top of the file.
+        measured: the columns that are reported or plotted, which may call for further settings.
+        """
         command = table.get("command", "check")
         if not isinstance(command, str) or command not in MEASURED:
             hint = suggest_name(str(command), MEASURED)
@@ -287,7 +302,8 @@ class PlanReader:
         return self.loaded[spec]
 
     def _read_instances(self, path: KeyPath, given: Any, model: SweptSpec) -> list[str | None]:
-        """The named instances; by default the first."""
+        """Returns the names of the instances to run: those given, all for "*", by default the
+        first."""
         if given == "*":
             return list(model.instances) or [None]
         if given is None:
@@ -405,7 +421,8 @@ class PlanReader:
             return default
 
     def _read_axis(self, path: KeyPath, given: Any, read: Any) -> list[Any]:
-        """All values of a setting: one, a list, or a range."""
+        """Returns the distinct values of a setting, which is given as one value, a list or a
+        range."""
         distinct: dict[tuple[type, Any], None] = {}  # keyed by type too, because True == 1
         invalid = 0
         for value in _flatten(given):
@@ -449,7 +466,10 @@ class PlanReader:
 
 
 def hash_spec(model: SweptSpec, release: str | None = None) -> str:
-    """A hash of all texts of a spec. release: with the shipped specs of that release."""
+    """Returns a hash of all texts of a spec.
+
+    release: hash a spec that ships with spectrace as that release had it, to find its stored runs.
+    """
     texts = "\0".join(_collect_texts(model, release))
     return hashlib.sha256(texts.encode()).hexdigest()[:16]
 

@@ -1,7 +1,16 @@
-"""Plots of a sweep.
+"""Draws the plots of `spectrace sweep` with matplotlib.
 
-They are fit for print in greyscale: lines differ in dashes and markers, and grid cells are
-labelled.
+A sweep runs a command over ranges of arguments. Each run gives a `Row`, a dict of its arguments,
+its verdict and its measured numbers. A `Figure` describes such a number (its label and unit), and
+is not matplotlib's class, which is called a canvas here. A `Plot` is a [[plot]] table of the
+sweep's file, and names columns of the rows. There are two layouts:
+
+- Lines or bars show the columns `y` over the column `x`. Runs that differ only in their seed or
+  repetition are averaged, with error bars. Any other difference gives a separate line.
+- A grid has a cell for each `x` and `y`, which shows a third column, by default the verdict.
+
+The plots are fit for print in greyscale: lines differ in dashes and markers, and grid cells are
+labelled. matplotlib is optional, so it is imported only inside functions.
 """
 
 from __future__ import annotations
@@ -113,6 +122,8 @@ def _draw_series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
         return
     xs = _sort_values(x for points in lines.values() for x in points)
     numeric = plot.kind == "line" and all(_is_number(x) for x in xs)
+    # `logs` names the logarithmic axes, as in "xy". The y axis can be one only if all values are
+    # positive.
     logs = plot.log if min(m.value for m in means) > 0 else plot.log.replace("y", "")
     units = {figures[y].unit for y in plot.y if y in figures}
     unit = units.pop() if len(units) == 1 else ""
@@ -188,9 +199,9 @@ def _add_series(
 
 
 def collect_series(plot: Plot, rows: Sequence[Row]) -> dict[str, dict[Any, Mean]]:
-    """The points of each line: the mean over repetitions.
+    """Returns the points of each line, by its legend entry and x value.
 
-    Rows that differ in anything else are on different lines.
+    A point is the mean over repetitions. Rows that differ in anything else are on different lines.
     """
     series: dict[str, dict[Any, list[Any]]] = {}
     figures = _figures_of_rows(rows)
@@ -331,7 +342,11 @@ def _make_square(at: tuple[int, int], shade: str) -> Any:
 
 
 def _format_cell(values: list[Any], numbers: list[float], figure: Figure | None) -> tuple[str, str]:
-    """The text of a cell, and its grey level."""
+    """Returns the text of a grid cell, and its grey level from "0" (black) to "1".
+
+    values: those of the runs in this cell.
+    numbers: the means of all cells, which set the range of the logarithmic shading.
+    """
     if mean := compute_mean(values):
         factor, unit = choose_scale(mean.value, figure.unit if figure else "")
         lowest = min(numbers)

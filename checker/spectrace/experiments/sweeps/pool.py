@@ -1,4 +1,10 @@
-"""Executes runs in worker processes. One whose worker hangs or dies still gets a row."""
+"""Executes the runs of `spectrace sweep` in parallel, in local worker processes (worker.py).
+
+A run is one execution of a command such as `check`, and its result is a `Row`, a dict of its
+verdict and measurements. A run whose worker hangs or dies still gets a row, with the verdict
+"unknown" or "crashed", so the sweep goes on. Unless a run has a memory limit of its own, the
+workers share the available memory equally.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +32,7 @@ FinishedRun = tuple[str, SweepRun, Row]  # a task with its measurements
 
 
 class WorkerPool:
-    """Runs tasks in `jobs` worker processes."""
+    """Runs tasks in `jobs` worker processes. models: the specs, by the `source` hash of a run."""
 
     def __init__(self, jobs: int, models: Mapping[str, SweptSpec]) -> None:
         self.jobs = jobs

@@ -1,4 +1,4 @@
-"""The progress bar of a sweep, on stderr if that is a terminal."""
+"""The progress bar of `sweep` and `weaken`, drawn on stderr if that is a terminal."""
 
 from __future__ import annotations
 

@@ -1,7 +1,8 @@
 """The commands that `spectrace sweep` can run.
 
-The `RunKind` of each is named as `module:name` and imported on demand, because the checker must
-not depend on the cluster code.
+A `RunKind` (kind.py) describes a command: its settings, how to execute it, and its *figures*, the
+numbers that it measures. Each is named as `module:name` and imported on demand, because the checker
+must not depend on the cluster code in `spectrace_impl`.
 """
 
 from __future__ import annotations
@@ -21,7 +22,6 @@ MEASURED = {
 
 
 def kind_of(command: str) -> RunKind:
-    """The RunKind of a command."""
     module, name = MEASURED[command].split(":")
     run_kind = getattr(import_module(module), name)
     assert isinstance(run_kind, RunKind)

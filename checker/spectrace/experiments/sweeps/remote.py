@@ -1,4 +1,10 @@
-"""Executes the runs of a sweep on a Ray cluster, with the same interface as `WorkerPool`."""
+"""Executes the runs of `spectrace sweep --ray` on a Ray cluster.
+
+A run is one execution of a command such as `check`, and its result is a `Row` of measurements.
+`RemotePool` has the same interface as the local `WorkerPool` (pool.py). Each spec is put into Ray's
+object store once, for all its runs. A row names the machine that measured it, and a run that is
+lost or late still gets one.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""The result of a sweep: its rows, and the tables, plots and files derived from them."""
+"""The result of `spectrace sweep`: its rows, and the tables, plots and files derived from them.
+
+A sweep executes a command such as `check` for many combinations of arguments, which its *plan*
+lists. Each execution is a *run*, and gives a *row*: a dict of its arguments, its verdict, its
+measurements, and the command line that repeats it (`repeated_by`). Rows of earlier sweeps are
+reused from a SQLite *store*. table.py, plots.py and page.py do the formatting.
+"""
 
 from __future__ import annotations
 
@@ -165,7 +171,7 @@ class Sweep(CommandResult):
 
 
 def find_distinct_failures(failed: Iterable[Row]) -> list[Row]:
-    """The first run with each message, for the first few messages."""
+    """Returns the first failed run with each error message, for at most MAX_REASONS messages."""
     by_message: dict[str, Row] = {}
     for row in failed:
         by_message.setdefault(row["message"] or row["verdict"], row)

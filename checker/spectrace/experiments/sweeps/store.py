@@ -1,4 +1,12 @@
-"""The store of a sweep: a SQLite file with one row for each finished run."""
+"""The store of `spectrace sweep`: a SQLite file with one row for each finished run.
+
+A run is one execution of a command such as `check`. Its key hashes its arguments and the text of
+its spec, so a sweep that was interrupted or extended executes only the runs that are missing.
+`is_done` says when a stored row is out of date nevertheless. The measured numbers (*figures*)
+depend on the command, and so share one JSON column.
+
+A lock file keeps two sweeps from using one store at the same time.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +27,7 @@ from spectrace.core.interface.files import find_changed_data
 from spectrace.core.interface.runtime import lock_file, name_processor
 from spectrace.experiments.sweeps.kind import DATA, FAILED, OMISSIONS, Row, SweepRun
 
-FORMAT = 1
+FORMAT = 1  # the version of the schema, stored as SQLite's `user_version`
 COLUMNS = {
     "key": "TEXT PRIMARY KEY",  # see `plan.key_of`
     "command": "TEXT",
@@ -59,7 +67,7 @@ class RunStore:
     """
 
     def __init__(self, path: Path | None) -> None:
-        """path: None keeps the runs in memory. Raises UsageError."""
+        """Opens or creates the store at `path`, or for None one in memory. Raises UsageError."""
         self.path = path
         self._opened = time.monotonic()
         self._commit_seconds = 0.0
@@ -104,6 +112,7 @@ class RunStore:
             raise UsageError(f"cannot {verb} {self.path}: {text.lower()}", hint) from None
 
     def _prepare(self) -> None:
+        """Creates the table in a new database, and refuses one in an unknown format."""
         (stored_format,) = self.db.execute("PRAGMA user_version").fetchone()
         tables = [name for (name,) in self.db.execute("SELECT name FROM sqlite_master")]
         if stored_format not in (0, FORMAT) or (tables and not stored_format):
@@ -191,7 +200,8 @@ class RunStore:
 def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
     """Can the stored row be reused for this run?
 
-    Not if its data has changed, if a limit that it hit was raised, or, with `retry`, if it failed.
+    Not if a file or variable that it has read has changed, if a limit that it hit was raised, or,
+    with `retry`, if it failed.
     """
     if row is None or (retry and (row["verdict"] in FAILED or row["exit"] == Exit.BUG)):
         return False

@@ -1,4 +1,13 @@
-"""The rows of a sweep as columns, as tables with repetitions aggregated, and as CSV or Parquet."""
+"""Formats the results of `spectrace sweep` as columns, as text tables, and as CSV or Parquet.
+
+A sweep executes a command many times, and each run gives a `Row`, a dict by column. The columns are
+*axes*, which say what was run (the instance, sizes and settings), and *figures*, which are measured
+numbers such as `states`. Which is which depends on the command (`kind_of`).
+
+The files have one line for each run. A text table is a summary for one command and spec: axes with
+a single value move to its title, and runs that differ only in their seed or repetition share a
+line, with means such as `12.3 ± 0.4 ms`.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +44,7 @@ UNITS = {
 
 
 def flatten_row(stored: Mapping[str, Any]) -> Row:
-    """A stored run as one row."""
+    """Turns a record of the store, with its nested sizes, settings and figures, into a flat row."""
     kind = kind_of(stored["command"])
     row = {name: stored[name] for name in ("command", "spec", "instance")}
     row |= {kind.column(name): value for name, value in stored["sizes"].items()}

@@ -1,4 +1,9 @@
-"""A worker process that executes runs one after another, so that it starts up only once."""
+"""The worker process of `spectrace sweep`, which executes one run after another.
+
+A run is one execution of a command such as `check`. pool.py starts these processes and sends each
+run as a `Request`; the reply is its *row*, a dict of the verdict and the measurements. A worker
+serves many runs, so that it starts up, and parses each spec, only once.
+"""
 
 from __future__ import annotations
 
@@ -39,12 +44,12 @@ class Request(NamedTuple):
 def prepare_process() -> None:
     ignore_interrupts()
     gc.set_threshold(100_000, 5, 100)  # most objects are long-lived, so collect rarely
-    volunteer_for_oom_kill()  # the parent holds the results
+    volunteer_for_oom_kill()  # better a worker than the parent, which holds the results
 
 
 @with_deep_stack
 def work(request: Request) -> bytes:
-    """The row as JSON, the form in which it is stored."""
+    """Executes a run, and returns its row as JSON, the form in which it is stored."""
     model = _load(request.spec_name, request.spec_text)
     return msgspec.json.encode(measure_run(model, replace(request.run, max_memory=request.memory)))
 
@@ -69,6 +74,8 @@ def measure_run(model: Model | Path, run: SweepRun) -> Row:
 
 
 def _row_for_error(error: Exception) -> Row:
+    """Returns the row of a run that raised. It is "impossible" if the spec's `assume` excludes
+    it."""
     failure = failure_from(error)
     verdict = "impossible" if isinstance(error, AssumptionFails) else "error"
     limit = None
