@@ -1,4 +1,16 @@
-"""`linearizable --isolation`: its result as text, JSON and a diagram."""
+"""`linearizable --isolation`: runs the check, and presents its result as text, JSON and a diagram.
+
+The input is a recorded history of database transactions, and the question is whether it satisfies
+read committed, snapshot isolation or serializability. `check_isolation`, at the end of this file,
+lets isolation/ search for an *anomaly*, the evidence of a violation. That is a read that nothing
+explains, or a cycle of dependencies (REASONS), as in this write skew:
+
+    T1 -rw-> T2  T1 read x without the write of T2
+    T2 -rw-> T1  T2 read y without the write of T1
+
+An edge is *inferred*, and marked with `*`, if it rests on an order of two writes that no read
+shows. The base class adds the list of what the log contains and the verdict does not cover.
+"""
 
 from __future__ import annotations
 
@@ -58,7 +70,10 @@ OPEN_ORDER = "* No read shows the order of these writes, but every other order a
 
 
 def parse_level(text: str | None) -> str | None:
-    """The isolation level; None for strict serializability. Raises UsageError."""
+    """Returns the standard name of an isolation level. Raises UsageError.
+
+    For strict serializability it is None, as the ordinary search for a linearization checks that.
+    """
     name = re.sub(r"[\s_]+", "-", (text or STRICT).strip().lower())
     name = SPELLINGS.get(name, name)
     if name not in (*LEVELS, STRICT):
@@ -88,6 +103,7 @@ class IsolationResult(AccountedResult):
         self.seconds = 0.0
 
     def _names(self) -> dict[Transaction, str]:
+        """Names the transactions of the anomaly T1, T2, and so on."""
         transactions = dict.fromkeys(self.anomaly.transactions if self.anomaly else ())
         return {transaction: f"T{i}" for i, transaction in enumerate(transactions, 1)}
 
@@ -206,7 +222,8 @@ class IsolationResult(AccountedResult):
         return render_diagram(self._diagram(), form)
 
     def _diagram(self) -> Diagram:
-        """A lane for each transaction, and an arrow for each dependency of the cycle."""
+        """Returns a diagram with a lane for each transaction, and an arrow for each edge of the
+        cycle."""
         from spectrace.core.interface.diagrams import (
             Diagram,
             DrawnStep,
@@ -254,7 +271,11 @@ def check_isolation(
     started: float,
     deadline: float | None,
 ) -> IsolationResult:
-    """Checks a history that has been read. Raises UsageError."""
+    """Checks a history that has been read against an isolation level. Raises UsageError.
+
+    whole: the user has confirmed that all transactions are on one store.
+    started, deadline: times of `perf_counter`.
+    """
     transactions = read_transactions(history, whole)
     result = IsolationResult(history, transactions, level)
     assumptions: list[str] = []

@@ -1,4 +1,19 @@
-"""The result of `linearizable`: its witness, text, JSON and diagram."""
+"""The result of `spectrace linearizable`: its verdict, witness, text, JSON and diagram.
+
+A recorded history of clients' operations is split into *parts*, usually one for each key, and each
+is searched for a linearization (objects/linearize.py). One rejected part rejects the history. Most
+of this file builds the `Witness`, which explains a rejection from what that search has left:
+
+    level     the search takes the responses in order, and `part.levels[n]` is the n-th. It names
+              the operation that returns (`number`), and has (bit, class, index, is read-only)
+              for each pending one. `result.level` is the first that no order can explain
+    ends      the object's states at that level, each with the partial order that led there
+    class     the number that stands for an operation's name, arguments and result
+    row       an operation as a dict for the report: its text, client and line numbers
+
+The witness has that operation, the best partial linearization before it, and the nearby operations
+whose removal lets the search get further. An operation is `known` if it has surely taken effect.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +46,7 @@ from spectrace.logs.look_alikes import is_same
 if TYPE_CHECKING:
     from spectrace.core.interface.diagrams import Timeline
 
-MAX_STATES = 2_000_000  # configurations for each key
+MAX_STATES = 2_000_000  # the default limit on the configurations that the search of a key visits
 # rows shown in a witness: of the prefix, and of concurrent operations
 PREFIX_ROWS = 8
 CONCURRENT_ROWS = 6
@@ -85,6 +100,8 @@ class HistoryResult(AccountedResult):
         accepted: dict[str, AcceptedKey] | None = None,
     ) -> None:
         self.history = history
+        # `parts` were searched, with the results in `found`. `_all_parts` also has the keys that a
+        # quicker search has `accepted`. `bad` lists the keys that prevent an acceptance.
         self.parts = parts
         self.found = result
         self._all_parts: dict[str, Subhistory | AcceptedKey] = {**parts}
@@ -154,7 +171,8 @@ class HistoryResult(AccountedResult):
         )
 
     def _possible_initial(self, part: Subhistory, number: int) -> str | None:
-        """The value that an operation has read, if only an initial value could explain it."""
+        """Returns the value that an operation has read, if only an initial value could explain
+        it."""
         operation = part.operations[number]
         value = operation.answer
         reads = operation.given in (None, MISSING) and part.object.reads_only(part.classes[number])
@@ -180,7 +198,8 @@ class HistoryResult(AccountedResult):
     def _last_possible_after(
         self, part: Subhistory, order: list[OrderLink], number: int
     ) -> dict[str, Any] | None:
-        """The operation that led to the last state in which the rejected one was possible."""
+        """Returns the operation that led to the last state in which the rejected one was
+        possible."""
         c = part.classes[number]
         last = next(
             (n for n in range(len(order) - 1, -1, -1) if self.object.after(order[n].state, c)), None
@@ -190,7 +209,10 @@ class HistoryResult(AccountedResult):
         return None if last is None else self._row(part, order[last].number)
 
     def _blocking(self, part: Subhistory, result: LinearizationResult) -> list[int]:
-        """The operations near the rejected one without each of which the search gets further."""
+        """Returns each operation near the rejected one whose removal lets the search get further.
+
+        Each candidate costs a search, so only a few are tried, within a window of responses.
+        """
         start = max(0, result.level - RESPONSES_BEFORE)
         until = min(result.level + RESPONSES_AFTER, len(part.levels))
         since = part.operations[part.levels[start - 1].number].ret if start else -1
@@ -383,7 +405,10 @@ def _locate_first(part: Subhistory | AcceptedKey) -> tuple[int, int]:
 
 
 def _rank_ends(part: Subhistory, result: LinearizationResult) -> list[tuple[int, list[OrderLink]]]:
-    """The furthest orders with their states, by fewest unanswered operations and then length."""
+    """Returns the final states and operations of the partial orders that got furthest, best first.
+
+    The best uses the fewest operations with an unknown outcome, and among those is the longest.
+    """
 
     def rank(end: tuple[int, list[OrderLink]]) -> tuple[int, int]:
         _, order = end

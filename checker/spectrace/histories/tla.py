@@ -1,10 +1,20 @@
-r"""A TLA+ module as a sequential object, whose operations are definitions on the way from `Next`.
+r"""A TLA+ module as the sequential object against which `spectrace linearizable` checks a history.
+
+The history is a log of clients' operations, each with a name (`f`), an argument (`given`) and a
+result (`answer`). An operation is matched by name with a definition on the way from `Next`. It is
+possible in a state if that action has a step with the logged arguments and result. The base
+classes (objects/spec_calls.py, objects/spec_object.py) do the matching. They expect the result in
+a parameter `result` and the client in `process`, so `_adapt` renames what plays these *roles*.
 
 An operation can state its result in three ways:
 
     Pop(result) == result = Head(items) /\ ...     a parameter, or a name that `\E` binds
     Pop == result' = Head(items) /\ ...            a variable
     Pop(item) == item = Head(items) /\ ...         the only parameter of a call without argument
+
+TLA+ has no types that would say how to read a logged reply. So this class runs sample calls to see
+what an action returns: whether that is a truth value or a number, and whether a reply such as
+`{"value": 1, "revision": 7}` is a record of the module, or only an *envelope* around the result 1.
 """
 
 from __future__ import annotations
@@ -49,6 +59,7 @@ from spectrace.histories.objects.spec_calls import Call
 from spectrace.histories.objects.spec_object import SpecObject
 from spectrace.logs.events.expressions import MISSING
 
+# For each role, the names by which it is recognised in a module.
 ROLES = {
     "result": ("result", "res", "ret", "response"),
     "process": ("process", "self", "client"),
@@ -58,16 +69,23 @@ RESULT_HINT = "give the action a parameter `result`, or let it set a variable `r
 
 
 class Operation(NamedTuple):
-    """The origin of an action whose parameters are renamed to their roles."""
+    """Links an adapted action, as its `origin`, to the module's own action.
+
+    The `origin` of that in turn lists its *routes*: the places where `Next` uses it.
+    """
 
     action: Action
     names: dict[str, str]
     """For each role, its name in the module."""
     writes: set[str]
+    """The variables that it may change."""
 
 
 class TlaObject(SpecObject):
-    """Raises UsageError, SpecErrors and AssumptionFails."""
+    """The object that a module defines, for the operations of one history.
+
+    Creating it raises UsageError, SpecErrors and AssumptionFails.
+    """
 
     is_custom = True
 
@@ -80,6 +98,8 @@ class TlaObject(SpecObject):
         if not machine.reader.list_meanings(None):
             for value in machine.reader.find_named(["empty"]):
                 machine.reader.translate("null", value)
+        # The variable that holds results, if there is one. Unless an action reads it, it is left
+        # out of `shown`, the variables that tell states apart.
         self._variable = next((name for name in ROLES["result"] if name in machine.variables), "")
         self._result = machine.compile(self._variable or "TRUE")
         is_read = self._variable in _find_variables(
@@ -90,6 +110,8 @@ class TlaObject(SpecObject):
         actions = [self._adapt(action, operations) for (action,) in machine.named_actions.values()]
         super().__init__(machine, actions, operations, initial)
         self._operations = operations
+        # The names of the operations that ever have a logged result, other than a copy of the
+        # argument.
         self._replying = {
             x.f
             for x in operations
@@ -103,6 +125,8 @@ class TlaObject(SpecObject):
             raise UsageError(f"{self.name} has no initial state")
 
     def _adapt(self, action: Action, operations: list[ClientOperation]) -> Action:
+        """Returns an action's signature with `result` and `process` for the names in those
+        roles."""
         writes = _find_variables([route.formula for route in action.origin], Kind.NEXT)
         names = {}
         for role, spellings in ROLES.items():
@@ -146,7 +170,10 @@ class TlaObject(SpecObject):
     def _require_in_model(
         self, operation: ClientOperation, origin: Operation, name: str, value: Value
     ) -> None:
-        """An argument outside a constant set says nothing about linearizability."""
+        """Raises UsageError if an argument is outside the constant set from which `Next` draws it.
+
+        The history would be rejected for that, which says nothing about linearizability.
+        """
         name = origin.names.get(name, name)
         for route in origin.action.origin:
             term = route.binders.get(route.arguments.get(name))
@@ -168,7 +195,7 @@ class TlaObject(SpecObject):
         return isinstance(word, str) and bool(self._machine.reader.find_named([word.lower()]))
 
     def _may_stand_in(self, t: Type, x: Any) -> bool:
-        """An object with several fields is a record."""
+        """Is `x` an object that may be a misnamed argument? One with several fields is a record."""
         return type(x) is dict and len(x) <= 1
 
     def read_value(self, t: Type, plain: Any) -> Value:
@@ -183,12 +210,12 @@ class TlaObject(SpecObject):
         return bool(action.origin.writes.isdisjoint(self.shown))
 
     def _list_results(self, action: Action) -> set[Value]:
-        """Those in the initial state, for the arguments of the first call."""
+        """Returns the results that the first call of an action can have in the initial state."""
         first = next(each for each in self._operations if self._action(each) is action)
         return {result for _, result in self._try_call(self.states[0], first)}
 
     def _try_call(self, state: State, operation: ClientOperation) -> list[tuple[State, Value]]:
-        """The next states and the results of a call, whatever result the history has."""
+        """Returns each next state of a call with its result, whatever result the history has."""
         action = self._action(operation)
         names = action.origin.names
         call = copy(operation)  # reading the arguments marks them as taken
@@ -225,7 +252,11 @@ class TlaObject(SpecObject):
     def _decode_result(
         self, operation: ClientOperation, action: Action, has_parameters: bool
     ) -> Any:
-        """An update that never has a logged result has returned the module's "ok" or `None`."""
+        """Returns the result of an operation in the form in which the module returns it.
+
+        An update that never has a logged result is taken to have returned the module's "ok" or
+        `None`.
+        """
         if operation.envelope and self._returns_envelopes(action):
             operation.taken = (*(operation.taken or ()), *operation.envelope)
             return operation.envelope
@@ -250,7 +281,10 @@ class TlaObject(SpecObject):
 
 
 def _find_variables(formulas: Iterable[Term], kind: Kind) -> set[str]:
-    """The variables that occur primed, or unprimed, other than in `x' = x`."""
+    """Returns the variables that occur other than in `x' = x`.
+
+    kind: `Kind.NEXT` for primed occurrences, `Kind.VARIABLE` for unprimed ones.
+    """
     names = set()
     for term in walk(formulas):
         if term.kind is not Kind.EQUAL or term.operands[0].data is not term.operands[1].data:

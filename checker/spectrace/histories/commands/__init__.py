@@ -1,1 +1,1 @@
-"""The commands of this part, one file each."""
+"""The command-line front end of `spectrace linearizable`."""

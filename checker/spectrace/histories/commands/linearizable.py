@@ -1,4 +1,9 @@
-"""`spectrace linearizable`: searches for a linearization of a history of clients."""
+"""`spectrace linearizable`: searches for a linearization of a history of clients.
+
+A history is a log of the calls that clients made to a store, lock or queue, with the replies. This
+file only declares the flags and parses `--initial`. `derive_flags` passes their values as keywords
+to the library function `linearizable` (../api.py), which does the check.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +22,10 @@ from spectrace.logs.numbers import JSON_DECODER
 
 
 def parse_initial_values(texts: Iterable[str]) -> dict[object, object]:
-    """Parses the values of --initial: VALUE or KEY=VALUE, in JSON or as plain text."""
+    """Parses the values of --initial: VALUE or KEY=VALUE, in JSON or as plain text.
+
+    In the result, the key None stands for every key without a value of its own.
+    """
     values: dict[object, object] = {}
     for text in texts:
         if (value := _decode_json(text)) is MISSING and "=" in text:

@@ -1,4 +1,18 @@
-"""Dependencies between transactions, and the anomalies that they form."""
+"""Dependencies between transactions, and the anomalies that they form.
+
+These are the findings of `spectrace linearizable --isolation`, which checks a recorded history of
+transactions against an isolation level. In Adya's formalism (1999), a level forbids certain cycles
+of dependencies. A cycle is named by its "rw" edges, the *anti-dependencies*:
+
+    rw edges                  name            the weakest level that forbids it
+    none                      G0, G1c         read committed
+    one                       G-single        snapshot isolation
+    several, none adjacent    G-nonadjacent   snapshot isolation
+    two in a row              G2-item         serializability
+
+Anomalies without a cycle, such as the read of an aborted write, come from versions.py. `Anomaly` is
+an exception so that it can be raised wherever it is discovered.
+"""
 
 from __future__ import annotations
 
@@ -17,8 +31,8 @@ class Dependency(NamedTuple):
     """An edge of the dependency graph: `before` must precede `after`."""
 
     kind: str
-    """"ww": it overwrote the other's write; "wr": it read it; "rw": it overwrote what the other
-    read."""
+    """What `after` did: "ww" if it overwrote the write of `before`, "wr" if it read that write,
+    and "rw" if it overwrote what `before` read."""
     before: Transaction
     after: Transaction
     key: Any
@@ -47,7 +61,7 @@ class Anomaly(Exception):  # the field's word
 
 
 def name_cycle(cycle: list[Dependency], is_shortest: bool = True) -> Anomaly:
-    """The anomaly that a cycle is."""
+    """Returns the anomaly that a cycle is, with the cycle rotated to its earliest transaction."""
     first = min(range(len(cycle)), key=lambda i: cycle[i].before.number)
     cycle = cycle[first:] + cycle[:first]
     transactions = [edge.before for edge in cycle]
@@ -56,6 +70,7 @@ def name_cycle(cycle: list[Dependency], is_shortest: bool = True) -> Anomaly:
 
 
 def _classify(cycle: list[Dependency]) -> tuple[str, str, str]:
+    """Returns the name of a cycle, its usual description, and the weakest level that forbids it."""
     kinds = [edge.kind for edge in cycle]
     anti_dependencies = kinds.count("rw")
     if anti_dependencies == 0:

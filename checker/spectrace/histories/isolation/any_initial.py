@@ -1,9 +1,18 @@
 """`--any-initial`: searches for initial values with which a history has an isolation level.
 
+check.py looks for an *anomaly*, a violation of the level, in a recorded history of transactions,
+and needs the initial value of each key (register) for that. If these are unknown, the history is to
+be rejected only if every choice of them gives an anomaly. For example, a transaction that reads x =
+1 and then is the only one to write x = 1 has read from the future, unless x began with 1.
+
 A register from which a value was read that nobody wrote began with that value. Any other may have
 begun with any value that was read, even if it is also written. To avoid trying all combinations,
-only the reads of the transactions in the anomalies so far are considered: if no choice explains
-these, none explains the history.
+the search is guided by counterexamples:
+
+1. The transactions in the anomalies so far are the *suspects*. Drop the reads of all others.
+2. Find a choice without an anomaly in this reduced history. Fewer reads only mean fewer
+   constraints, so if there is none, there is none for the whole history either.
+3. Check the whole history with that choice. If it has an anomaly, add suspects and repeat.
 """
 
 from __future__ import annotations
@@ -27,7 +36,7 @@ from spectrace.histories.isolation.transactions import (
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.logs.events.expressions import MISSING
 
-MIN_CHECKS = 10  # that are tried, however long the history is
+MIN_CHECKS = 10  # so many checks are allowed, however long the history is
 
 Choice = tuple[tuple[Any, Any], ...]  # keys with their initial values
 
@@ -62,6 +71,7 @@ def find_anomaly_from_any_start(
     choice: Choice | None = ()
     while anomaly is not None:
         numbers = {t.number for t in anomaly.transactions}
+        # An anomaly without a new suspect would bring no progress, so all become suspects then.
         suspects |= {t.number for t in transactions} if numbers <= suspects else numbers
         reduced = [t if t.number in suspects else _without_reads(t) for t in transactions]
         choice = next((c for c in _list_choices(reduced, known) if not check(reduced, c)), None)
@@ -71,13 +81,13 @@ def find_anomaly_from_any_start(
     if first is None or not choice:
         return Outcome(None, None, [])
     values = " and ".join(f"{key_text(key)} began with {abbreviate(x)}" for key, x in choice[:3])
-    if first.name in ("G1a", "G1b"):  # that is far more likely than the coincidence
+    if first.name in ("G1a", "G1b"):  # a dirty read is far likelier than the coincidence
         return Outcome(None, f"{first.description}, unless {values}; give --initial", [])
     return Outcome(None, None, [f"this assumes that {values} (also written in the history)"])
 
 
 def _list_outer_reads(transactions: Collection[Transaction]) -> Iterator[Access]:
-    """The reads of what the reader has not written itself."""
+    """Yields the reads of keys that the reading transaction has not written before."""
     for transaction in transactions:
         own = set()
         for access in transaction.accesses:
@@ -88,7 +98,7 @@ def _list_outer_reads(transactions: Collection[Transaction]) -> Iterator[Access]
 
 
 def _find_unwritten(transactions: list[Transaction], initial: InitialValues) -> Choice:
-    """For each key without an initial value, the first value read that nobody wrote."""
+    """Returns, for each key without an initial value, the first value read that nobody wrote."""
     writes = (access for t in transactions for access in t.accesses if access.kind != "r")
     written = {(hashable(key), hashable(value)) for _, key, value in writes}
     found: dict[Any, tuple[Any, Any]] = {}
@@ -99,7 +109,10 @@ def _find_unwritten(transactions: list[Transaction], initial: InitialValues) -> 
 
 
 def _list_choices(transactions: list[Transaction], known: InitialValues) -> Iterator[Choice]:
-    """All ways to give each other key a value that was read from it, the earliest ones first."""
+    """Yields all ways to give each key without a known initial value one that was read from it.
+
+    The values that were read first are tried first.
+    """
     values: dict[Any, dict[Any, tuple[Any, Any]]] = defaultdict(dict)
     for _, key, value in _list_outer_reads(transactions):
         if known.of(key) is MISSING:

@@ -1,5 +1,9 @@
 """Decides whether a history of transactions has an isolation level.
 
+This is the core of `spectrace linearizable --isolation`. The history is a log of what each
+transaction read and wrote. A *version* of a key is identified with the transaction that wrote it,
+or None for the initial one. versions.py matches reads with writes, and graph.py finds cycles.
+
 Transactions depend on each other in three ways: one reads another's write (wr), overwrites it (ww),
 or overwrites what another has read (rw). Each level forbids certain cycles of these. If two
 transactions read x = 0 and both write x, one overwrites the other, which has read the version
@@ -11,6 +15,10 @@ cycle. Two things are open:
 - The *source* of a read is the transaction that wrote its value. If several did, each is tried.
 - A *run* is a series of versions of a key that are known to follow each other directly. The known
   dependencies are checked first, and then `order_runs` searches for an order of the runs.
+
+Runs come from reads of lists, which show the order of their appends, and from transactions that
+read a key and then write it. If T1 writes x, T2 reads that version and writes x, and T3 writes x
+without reading it, the runs are (T1, T2) and (T3). They follow the initial version in either order.
 
 Strict serializability implies every level, so a search for it is a shortcut where choices are many.
 """
@@ -45,19 +53,24 @@ FEW_TRANSACTIONS = 8  # with more, real time is asked first who read whom
 MAX_CONFIGURATIONS = 2_000_000  # of the search for a strict serialization, as by default
 FIRST_CONFIGURATIONS = 50  # for each transaction, before the sources of reads are tried
 
-Readers = dict[Writer, list[Transaction]]
+Readers = dict[Writer, list[Transaction]]  # for each version of one key, who has read it
 
 
 def find_anomaly(
     transactions: list[Transaction], level: str, initial: InitialValues, deadline: float | None
 ) -> Anomaly | None:
-    """Why the history does not have the level; None if it has. Raises TooManyOrders, UsageError."""
+    """Returns the anomaly that shows that the history lacks the level; None if it has the level.
+
+    Raises TooManyOrders if a search hits its limit, and UsageError.
+    """
     try:
         keys = find_versions(transactions, initial)
     except Anomaly as direct:
         return direct
     is_strict_within = partial(_is_strictly_serializable, transactions, initial)
     is_strict = cache(lambda: is_strict_within(MAX_CONFIGURATIONS))
+    # If every choice of sources has an anomaly, the mildest is reported: the one that the fewest
+    # levels forbid.
     mildest: list[tuple[_History, Anomaly]] = []
     is_ambiguous = any(len(read.sources) > 1 for key in keys for read in key.reads)
     # Where many transactions overlap, the strict search is by far the harder one.
@@ -97,7 +110,7 @@ def _is_strictly_serializable(
 
 
 def _choose_sources(keys: list[KeyVersions], transaction_count: int) -> Iterator[list[Readers]]:
-    """The readers of each version of each key, for each choice of who wrote what was read."""
+    """Yields, for each choice of who wrote what was read, the readers of each key's versions."""
     ambiguous = [read for key in keys for read in key.reads if len(read.sources) > 1]
     for tried, sources in enumerate(product(*(read.sources for read in ambiguous))):
         if tried * transaction_count > MAX_TRIED_TRANSACTIONS:
@@ -159,6 +172,8 @@ class _History:
             for reader in transactions if source else ():
                 assert source is not None
                 graph.add(Dependency("wr", source, reader, key.key))
+        # `observed` are the writers whose order a read of a list shows. `steps` collects the pairs
+        # of versions that directly follow each other.
         observed = set(key.observed)
         unordered = [w for w in key.writers if w in self.committed and w not in observed]
         steps = list(pairwise([None, *key.observed]))
@@ -167,19 +182,23 @@ class _History:
             successors = _find_successors(key, readers, set(unordered))
         runs = []
         preceded = set(successors.values())
+        # The first run has the initial version and the observed ones. Each other run starts at a
+        # writer without a known predecessor. Runs are extended along `successors`.
         for first in [None, *(writer for writer in unordered if writer not in preceded)]:
             last = first or next(reversed(key.observed), None)
             while last in successors:
                 steps.append((last, successors[last]))
                 last = successors.pop(last)
             runs.append(Run(key.key, first, last, readers.get(last, [])))
-        # These follow an earlier version than the last, or form a cycle.
+        # The successors that no run has used follow an earlier version than the last observed one,
+        # or form a cycle.
         steps += successors.items()
         for before, after in steps:
             assert after is not None
             version = Run(key.key, before, before, readers.get(before, []))
             for edge in version.precede(Run(key.key, after, after, []), is_inferred=False):
                 graph.add(edge)
+        # The run with the initial version precedes all other writes.
         initial, *others = runs
         stale = [Run(key.key, w, w, []) for w in successors.values()]
         for run in others + stale:
@@ -191,9 +210,10 @@ class _History:
 def _find_successors(
     key: KeyVersions, readers: Readers, unordered: set[Transaction]
 ) -> dict[Writer, Transaction]:
-    """For a version, the transaction that read it and then wrote the key. Raises Anomaly.
+    """Maps each version to the transaction among `unordered` that read it and then wrote the key.
 
-    Above read committed, no other write can come between the two.
+    Above read committed, no other write can come between the two. Raises Anomaly if a version has
+    two such successors (a lost update), or a transaction has read two versions.
     """
     successors: dict[Writer, Transaction] = {}
     sources: dict[Transaction, Writer] = {}

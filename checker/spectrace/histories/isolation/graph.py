@@ -1,9 +1,17 @@
-"""The dependency graph for one isolation level. The level holds if the graph has no cycle.
+"""The dependency graph of a history's transactions. An isolation level holds if it has no cycle.
 
-For snapshot isolation each transaction has two nodes, its start and its commit. An anti-dependency
-leads from a start to a commit, and the other dependencies from a commit to a start. So only cycles
-without two anti-dependencies in a row remain (Cerone and Gotsman, *Analysing snapshot isolation*,
-2016). Read committed leaves anti-dependencies out.
+`spectrace linearizable --isolation` builds it in check.py. An edge says that one transaction must
+precede another, which has read its write ("wr"), overwritten it ("ww"), or overwritten what it has
+read ("rw", an *anti-dependency*). Each level forbids other cycles. So the graph is shaped for the
+level, such that exactly the forbidden ones remain:
+
+- For serializability, transaction n is the single node 2n.
+- Read committed leaves anti-dependencies out.
+- For snapshot isolation each transaction has two nodes, its start 2n and its commit 2n + 1, with an
+  edge between them. An anti-dependency leads from a start to a commit, and the other dependencies
+  from a commit to a start. So only cycles without two anti-dependencies in a row remain (Cerone and
+  Gotsman, *Analysing snapshot isolation*, 2016). Write skew, T1 -rw-> T2 -rw-> T1, is no cycle
+  here, as no edge leaves either commit.
 """
 
 from __future__ import annotations
@@ -26,7 +34,7 @@ MAX_VISITS = 3_000_000  # edges that are followed in search of a shorter cycle
 
 
 class DependencyGraph:
-    """Nodes are numbers. The edge from a start to its commit has no dependency."""
+    """`edges[source][target]` is the dependency behind an edge; None from a start to its commit."""
 
     def __init__(self, level: str) -> None:
         self.level = level
@@ -40,6 +48,7 @@ class DependencyGraph:
         return 2 * transaction.number + self._is_split
 
     def ends(self, edge: Dependency) -> tuple[int, int]:
+        """Returns the source and target nodes of the edge for a dependency."""
         if edge.kind == "rw":
             return self.start(edge.before), self.commit(edge.after)
         return self.commit(edge.before), self.start(edge.after)
@@ -55,6 +64,7 @@ class DependencyGraph:
             return
         source, target = self.ends(edge)
         present = self.edges[source].get(target)
+        # Of parallel edges, keep one that is no anti-dependency: its cycle violates a weaker level.
         if present is None or (present.kind == "rw" and edge.kind != "rw"):
             self.edges[source][target] = edge
 
@@ -93,7 +103,10 @@ class DependencyGraph:
         return order if len(order) == len(waiting) else None
 
     def find_anomaly(self) -> Anomaly | None:
-        """The anomaly with the shortest cycle, if there is a cycle."""
+        """Returns the anomaly with the shortest cycle; None if there is no cycle.
+
+        It searches breadth first from each start node. After MAX_VISITS, the best so far will do.
+        """
         best: list[Dependency] = []
         visits = 0
         for component in graphs.find_components(self.edges, self.edges.__getitem__, min_size=2):
@@ -109,7 +122,11 @@ class DependencyGraph:
     def _cycle_through(
         self, start: int, nodes: set[int], bound: int
     ) -> tuple[list[Dependency], int]:
-        """A shortest cycle with fewer than `bound` dependencies, and the work that it took."""
+        """Returns a shortest cycle through `start` within `nodes`, and the number of edges
+        followed.
+
+        The cycle is empty if there is none with fewer than `bound` dependencies.
+        """
         reached_by: dict[int, tuple[int, Dependency]] = {}
         level = [start]
         work = 0
@@ -132,6 +149,8 @@ class DependencyGraph:
         return cycle[::-1], work
 
     def _dependencies(self, node: int) -> Iterator[tuple[int, Dependency]]:
+        """Yields the targets and dependencies from a node. The step from start to commit is
+        free."""
         for target, edge in self.edges[node].items():
             if edge is None:
                 yield from self._dependencies(target)

@@ -1,13 +1,22 @@
 """Searches for an order of the writes that no read has ordered, such that no cycle arises.
 
-The problem is NP-complete (Papadimitriou, 1979), but real histories are easy. The graph is split
-into the parts that the open orders can connect. In each part, a search that follows real time comes
-first; see `runs`. If it finds no order, those that would close a cycle are ruled out, as in Cobra
-(Tan and others, 2020). Z3 decides what is left.
+This is the last step of checking a history of transactions against an isolation level (check.py).
+The graph of the known dependencies (graph.py) has no cycle. But the log does not say in which order
+most writes to a key took effect, and each order adds edges. The level holds if some choice keeps
+the graph acyclic.
 
 A *run* is a series of versions of one key that are known to follow each other directly, and a
 *group* is the runs of one key. To put one run before another adds edges: from its last writer, and
 from the readers of its last version, to the first writer of the other.
+
+The problem is NP-complete (Papadimitriou, 1979), but real histories are easy:
+
+1. The graph is split into the *parts* that the open orders can strongly connect.
+2. In each part, a search that follows real time comes first (`find_conflict` in runs.py).
+3. If it finds no order, `solve` rules out those that would close a cycle, as in Cobra (Tan and
+   others, 2020): if T1 already reaches T2, the write of T2 cannot come before that of T1. That
+   forces the opposite order, whose edges may force more.
+4. When nothing more is forced, the order of real time is tried, and Z3 decides what is left.
 """
 
 from __future__ import annotations
@@ -37,11 +46,13 @@ def order_runs(
     deadline: float | None,
     is_strict: Callable[[], bool],
 ) -> Anomaly | None:
-    """An anomaly if every order of the runs in each group gives a cycle. Raises TooManyOrders.
+    """Returns an anomaly if every order of the runs in each group gives a cycle, and else None.
 
-    `is_strict` tries to show strict serializability, which implies that there is an order.
+    `is_strict` tries to show strict serializability, which implies that there is an order. Raises
+    TooManyOrders at a limit.
     """
-    possible: dict[int, list[int]] = defaultdict(list)  # enough edges to connect what orders can
+    # A ring through the runs of each group connects all the nodes that any order of them could.
+    possible: dict[int, list[int]] = defaultdict(list)
     for group in groups:
         for a, b in pairwise([*group, group[0]]):
             for source, target in map(graph.ends, a.precede(b)):
@@ -78,6 +89,8 @@ class _Part(OpenOrders):
     deadline: float | None
 
     def solve(self) -> Anomaly | None:
+        """Returns an anomaly if every order gives a cycle, else None. Adds forced edges to
+        `graph`."""
         pair_count = sum(len(group) * (len(group) - 1) // 2 for group in self.groups)
         if len(self.graph.edges) > MAX_NODES or pair_count > MAX_PAIRS:
             raise TooManyOrders
@@ -93,12 +106,15 @@ class _Part(OpenOrders):
         return self.graph.find_anomaly()
 
     def _time(self, node: int) -> int:
+        """Returns the real time of a node: the response for a commit, if known, or else the
+        call."""
         operation = self.transactions[node // 2].operation
         is_commit = node == self.graph.commit(self.transactions[node // 2])
         return operation.ret if is_commit and operation.known else operation.call
 
     def _guess(self) -> DependencyGraph:
-        """The graph with the runs in the order of real time, as far as the dependencies allow."""
+        """Returns the graph with the runs in the order of real time, as far as dependencies
+        allow."""
         position = {node: i for i, node in enumerate(self.graph.sort(self._time) or ())}
         graph = self.graph.copy()
         for a, b in self.list_neighbors(position):
@@ -107,7 +123,10 @@ class _Part(OpenOrders):
         return graph
 
     def _rule_out(self, pairs: list[tuple[Run, Run]], order: list[int]) -> list[tuple[Run, Run]]:
-        """Orders each pair that has a cycle the other way round, and returns the other pairs."""
+        """Adds the edges of each pair of runs for which one order would close a cycle.
+
+        Returns the pairs that are still open. `order` is a topological order of the nodes.
+        """
         position = {node: i for i, node in enumerate(reversed(order))}
         reachable: dict[int, int] = {}  # as bits, by position
         for node in position:

@@ -1,12 +1,25 @@
-"""Orders the runs of versions of each key, guided by real time.
+"""A heuristic search for an order of each key's writes, guided by real time.
+
+A history of transactions has an isolation level if its writes can be ordered so that the dependency
+graph (graph.py) has no cycle. A *run* is a series of versions of one key that are known to follow
+each other directly, often just one write. To put one run before another adds edges (`Run.precede`).
+orders.py asks this module first, and falls back on a complete search.
 
 Most stores commit a transaction between its call and its response. So each node of the graph has a
 window in time, which its edges narrow. Sorted by the ends of their windows, the nodes are nearly an
-execution. Where two runs overlap in it, the order that leaves more time becomes a constraint, and
-the nodes are sorted again (Smith and Cheng, *Slack-based heuristics for constraint satisfaction
-scheduling*, 1993). If the constraints form a cycle, Z3 chooses which of them to reverse.
+execution. `find_conflict` repairs that order in rounds:
 
-Real time only guides the choices, so wrong times cannot cause a wrong answer.
+1. Sort the nodes, and order each key's runs accordingly. If all edges that this adds lead forwards,
+   there is no cycle, and the search is done.
+2. Otherwise two runs *overlap*, as when a reader of the earlier one comes after the later one's
+   write. Of their two orders, the one that leaves more time becomes a constraint, and the nodes are
+   sorted again (Smith and Cheng, *Slack-based heuristics for constraint satisfaction scheduling*,
+   1993).
+3. If the constraints form a cycle, Z3 chooses the cheapest set of them to reverse that avoids all
+   cycles so far. If there is none, these pairs of runs are a *conflict*.
+
+Real time only guides the choices, so wrong times cannot cause a wrong answer. The node n belongs to
+the transaction n // 2.
 """
 
 from __future__ import annotations
@@ -23,7 +36,7 @@ from spectrace.histories.isolation.transactions import Transaction
 
 MAX_ROUNDS = 150
 SOLVER_RESOURCES = 5_000_000  # Z3's `rlimit` in each round, which is about a second
-AGAINST_REAL_TIME = 10  # the cost of such an order, where others cost 1
+AGAINST_REAL_TIME = 10  # the cost of an order that contradicts the recorded times; others cost 1
 
 Edge = tuple[int, int]
 
@@ -44,10 +57,10 @@ class Run:
     """The writer of the first version; None for the initial one."""
     last: Transaction | None
     readers: list[Transaction]
-    """Those who read the last version."""
+    """The transactions that read the last version."""
 
     def precede(self, other: Run, is_inferred: bool = True) -> Iterator[Dependency]:
-        """The dependencies if this run comes before another."""
+        """Yields the dependencies that arise if this run comes before another."""
         assert other.first is not None
         if self.last is not None:
             yield Dependency("ww", self.last, other.first, self.key, is_inferred)
@@ -67,13 +80,14 @@ class OpenOrders:
     transactions: list[Transaction]
 
     def dependencies(self, a: Run, b: Run) -> list[Dependency]:
+        """Returns the dependencies if `a` precedes `b`, except those from outside this graph."""
         return [edge for edge in a.precede(b) if self.graph.ends(edge)[0] in self.graph.edges]
 
     def edges(self, a: Run, b: Run) -> list[Edge]:
         return [edge for edge in map(self.graph.ends, a.precede(b)) if edge[0] in self.graph.edges]
 
     def list_neighbors(self, position: dict[int, int]) -> Iterator[Pair]:
-        """The runs that directly follow each other in an order of the nodes."""
+        """Yields the pairs of a key's runs that are adjacent when sorted by their first commits."""
 
         def committed_at(run: Run) -> int:
             assert run.first is not None
@@ -83,10 +97,13 @@ class OpenOrders:
             yield from pairwise(sorted(group, key=committed_at))
 
     def find_conflict(self) -> Self | None:
-        """Some runs whose every order gives a cycle, if there are such. Raises TooManyOrders."""
+        """Returns a subproblem in which every order gives a cycle; None if an order was found.
+
+        Raises TooManyOrders if it gives up.
+        """
         pairs: list[Pair] = []  # the constraints, each in its preferred order
         costs: list[int] = []  # of reversing each
-        reversed_pairs: set[int] | None = set()
+        reversed_pairs: set[int] | None = set()  # indices in `pairs`; None if no choice works
         cycles: list[dict[int, bool]] = []  # the pairs of each, and whether they were reversed
         on_cycles: set[int] = set()
         for _ in range(MAX_ROUNDS):
@@ -115,7 +132,7 @@ class OpenOrders:
     def _constrain(
         self, pairs: list[Pair], reversed_pairs: set[int]
     ) -> tuple[DependencyGraph, dict[Edge, int]]:
-        """The graph with these orders, and for each new edge the number of its pair."""
+        """Returns the graph with these orders, and for each new edge the index of its pair."""
         graph = self.graph.copy()
         causes = {}
         for number, pair in enumerate(pairs):
@@ -129,9 +146,9 @@ class OpenOrders:
     def _order_overlapping(
         self, graph: DependencyGraph, order: list[int]
     ) -> Iterator[tuple[Pair, int]]:
-        """The runs that overlap if each node is as late as possible.
+        """Yields the pairs of runs that overlap if each node is as late as possible.
 
-        Each pair comes in its better order, with the cost of the other one.
+        Each pair comes in its better order, with the cost of the other one. `order` is topological.
         """
         earliest = {node: self.transactions[node // 2].operation.call for node in order}
         latest = {node: self.transactions[node // 2].operation.ret for node in order}
@@ -156,7 +173,7 @@ class OpenOrders:
 
 
 def _list_cycles(graph: DependencyGraph, edges: Collection[Edge]) -> Iterator[list[int]]:
-    """For each of these edges that lies on a cycle, the nodes of a shortest one."""
+    """Yields, for each of these edges that lies on a cycle, the nodes of a shortest one."""
     sources = [source for source, _ in edges]
     components = graphs.find_components(sources, graph.edges.__getitem__, min_size=2)
     component_of = {node: component for component in components for node in component}
@@ -166,7 +183,10 @@ def _list_cycles(graph: DependencyGraph, edges: Collection[Edge]) -> Iterator[li
 
 
 def _avoid_cycles(cycles: list[dict[int, bool]], costs: list[int]) -> set[int] | None:
-    """The cheapest pairs to reverse, so that none of the cycles arises. Raises TooManyOrders."""
+    """Returns the cheapest set of pairs to reverse so that none of the cycles arises, or None.
+
+    A cycle is avoided if one of its pairs has the other order. Raises TooManyOrders.
+    """
     import z3
 
     numbers = set[int]().union(*cycles)

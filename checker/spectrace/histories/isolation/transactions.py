@@ -1,4 +1,12 @@
-"""The transactions of a history, with what each of them read and wrote."""
+"""The transactions of a history, with what each of them read and wrote.
+
+This is the input of `spectrace linearizable --isolation`. A history is a log of clients' calls and
+replies, which ../objects/ has parsed into `ClientOperation`s. Each becomes a `Transaction`: a
+committed call `[["r", "x", null], ["w", "y", 2]]` whose reply fills in x = 1 has the accesses
+`read x = 1` and `write y ← 2`. A single read or write is a transaction with one access.
+
+Aborted transactions are kept, since to read one of their writes is an anomaly.
+"""
 
 from __future__ import annotations
 
@@ -54,7 +62,7 @@ class Transaction:
 
 
 def hashable(value: Any) -> Any:
-    """A key that is equal for the forms of one value, and only for those."""
+    """Returns a dict key that is equal for the spellings of one value, such as 1, 1.0 and "1"."""
     if type(value) is str or type(value) is float:
         value = normalize(value)
     return value if type(value) is int or type(value) is str else (identity_name(value),)
@@ -73,7 +81,10 @@ def abbreviate(value: Any) -> str:
 
 
 def read_transactions(history: History, whole: bool) -> list[Transaction]:
-    """All transactions, the aborted ones last. Raises UsageError."""
+    """Returns all transactions, the aborted ones last. Raises UsageError.
+
+    whole: the user has confirmed that all are on one store.
+    """
     operations = [*history.operations, *history.aborted]
     if any(kind(op.f) != "txn" for op in operations) and are_transactions(operations):
         for operation in operations:

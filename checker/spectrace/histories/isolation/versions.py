@@ -1,7 +1,17 @@
 """For each key, which version each transaction read, and what is known of the order of versions.
 
-A version is what one transaction leaves in a key. A list shows the order of all versions that it
-contains. A register shows only the last. The anomalies that need no cycle are raised here.
+This is the first step of checking a history of transactions against an isolation level. check.py
+derives the dependencies between transactions from its result. A *version* is what one transaction
+leaves in a key, and is identified with that transaction. There are two kinds of keys:
+
+- A *register* is overwritten, so a read shows only the last version. Its writer is found by the
+  value, and is ambiguous if several transactions wrote that.
+- A *list* is appended to, with unique items. If T1 appends 1 and T2 appends 2, a read of [2, 1]
+  shows that T2 came before T1. Every read must be a prefix of the longest one.
+
+The anomalies that need no cycle of dependencies are raised here, such as the read of a value that
+was aborted, overwritten within its transaction, or never written. Their names are those of Adya
+(G1a, G1b) and of the checker Elle.
 """
 
 from __future__ import annotations
@@ -50,6 +60,11 @@ class KeyVersions:
 
 @dataclass
 class _KeyAccesses:
+    """All reads and writes of one key, with methods that make the anomalies about it.
+
+    In their texts, {0} is the reader, {1} the other transaction, {2} the key, and {3} a value.
+    """
+
     key: Any
     kinds: dict[str, Transaction] = field(default_factory=dict)  # the first to write and to append
     writes: dict[Transaction, list[Any]] = field(default_factory=dict)
@@ -104,7 +119,8 @@ def find_versions(transactions: list[Transaction], initial: InitialValues) -> li
     if has_lists and initial.given:
         raise UsageError("with --isolation, lists begin empty", "initial values are for registers")
     has_lists = has_lists or (not initial.given and _reads_only_empty_lists(keys.values()))
-    # Besides null, this is no value: as for the objects that strict serializability is checked by.
+    # What a key without a value may read as, besides null. This agrees with the objects against
+    # which strict serializability is checked.
     empty: Any = [] if has_lists else "" if _begins_with_empty_texts(transactions) else None
     versions = []
     for accesses in keys.values():
@@ -172,6 +188,7 @@ def _initial_value(accesses: _KeyAccesses, initial: InitialValues) -> Any:
 
 
 def _unexplained_read(accesses: _KeyAccesses, reader: Transaction, value: Any) -> Anomaly:
+    """Returns the anomaly for a read whose value is no version of the register."""
     writers = [
         w for w, values in accesses.writes.items() if hashable(value) in map(hashable, values)
     ]
@@ -210,6 +227,7 @@ def _list_versions(accesses: _KeyAccesses) -> KeyVersions:
             raise accesses.anomaly(
                 "incompatible-order", "diverging lists", who, text, items, longest
             )
+        # Without the reader's own appends, the last item tells which version it has read.
         length = len(items) - own_writes
         if own_writes and identities[-own_writes:] != _identify_items(
             accesses.writes[reader][:own_writes]
@@ -229,7 +247,8 @@ def _identify_items(items: list[Any]) -> list[Any]:
 
 
 def _find_appenders(accesses: _KeyAccesses) -> dict[Any, Transaction]:
-    """Who appended each item. An aborted transaction counts only if no other one did."""
+    """Maps each item to the transaction that appended it; to an aborted one only if no other
+    did."""
     appenders: dict[Any, Transaction] = {}
     for writer, items in accesses.writes.items():
         for item in items:
@@ -256,7 +275,11 @@ def _as_list(accesses: _KeyAccesses, reader: Transaction, value: Any) -> list[An
 def _check_items(
     accesses: _KeyAccesses, appenders: dict[Any, Transaction], reader: Transaction, items: list[Any]
 ) -> list[Transaction]:
-    """The writer of each item of a list that was read. Raises Anomaly."""
+    """Returns the writer of each item of a list that was read.
+
+    Raises Anomaly for an item that nobody or only an aborted transaction appended, that is
+    repeated, or that is out of its transaction's order.
+    """
     writers = []
     counts: dict[Transaction, int] = defaultdict(int)
     for item in items:

@@ -1,13 +1,22 @@
 """Lists the fields, arguments and results that a history has and its check has not read.
 
-A field that the check ignores may be the one that shows the bug. If the lines have a `shard`, and
-no operation reads it, the verdict is about a single object, which may not be what the user meant.
-So it is listed in `not_checked`, with a line that has it.
+`spectrace linearizable` reads a log of clients' calls and replies by recognising the names of its
+fields (fields.py). A field that the check ignores may be the one that shows the bug. If the lines
+have a `shard`, and no operation reads it, the verdict is about a single object, which may not be
+what the user meant. So it is listed in the result's `not_checked`, with a line that has it.
 
 A field needs no entry if it is blank, or only repeats what was read, such as the key or the client.
-The same is asked of the fields inside arguments and envelopes, and of whole arguments and results.
-unread.py says more about the fields that look like a reply or a key. ../__init__.py defines the
-terms, and fields.py has the known names.
+The same is asked of whole arguments and results, and of the fields inside arguments and
+*envelopes*: objects around a result, such as `{"value": 1, "revision": 7}`.
+
+This runs after the check, which has left its traces in each `ClientOperation`:
+
+    at, done       the lines of the call and of the reply, which may be the same
+    given, answer  the argument and the result that were taken from them
+    parameters     the parameters of the object's action that got a value
+    taken          the names of the fields that were read for these; None if no spec has read it
+
+unread.py says more about the fields that look like a reply or a key.
 """
 
 from __future__ import annotations
@@ -33,7 +42,7 @@ REMEDY = f"make it a part of `key`, the argument or the result, or {DECLARE}"
 
 
 def list_unused(history: History) -> Iterator[NotChecked]:
-    """The entries for what the check has not read. One may come several times."""
+    """Yields an entry for all that the check has not read. The same one may come several times."""
     for name in sorted(history.fields - _list_always_read(history)):
         if place := _find_unread(history.operations, name):
             yield NotChecked(Unchecked.FIELD, name, UNREAD, REMEDY, place)
@@ -42,7 +51,10 @@ def list_unused(history: History) -> Iterator[NotChecked]:
 
 
 def list_assumed(history: History) -> Iterator[NotChecked]:
-    """What the lines do not give, although the verdict rests on it. A rejection may, too."""
+    """Yields an entry for each argument or result that the log lacks, and that was assumed.
+
+    A rejection may rest on such a value just as an acceptance may.
+    """
     first = {(op.title, name): op for op in reversed(history.operations) for name in op.assumed}
     for (title, name), op in sorted(first.items()):
         if name == "result":
@@ -56,7 +68,8 @@ def list_assumed(history: History) -> Iterator[NotChecked]:
 
 
 def _list_always_read(history: History) -> set[str]:
-    """The fields that are read wherever they occur: of several names for one thing, the first."""
+    """Returns the fields that are read wherever they occur: of synonyms, the first that is
+    present."""
     groups: list[tuple[str, ...]] = [fields.NAMES, fields.CLIENTS, fields.KEYS]
     if history.time_fields:
         groups += [fields.ARGUMENTS, fields.ANSWERS]
@@ -67,7 +80,8 @@ def _list_always_read(history: History) -> set[str]:
 
 
 def _find_unread(operations: list[ClientOperation], name: str) -> str | None:
-    """The first line in which a field has a value that its operation has not taken."""
+    """Returns the place of the first line in which a field has a value that was not used, or
+    None."""
     is_value = name in VALUE_FIELDS
     for op in operations:
         x = op.at.data.get(name)
@@ -82,6 +96,7 @@ def _find_unread(operations: list[ClientOperation], name: str) -> str | None:
 
 
 def _is_read(op: ClientOperation, data: dict[str, Any], name: str) -> bool:
+    """Was a field of `data`, the call or the reply of `op`, used? So is a blank or a mere copy."""
     is_reply = op.done is not None and data is op.done.data
     if is_reply and name in fields.OUTCOMES and fields.parse_outcome(data[name]):
         return True
@@ -93,6 +108,7 @@ def _is_read(op: ClientOperation, data: dict[str, Any], name: str) -> bool:
         return True
     if is_reply and name in EXISTED and is_delete(op.title):
         return True
+    # What remains can only have been read as an argument, which is a part of the call.
     if data is not op.at.data:
         return False
     if kind(op.f) == "cas" and name in _list_old_and_new(data):
@@ -102,13 +118,15 @@ def _is_read(op: ClientOperation, data: dict[str, Any], name: str) -> bool:
 
 
 def _list_old_and_new(data: dict[str, Any]) -> list[str | None]:
+    """Returns the fields that give a `cas` its two values, unless its argument is a list."""
     if isinstance(fields.first(data, fields.ARGUMENTS), list):
         return []
     return [fields.first_name(data, names) for names in (fields.OLD, fields.NEW)]
 
 
 def _list_unused_parts(operations: list[ClientOperation]) -> Iterator[NotChecked]:
-    """The unread fields of arguments, and of the envelopes around results."""
+    """Yields entries for the unread fields of arguments, and of the envelopes around results."""
+    # Operations of one shape share a cached list, from which a name is removed once it is reported.
     list_spare = cache(_list_spare)
     for op in [op for op in operations if op.envelope or type(op.given) is dict]:
         for is_reply, part in ((False, op.given), (True, op.envelope)):
@@ -124,6 +142,8 @@ def _list_unused_parts(operations: list[ClientOperation]) -> Iterator[NotChecked
 
 
 def _list_spare(f: str, taken: tuple[str, ...], is_reply: bool, *names: str) -> list[str]:
+    """Returns those of `names` that are not read, in an argument or (`is_reply`) an envelope of
+    `f`."""
     parts = dict.fromkeys(map(fields.field_name, names))
     read: list[str | None] = list(map(fields.field_name, taken))
     if is_reply:
@@ -138,7 +158,7 @@ def _list_spare(f: str, taken: tuple[str, ...], is_reply: bool, *names: str) -> 
 
 
 def _list_unused_values(operations: list[ClientOperation]) -> Iterator[NotChecked]:
-    """The arguments that no action has taken, and the results that were not compared."""
+    """Yields entries for the arguments that no action has taken, and for uncompared results."""
     plain = select_named(operations, lambda f: kind(f) not in ("cas", "txn"))
     reads = {f for f in {op.f for op in plain} if kind(f) == "r"}
     for op in plain:
@@ -149,6 +169,7 @@ def _list_unused_values(operations: list[ClientOperation]) -> Iterator[NotChecke
             yield NotChecked(Unchecked.RESULT, op.title, reason, remedy, results.place_of(op))
         if given == answer:
             continue
+        # A read that no spec has seen was checked by a built-in object, which compares its result.
         is_shipped_read = op.taken is None and op.f in reads
         has_given = given is not None and given is not MISSING
         may_be_unread = has_given and (is_shipped_read or op.taken is not None)

@@ -1,5 +1,9 @@
 """Reads what the lines of a history say about their operations: names, arguments and results.
 
+A history is the log of clients' calls and replies that `spectrace linearizable` checks. Each call
+becomes a `ClientOperation` with a name (`f`), a key, an argument (`given`) and a result (`answer`).
+A *span* is an operation with its times. MISSING stands for an absent field, as opposed to null.
+
 Test tools log the same call in different forms. These all write 1 to the key x:
 
     {"f": "put", "key": "x", "value": 1}
@@ -8,7 +12,7 @@ Test tools log the same call in different forms. These all write 1 to the key x:
 
 Each part is taken from the first of its usual field names that the line has. Flat histories are
 read a column at a time, which is faster, and others line by line. What the values mean is decided
-later, in history_values.py.
+later, in history_values.py. The lists of names, such as ARGUMENTS and ANSWERS, are in fields.py.
 """
 
 from __future__ import annotations
@@ -59,6 +63,8 @@ def read_responses(spans: list[TimedOperation], columns: Columns, statuses: list
     for span, line, answer, status in zip(spans, columns.lines, answers, statuses, strict=True):
         operation = span.operation
         operation.done = line
+        # Without a field for the result, `value` stands in, although it may only repeat the
+        # argument. `explicit` records the difference.
         if answer is MISSING:
             operation.answer = line.data.get("value", None if "number" in line.data else MISSING)
         else:
@@ -93,6 +99,10 @@ def settle_columns(spans: list[TimedOperation], names: set[str]) -> list[str]:
 
 
 def _list_used_columns(operations: list[ClientOperation], names: list[str], role: str) -> list[str]:
+    """Returns those of the fields `names` from which some operation gets its argument or result.
+
+    Raises UsageError if operations of one name use different ones, and a line has several.
+    """
     used: dict[tuple[str, str], dict[str, LogLine]] = defaultdict(dict)  # a line for each column
     contested = set()  # the operations with a line that has several of the columns
     for operation in operations:
@@ -114,7 +124,7 @@ def _list_used_columns(operations: list[ClientOperation], names: list[str], role
 
 
 def read_calls(columns: Columns, process_fields: tuple[str, ...]) -> list[ClientOperation]:
-    """The operation that each line calls. Raises UsageError."""
+    """Returns the operation that each line calls. Raises UsageError."""
     processes = columns.first(process_fields)
     names = columns.first(NAMES)
     is_nested = any(dict in set(map(type, columns.first([name]))) for name in ("input", "value"))
@@ -147,10 +157,11 @@ def _operation(data: dict[str, Any], line: LogLine, process: Any) -> ClientOpera
 
 
 def split_call(data: dict[str, Any]) -> tuple[Any, Any, Any]:
-    """The operation that is called, its key and its argument."""
+    """Returns the name of the operation that a line calls, its key and its argument."""
     f = first(data, NAMES)
     key = first(data, KEYS)
     is_named = f is not None
+    # `type` names the operation if nothing else does, unless it is a word like "invoke" or "ok".
     reported = data.get("type")
     if (
         f is None
@@ -161,6 +172,7 @@ def split_call(data: dict[str, Any]) -> tuple[Any, Any, Any]:
         f = reported
         is_named = is_operation(f)
     given = data.get("input", MISSING)
+    # A `value` that names an operation is the whole call, like an `input`.
     if given is MISSING and isinstance(value := data.get("value"), dict):
         inner = first(normalize_fields(value), NAMES)
         if inner is not None and (not is_named or (is_operation(inner) and not is_operation(f))):
@@ -175,9 +187,10 @@ def split_call(data: dict[str, Any]) -> tuple[Any, Any, Any]:
 
 
 def _unpack_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tuple[Any, Any, Any]:
-    """The operation, key and argument of an input object. `f`, `key`: what the line itself says.
+    """Returns the operation, key and argument of a call that is given as an object.
 
-    A field such as `name` or `path` belongs to the argument if the line has that information.
+    `f`, `key`: what the line says outside that object; `is_named`: it names the operation there. A
+    field such as `name` or `path` belongs to the argument if the line has that information.
     """
     parts = normalize_fields(given)
     taken = set[str]()

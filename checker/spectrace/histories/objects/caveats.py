@@ -1,11 +1,16 @@
-"""Finds the reasons why a verdict on a history proves less than it seems to.
+"""Finds the reasons why a verdict of `spectrace linearizable` proves less than it seems to.
 
-Any history is linearizable once enough of it is dropped, overlaps or is never read.
+Any history of clients' calls and replies is linearizable once enough of it is dropped, overlaps or
+is never read.
 
 There are three degrees. A history is *vacuous* if any results would pass, as when no outcome is
-known; then it is not accepted. A *doubt* is an entry of `not_checked` beside an acceptance, as for
-a key that is written but never read afterwards. A *hint* goes with a rejection, and names what may
-be a mistake in the log, such as two spellings of one value. ../__init__.py defines the other terms.
+known; then it is not accepted. A *doubt* is an entry in the result's `not_checked` beside an
+acceptance, as for a key that is written but never read afterwards. A *hint* goes with a rejection,
+and names what may be a mistake in the log, such as two spellings of one value.
+
+An operation has a name `f`, an argument `given`, a result `answer`, and the times `call` and `ret`.
+It is `known` if it surely took effect, unlike one that timed out. `history.operations` is sorted by
+`call`, and lacks the failed ones, which are in `history.aborted`.
 """
 
 from __future__ import annotations
@@ -33,7 +38,7 @@ UPDATES = {"write", "append", "enqueue", "add", "increment", "decrement", "remov
 
 
 def why_vacuous(history: History) -> str | None:
-    """Why this history is trivially linearizable; None if it is not."""
+    """Returns the reason why this history is trivially linearizable; None if it is not."""
     operations = history.operations
     if not operations:
         return "every operation failed, so there is nothing to check"
@@ -48,7 +53,7 @@ def why_vacuous(history: History) -> str | None:
 
 
 def list_doubtful_keys(keys: Iterable[Any]) -> Iterator[NotChecked]:
-    """The keys that may have been kept apart, or joined, by mistake."""
+    """Yields entries for keys that may have been kept apart, or joined, by mistake."""
     keys = dict.fromkeys([key for key in keys if type(key) in KEY_TYPES])
     if pair := _find_look_alikes(keys):
         yield doubt(Unchecked.ARGUMENT, "spelling", f"{pair} are different keys")
@@ -64,9 +69,10 @@ def only_reads(op: ClientOperation) -> bool:
 
 
 def list_unobserved(parts: list[list[ClientOperation]]) -> Iterator[NotChecked]:
-    """The updates of subhistories in which no reply can show one, so that any order fits.
+    """Yields an entry if some keys are updated but not read afterwards, so that any order fits.
 
-    A random workload leaves some keys unread, so that is intended unless it holds for all of them.
+    parts: the operations on each key. A random workload leaves some keys unread, so the entry is
+    marked as intended unless that holds for all of them.
     """
     updated = [part for part in parts if not all(map(only_reads, part))]
     unobserved = [part for part in updated if not _is_observed(part)]
@@ -96,7 +102,7 @@ def _observes(operation: ClientOperation) -> bool:
 
 
 def list_doubts(history: History) -> Iterator[NotChecked]:
-    """What a linearization does not show."""
+    """Yields entries for what an acceptance of this history does not show."""
     operations = history.operations
     is_empty = all(_finds_nothing(op) for op in operations if op.known)
     if is_empty and not all(is_query(x) or only_reads(x) for x in (*operations, *history.aborted)):
@@ -120,6 +126,7 @@ def list_doubts(history: History) -> Iterator[NotChecked]:
 
 
 def _finds_nothing(op: ClientOperation) -> bool:
+    """Is the operation a read whose result is empty, null or zero?"""
     if kind(op.f) != "txn":
         return is_query(op) and not op.answer
     reply = from_micro_operations(op.answer)
@@ -140,7 +147,7 @@ def _find_repeated_element(
 
 
 def list_hints(operations: list[ClientOperation]) -> Iterator[str]:
-    """What may be the cause of a rejection."""
+    """Yields texts about possible mistakes in the log that may have caused a rejection."""
     values = (x for operation in operations for x in (operation.given, operation.answer))
     if pair := _find_look_alikes(values):
         yield f"{pair} are different values"
@@ -169,6 +176,7 @@ def _all_overlap(operations: list[ClientOperation]) -> bool:
 
 
 def _find_look_alikes(values: Iterable[Any]) -> str | None:
+    """Returns a text naming two values that differ only in spaces or notation, or None."""
     scalars = {str(x): x for x in values if type(x) in (str, int, float)}
     pair = find_look_alikes(scalars)
     return " and ".join(value_text(scalars[text]) for text in pair) if pair else None

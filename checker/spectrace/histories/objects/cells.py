@@ -1,10 +1,18 @@
-"""The rows of a table as lines of a history.
+"""Converts the rows of a CSV table into the JSON-like lines of a history.
 
-Tools write `NULL`, `NA` or `<nil>` where there is no value. Such a placeholder is an empty cell,
-unless an operation writes it. Two spellings that are both written are two values.
+A history is the log of clients' calls and replies that `spectrace linearizable` checks. A table has
+no types, and the verdict depends on which values are equal. So the meaning of a cell is decided
+from the whole table, mainly from what its operations *write*, that is, store in the object:
 
-A bare `true` is a truth value, but `"true"` inside a JSON cell is a string. If a table has both,
-the bare cell may be either, so the table is refused.
+- Tools write `NULL`, `NA` or `<nil>` where there is no value. Such a placeholder is an empty cell,
+  unless an operation writes it.
+- Two spellings that are both written, such as `1` and `1.0`, are two values. Likewise, spaces
+  around a cell are padding unless they alone tell two written values apart.
+- If the history appends to texts, a number is a piece of text, and keeps its spelling.
+- A bare `true` is a truth value, but `"true"` inside a JSON cell is a string. If a table has both,
+  the bare cell may be either, so the table is refused.
+
+Throughout, `names` maps each column's heading to its standard field name (fields.py).
 """
 
 from __future__ import annotations
@@ -21,6 +29,7 @@ from spectrace.histories.objects.json_values import canonical, identity_name, pa
 from spectrace.logs.files.lines import LogLine
 from spectrace.logs.files.tables import ROUNDED_HINT, CsvTable, cell_value
 
+# The columns with arguments and results, those with times, and all that are compared for equality.
 VALUES = {*fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}
 TIMES = {*fields.FIRST, *fields.LAST, *fields.LENGTHS, *fields.STAMPS} - VALUES
 COMPARED = {*VALUES, *fields.KEYS, *fields.CALL_IDS, *fields.CLIENTS}
@@ -30,7 +39,7 @@ DECIMAL_COMMA = re.compile(r" *-?\d+,\d+(?:[eE][+-]?\d+)? *", re.ASCII)
 
 
 def table_lines(table: CsvTable) -> list[LogLine]:
-    """The rows of a table. An empty cell is null. Raises UsageError."""
+    """Returns a line for each row of a table. An empty cell is null. Raises UsageError."""
     names = {column: fields.field_name(column) for column in table.columns}
     if table.padded:
         table.strip_padding(_cells_with_own_spaces(table, names))
@@ -40,7 +49,8 @@ def table_lines(table: CsvTable) -> list[LogLine]:
 
 
 def _cells_with_own_spaces(table: CsvTable, names: dict[str, str]) -> set[str]:
-    """The cells whose spaces are no padding: parts of texts, or the only difference."""
+    """Returns the cells whose spaces are data: in appended texts, or where they tell values
+    apart."""
     rows = [{names[column]: cell for column, cell in row.items()} for _, row in table.rows]
     if _appends_texts(table, names):
         return {cell for cells in rows for name, cell in cells.items() if name in VALUES}
@@ -124,13 +134,13 @@ def _appends_texts(table: CsvTable, names: dict[str, str]) -> bool:
 
 
 def _has_decimal_commas(table: CsvTable, names: dict[str, str]) -> bool:
-    """Spreadsheets use semicolons where the comma is the decimal mark."""
+    """Do times have a decimal comma? Spreadsheets that write one separate cells by semicolons."""
     times = (cell for _, row in table.rows for c, cell in row.items() if names[c] in TIMES)
     return table.separator == ";" and not any("." in cell for cell in times)
 
 
 def _cells_that_stay_text(table: CsvTable, names: dict[str, str]) -> set[str]:
-    """The written cells that would otherwise be mistaken for no value, or for another value."""
+    """Returns the written cells that would otherwise be mistaken for null, or for another value."""
     written: dict[str, set[str]] = defaultdict(set)
     for _, row in table.rows:
         cells = {names[column]: cell for column, cell in row.items()}
@@ -150,6 +160,7 @@ def _cells_that_stay_text(table: CsvTable, names: dict[str, str]) -> set[str]:
                 spellings[value_text(canonical(value))].append(cell)
             if value is not None and fields.is_placeholder(cell):
                 texts.add(cell)
+        # Of several spellings of one value, only the usual one is converted.
         for usual, same in spellings.items():
             if len(same) > 1:
                 texts |= set(same) - {usual}

@@ -1,7 +1,8 @@
 """Converts the times in a history to integer ticks, without losing digits.
 
-The order of calls and replies decides the verdict, and a float cannot tell two Unix times in
-nanoseconds apart. So a time, which is a number or a date, becomes a count of 10**-18 seconds.
+A history is the log of clients' calls and replies that `spectrace linearizable` checks. Their
+order decides the verdict, and a float cannot tell two Unix times in nanoseconds apart. So a time,
+which is a number or a date, becomes a count of 10**-18 seconds.
 
 A unit is given by its decimal *places*, such as 3 for milliseconds. It comes from the name of the
 field, as in `start_ms`, or else is guessed from the size of the first number. A wrong guess keeps
@@ -93,11 +94,13 @@ class HistoryClock:
         )
 
     def read_all(self, columns: Columns, name: str) -> list[int | None]:
-        """The time in a field of each line; None for no name. Raises UsageError."""
+        """Returns the time in a field for each line; all None for the name "". Raises
+        UsageError."""
         values = columns.first([name] if name else [])
         numbers = [x for x in values if x is not None]
         if not numbers:
             return values
+        # The fast path: integers that all have one unit need only be scaled.
         if have_types(numbers, int) and len({x.get(name) for x in self.units.values()}) == 1:
             line = columns.lines[values.index(numbers[0])]
             self.read(line, name)  # the first time decides the unit
@@ -124,7 +127,10 @@ class HistoryClock:
         )
 
     def _unit(self, x: int) -> int:
-        """The unit of the first number, or of this one if both are Unix times."""
+        """Guesses the decimal places of a time whose field has no unit in its name.
+
+        The first number decides for all, except that Unix times may each have their own unit.
+        """
         if self.places is not None and (not self.dated or x // 10**self.places in UNIX_SECONDS):
             return self.places
         places = next((p for p in (0, 3, 6) if abs(x) < MAX_SECONDS * 10**p), 9)
@@ -177,9 +183,10 @@ def check_not_rounded(columns: Columns, name: str) -> None:
 
 
 def _parse_date(text: str) -> tuple[datetime, str] | None:
-    """A date and its notation: only those of one notation can be compared.
+    """Returns a date and its notation, or None. Only dates of one notation can be compared.
 
-    That is "absolute", "local" without a time zone, or the day itself if it is ambiguous.
+    The notation is "absolute", "local" without a time zone, or the day itself if it is ambiguous,
+    as `3/4/2026` is.
     """
     if moment := parse_date(text):
         return (moment, "absolute") if moment.tzinfo else (moment.replace(tzinfo=UTC), "local")
@@ -240,9 +247,9 @@ def is_time(x: Any) -> bool:
 
 
 def find_interval_fields(columns: Columns) -> tuple[str, str, str] | None:
-    """The names of the start, end and duration fields, one of which is empty.
+    """Returns the names of the start, end and duration fields, one of which is "".
 
-    None if calls and responses have separate lines. Raises UsageError.
+    Returns None if calls and responses have separate lines. Raises UsageError.
     """
     for names in (TIMES, [(a, b) for a in (*FIRST, *LAST, *STAMPS) for b in LENGTHS]):
         for a, b in names:

@@ -1,7 +1,9 @@
-"""The lines of a history, read a field at a time.
+"""A view of the lines of a log by column, for reading long histories quickly.
 
-A field has many possible names, of which a history uses one or two. Finding those once, and not for
-each line, makes long histories several times faster to read.
+A history is the log of clients' calls and replies that `spectrace linearizable` checks, and each
+line is a dict. A field has many possible names, such as `op`, `f` or `method` for the operation, of
+which a history uses one or two. Finding those once, and not for each line, makes long histories
+several times faster to read. So `columns.first(("f", "op"))` gives the operation of every line.
 """
 
 from __future__ import annotations
@@ -22,7 +24,7 @@ def have_types(values: Iterable[Any], *types: type) -> bool:
 
 
 class Columns:
-    """Each method gives a list with an item for each line."""
+    """Some lines of a log. `first`, `first_filled` and `derive` return an item for each line."""
 
     def __init__(self, lines: list[LogLine], names: set[str] | None = None) -> None:
         self.lines = lines
@@ -37,14 +39,17 @@ class Columns:
         return not self.names.isdisjoint(names)
 
     def first(self, names: Iterable[str], default: Any = None) -> list[Any]:
-        """The first of these fields that a line has."""
+        """Returns, for each line, the value of the first of these fields that it has."""
         values = [default] * len(self.rows)
         for name in reversed([name for name in names if name in self.names]):
             values = list(map(dict.get, self.rows, [name] * len(values), values))
         return values
 
     def first_filled(self, names: Iterable[str]) -> list[Any]:
-        """The first of these fields that is not null; MISSING if a line has none of them."""
+        """Returns, for each line, the first value of these fields that is not null.
+
+        It is None if all that the line has are null, and MISSING if it has none of them.
+        """
         present = [name for name in names if name in self.names]
         values = self.first(present[:1], MISSING)
         for name in present[1:]:
@@ -53,7 +58,10 @@ class Columns:
         return values
 
     def derive(self, names: Collection[str], compute: Callable[[LogLine], T]) -> list[T]:
-        """The results of a function that only depends on these fields."""
+        """Returns `compute(line)` for each line, where that depends only on the fields `names`.
+
+        If possible, it is called just once for each distinct combination of their values.
+        """
         columns = [self.first([name], MISSING) for name in names if name in self.names]
         if not columns:
             return list(map(compute, self.lines[:1])) * len(self.lines)

@@ -1,6 +1,9 @@
 """Translates the usual ways of logging deletes, locks and decrements for the shipped objects.
 
-A spec of the user's own gets the operations as they are written.
+`spectrace linearizable` checks a log of clients' operations against a sequential object. The
+*shipped* ones, such as `register`, `mutex` and `counter`, have few actions, so other operations are
+rewritten in place: their name `f`, argument `given` and result `answer`. A spec of the user's own
+gets the operations as they are written.
 
 The register has no delete, so what a delete becomes depends on its reply:
 
@@ -51,6 +54,8 @@ def read_deletes(history: History, check_results: bool | None) -> None:
     deletes = _find_deletes(operations)
     if not deletes:
         return
+    # First decide, for all deletes together, whether their replies are checked, and whether these
+    # are flags or the deleted values. Then rewrite each. Values are compared as JSON texts.
     written = {identity_name(op.given) for op in operations if kind(op.f) == "w"}
     replies = {id(op): x for op in deletes if (x := _reply_to_delete(op)) is not MISSING}
     distinct = set(map(identity_name, replies.values()))
@@ -84,6 +89,7 @@ def read_deletes(history: History, check_results: bool | None) -> None:
             history.omissions.append(doubt(Unchecked.RESULT, bare[0].f, reason, place=place))
     for operation in deletes:
         reply = replies.get(id(operation), MISSING)
+        # Where deletes return the old value, null means that there was none.
         if not are_flags and operation.known and operation.answer is None and reply is MISSING:
             reply = None
         if reply is not MISSING or not results.is_failure(operation.answer):
@@ -111,7 +117,7 @@ def _rewrite_delete(operation: ClientOperation, reply: Any, is_flag: bool) -> No
 
 
 def _find_deletes(operations: list[ClientOperation]) -> list[ClientOperation]:
-    """The operations that delete a key, and not an element of a set. Raises UsageError."""
+    """Returns the operations that delete a key, and not an element of a set. Raises UsageError."""
     candidates = select_named(operations, is_delete)
     if not candidates:
         return []
@@ -135,7 +141,7 @@ def _find_deletes(operations: list[ClientOperation]) -> list[ClientOperation]:
 
 
 def _reply_to_delete(operation: ClientOperation) -> Any:
-    """What a delete returned; MISSING if that only says whether it was done."""
+    """Returns what a delete has replied; MISSING if that only says whether it was done."""
     if not (operation.known and operation.done):
         return MISSING
     reply = operation.envelope or operation.answer
@@ -161,6 +167,8 @@ def read_lock_names(history: History, are_named: bool) -> None:
         return
     names = [_find_lock_field(op, LOCK_FIELDS) for op in operations]
     if None in names:
+        # No field clearly names the lock, so the argument may. It does not if it is always the
+        # client's own id.
         names = list(map(_find_possible_name, operations))
         if not all(type(name) in (str, int) and not fields.is_blank(name) for name in names):
             return
@@ -180,7 +188,11 @@ def read_lock_names(history: History, are_named: bool) -> None:
 
 
 def _may_be_owners(uses: set[tuple[str, str]]) -> bool:
-    """Has each name one client, as tokens do; or each client one name, such as that of its host?"""
+    """May the arguments of lock operations be owners or tokens, rather than names of locks?
+
+    They may if each has one client, as tokens do, or each client has one, such as the name of its
+    host. `uses` has the pairs of an argument and a client.
+    """
     names = {name for name, _ in uses}
     clients = {client for _, client in uses}
     return len(names) > 1 and len(uses) in (len(names), len(clients))

@@ -1,8 +1,19 @@
-"""Replies that look like failures, and may be results.
+"""Handles replies in a history that look like failures, but may be results.
 
-A `get` that answers 404 has an unknown outcome by convention, and yet may be the only sign of a
-lost write. So each such reply is listed, unless `ReplyMeanings` makes it a result in the whole
-history. The user decides that with `--null-reply 404`, or with an object that can return the reply.
+`spectrace linearizable` checks a log of clients' calls and replies. Each operation has an
+*outcome*: "ok", "fail" (no effect) or "info" (unknown). Unless it is "ok", the reply is *dropped*:
+it is not compared with what the object would return. A `get` that answers 404 has an unknown
+outcome by convention, and yet may be the only sign of a lost write. So this module does three
+things:
+
+- `list_dropped_replies` reports each dropped reply that may say something about the object, as an
+  entry of the result's `not_checked`. Timeouts and other errors of the transport do not.
+- `ReplyMeanings` makes such a reply a result in the whole history. The user decides that with
+  `--null-reply 404`, or with an object that can return the reply.
+- `find_absent_replies` picks those that say "not found", which ../api.py checks in both meanings.
+
+Of an operation, `done` is the line of the reply and `answer` its result, which is `explicit` if it
+came from a field for results. A *span* is an operation with its times.
 """
 
 from __future__ import annotations
@@ -36,7 +47,8 @@ class ReplyMeanings:
     own_results: Collection[tuple[str, str]] = ()  # of the user's object: see `name_result`
 
     def apply(self, history: History, spans: list[TimedOperation]) -> None:
-        """Completes the operations with these replies, and states that in the report."""
+        """Gives the operations with these replies the outcome "ok", and states that in the
+        report."""
         if not (self.null_reply or self.own_results):
             return
         used = set()
@@ -58,6 +70,8 @@ class ReplyMeanings:
             history.omissions.append(entry)
 
     def _find_null_reply(self, operation: ClientOperation) -> str | None:
+        """Returns the entry of `null_reply` that is a read's reply, or occurs in it as whole
+        words."""
         reply = _find_dropped_reply(operation, False) if _may_return_null(operation) else None
         if reply is None or reply in self.null_reply:
             return reply
@@ -80,7 +94,10 @@ def _return_null(operation: ClientOperation) -> None:
 
 
 def name_result(operation: ClientOperation) -> tuple[str, str] | None:
-    """An operation's name and result; None if another field says that it did not succeed."""
+    """Returns an operation's name and its result as JSON text.
+
+    Returns None if it has no result, or another field says that it did not succeed.
+    """
     line = operation.done
     if line is None or operation.answer in (None, MISSING):
         return None
@@ -162,7 +179,11 @@ def _list_errors(operation: ClientOperation) -> list[Any]:
 
 
 def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | None:
-    """What the reply says besides its outcome; None if that is nothing, or that it never came."""
+    """Returns what a dropped reply says besides its outcome, such as "404".
+
+    Returns None if it says nothing about the object, or never came. is_custom: the object is a spec
+    of the user's.
+    """
     if operation.done is None:
         return None
     data = _read_reply(operation)
@@ -176,6 +197,7 @@ def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | No
     # This comes first, as a text may quote a key: "connection_limit not found".
     if any(ABSENT.search(str(x)) for x in said):
         return str(said[0])
+    # An error of the transport matters only if a value came with it all the same.
     if any(NO_REPLY.search(str(x)) for x in (*statuses, *said)):
         is_error_page = any(type(x) is int for x in said) and type(answer) is str
         return value_text(answer) if _has_value(operation) and not is_error_page else None

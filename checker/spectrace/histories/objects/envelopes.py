@@ -1,7 +1,12 @@
-"""Distinguishes objects that are values from envelopes that only carry one.
+"""Distinguishes JSON objects that are stored values from *envelopes* that only carry one.
 
-`{"Value": 1, "Revision": 7}` may be a stored value, or an envelope around the value 1. That is
-decided from the objects that the history writes, once for all results of one kind of operation.
+`spectrace linearizable` compares the results in a log of clients' operations with the values that
+were written. `{"Value": 1, "Revision": 7}` may be a stored value, or an envelope around the value
+1. That is decided from the objects that the history writes, once for all results of one kind of
+operation. They are no envelopes if one of them was written. Otherwise they are if the content of
+one was written, or if no written object has the same *shape*, that is, the same field names.
+
+Arguments raise a similar question: `{"amount": 5}` may be an object, or just 5 (`SoleField`).
 """
 
 from __future__ import annotations
@@ -67,7 +72,11 @@ def content(envelope: dict[str, Any]) -> Any:
 
 
 def resolve_sole_fields(arguments: Sequence[Any], results: Sequence[Any]) -> list[Any]:
-    """The arguments. A SoleField is an object if such objects come back, or else its value."""
+    """Returns the arguments with each `SoleField` resolved.
+
+    They stay objects if some result has an object of such a shape. Otherwise each becomes its
+    value.
+    """
     shapes = {frozenset(x) for x in arguments if isinstance(x, SoleField)}
     returned = (
         frozenset(x) for result in results if result is not MISSING for x in objects_in(result)

@@ -1,7 +1,15 @@
 """The known field names of histories, and the known words for the outcome of an operation.
 
+A history is the log of clients' calls and replies that `spectrace linearizable` checks. Every test
+tool names its fields differently, and users should not have to rename them. So each tuple here
+lists the synonyms for one role. If a line has several, the earlier one usually counts.
+
 Names are compared in lower case with `_` between words, and without a unit or `_time` at the end:
 `startTimeMs` is `start`.
+
+Outcomes are those of Jepsen: "ok" if the operation took effect, "fail" if it certainly did not, and
+"info" if that is unknown. Only the word `fail` itself means "fail". After an error or a timeout, a
+write may still have reached the store.
 """
 
 from __future__ import annotations
@@ -15,6 +23,7 @@ from spectrace.histories.objects.json_values import is_nan
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.files.lines import LogLine
 
+# The field that names the operation, such as "read" or "write".
 NAMES = (
     "f",
     "op",
@@ -30,7 +39,7 @@ NAMES = (
     "cmd",
 )
 CLIENTS = ("process", "client", "clientid", "client_id", "thread", "worker", "session")
-# the same for a call and its response
+# An id that is the same for a call and its response.
 CALL_IDS = ("id", "request_id", "req_id", "call_id", "op_id")
 KINDS = ("type", "kind", "event", "phase")  # is it a call or a response?
 KEYS = ("key", "k", "register", "resource", "object", "path")
@@ -50,8 +59,10 @@ ARGUMENTS = (
 ANSWERS = ("output", "result", "answer", "returned", "return_value", "reply", "response")
 # did the operation change anything?
 CHANGED = ("succeeded", "success", "swapped", "applied", "acquired", "committed")
+# The two arguments of a compare-and-set (`cas`).
 OLD = ("old", "expected", "expect", "from", "prev", "previous", "old_value")
 NEW = ("new", "desired", "to", "update", "new_value", "value", "val", "v")
+# The times of the call and of the response, for operations that take one line.
 TIMES = (
     ("call", "return"),
     ("call", "ret"),
@@ -77,6 +88,7 @@ LAST = tuple(dict.fromkeys(b for _, b in TIMES))
 LENGTHS = ("duration", "latency", "elapsed", "took", "response_time")
 STAMPS = ("time", "ts", "timestamp")
 KNOWN = {*NAMES, *CLIENTS, *FIRST, *LAST, *LENGTHS, *STAMPS}
+# The decimal places of each unit of time.
 UNITS = {
     "s": 0,
     "sec": 0,
@@ -91,6 +103,7 @@ UNITS = {
 }
 UNIT = re.compile(rf"(?<=_)({'|'.join(UNITS)})$")
 
+# Values of a field in KINDS: the words for a call, and those for a response with its outcome.
 BEGIN = {"invoke", "call", "invocation", "start", "begin", "request"}
 END = dict.fromkeys(("ok", "return", "response", "end", "success", "succeeded"), "ok")
 END |= dict.fromkeys(("done", "complete", "completed", "finish"), "ok")
@@ -128,13 +141,13 @@ SYNONYMS = (  # the first name of each row is an action of a shipped object
 
 
 def action_key(name: str) -> str:
-    """The name of an action or parameter, however its words are joined."""
+    """Normalises the name of an action or parameter: lower case, without `_` and `-`."""
     return name.lower().replace("_", "").replace("-", "")
 
 
 @lru_cache(maxsize=1024)
 def possible_actions(f: str) -> tuple[str, ...]:
-    """The names of actions that an operation can mean."""
+    """Returns the normalised name of an operation, followed by its synonyms."""
     name = action_key(f)
     return tuple(dict.fromkeys([name, *(n for names in SYNONYMS if name in names for n in names)]))
 
@@ -151,7 +164,10 @@ def is_operation(f: Any) -> bool:
 
 
 def normalize_fields(data: dict[str, Any]) -> dict[str, Any]:
-    """A line or an envelope with the usual names of its fields. Keywords lose EDN's colon."""
+    """Returns a line or a reply object with the standard names of its fields.
+
+    Words such as `:invoke` lose the colon that they have in EDN, Jepsen's format.
+    """
     result = {}
     for key, value in data.items():
         name = field_name(key)
@@ -167,7 +183,11 @@ def _snake_case(key: str) -> str:
 
 @lru_cache(maxsize=4096)
 def field_name(key: str) -> str:
-    """`ClientId` as `client_id`, `Start time (ms)` as `start`, if that is a field of a history."""
+    """Returns the standard name of a field: `client_id` for `ClientId`, `start` for
+    `Start time (ms)`.
+
+    An unknown name only loses a leading colon, or is lowered if it begins with a capital.
+    """
     if key.startswith("_"):
         return key
     words = _snake_case(key)
@@ -204,7 +224,8 @@ def find_answer(data: dict[str, Any]) -> str | None:
 
 
 def find_flag(reply: Any) -> Any:
-    """The field of a reply that says whether it had an effect; MISSING if there is none."""
+    """Returns the value of the field that says whether a reply had an effect; MISSING without
+    one."""
     if not isinstance(reply, dict):
         return MISSING
     return first(normalize_fields(reply), (*CHANGED, "ok"), MISSING)
@@ -270,7 +291,7 @@ def arguments(data: dict[str, Any], is_cas: bool) -> Any:
 
 
 def find_unread_keys(rows: list[dict[str, Any]]) -> list[str]:
-    """Unrecognized fields that could be keys, because each call has one of a few values."""
+    """Returns the unknown fields that could be keys, because each call has one of a few values."""
     known = {*KNOWN, *OTHER_FIELDS, "index"}
     candidates = []
     for name in dict.fromkeys(k for data in rows for k in data if k not in known):

@@ -1,18 +1,25 @@
-"""Reads histories: the operations that clients called on an object, with results and times.
+"""Reads the input of `spectrace linearizable`: the operations that clients called on an object,
+with their results and times.
 
 `history_files` reads the lines, `fields` has the names that their fields can have, and
 `history_values` interprets arguments and results. Three layouts are known:
-  events    {"process": 0, "type": "invoke" | "ok" | "fail" | "info", "f": "write",
-             "key": "x", "value": 1}, as Jepsen writes;
-            without a `key`, values that are all pairs are [key, value]
-  pairs     {"kind": "call" | "return", "id": 7, "client": 0, ...};
-            also the record of a run with clients
-  complete  {"client": 0, "input": {"op": "put", ...}, "output": ..., "call": 10, "return": 20},
-            as Porcupine has them
 
-Several files are one history if their lines have times.
-Invariant: `call` and `ret` of an operation are positions in one total order of real time; equal
-times are concurrent.
+    events    {"process": 0, "type": "invoke" | "ok" | "fail" | "info", "f": "write",
+               "key": "x", "value": 1}, as Jepsen writes;
+              without a `key`, values that are all pairs are [key, value]
+    pairs     {"kind": "call" | "return", "id": 7, "client": 0, ...};
+              also the record of `spectrace run` with clients
+    complete  {"client": 0, "input": {"op": "put", ...}, "output": ..., "call": 10, "return": 20},
+              as Porcupine has them
+
+`_read_events` handles the first two by matching each response with its pending call, and
+`_read_complete` the third. Both give *spans*: operations with their times and an outcome, which is
+"ok", "fail" (no effect) or "info" (unknown). Whatever is skipped or guessed on the way goes to
+`history.omissions` and `history.guesses`, for the report. Lines of "nemesis", Jepsen's fault
+injector, are no operations.
+
+Several files are one history if their lines have times. Invariant: `call` and `ret` of an operation
+are positions in one total order of real time; equal times are concurrent.
 """
 
 from __future__ import annotations
@@ -105,6 +112,7 @@ def _read(
 ) -> History:
     name = ", ".join(log.name for log in logs)
     history = History(name, [], several=len(logs) > 1)
+    # Read the lines of all files, and give their fields the standard names.
     units: dict[str, dict[str, int]] = defaultdict(dict)
     lines = list[LogLine]()
     written_names = set[str]()
@@ -134,6 +142,7 @@ def _read(
         history.read_fields |= history.fields
     elif {"i", "at"} <= history.fields:  # `spectrace extract` says where each line comes from
         history.read_fields |= {"i", "at", "ts"}
+    # Find the layout, and turn the lines into operations with times.
     clock = HistoryClock(units, uncertainty)
     names = find_interval_fields(columns)
     if names:
@@ -141,6 +150,7 @@ def _read(
         spans = _read_complete(history, columns, names, clock)
     else:
         spans = _read_events(history, columns, clock)
+    # Interpret arguments, results and keys, which takes a view of the whole history.
     history.guesses += settle_columns(spans, history.fields - {*history.time_fields})
     read_values(spans, initial)
     if meanings:
@@ -188,11 +198,12 @@ def _normalize_lines(lines: list[LogLine]) -> list[NotChecked]:
 
 
 def _is_record(history: History) -> bool:
-    """Has `spectrace run` written it?"""
+    """Is the history a record that `spectrace run` has written?"""
     return {"event", "spec", "sizes", "nodes"} <= history.fields
 
 
 def _read_declarations(header: LogLine) -> list[str]:
+    """Returns the entries of `not_checked` that a file's header line declares as intended."""
     names = header.data.get("not_checked", []) if "header" in header.data else []
     if not isinstance(names, list) or not all(isinstance(name, str) for name in names):
         raise UsageError(f"{header.place}: `not_checked` must be a list of names")
@@ -258,7 +269,11 @@ def _real_time_positions(history: History, columns: Columns, clock: HistoryClock
 
 
 def _list_call_ids(history: History, events: Columns) -> list[Any]:
-    """What says which response belongs to which call."""
+    """Returns, for each event, the id that a response shares with its call.
+
+    That is a field such as `request_id`, if all events have it and it pairs them up. Otherwise it
+    is mostly the client, which then has one call pending at a time.
+    """
     for name in filter(events.names.__contains__, CALL_IDS):
         ids = events.first([name])
         calls = Counter(x for x in ids if isinstance(x, str | int))
@@ -276,6 +291,10 @@ def _list_call_ids(history: History, events: Columns) -> list[Any]:
 
 
 def _read_events(history: History, columns: Columns, clock: HistoryClock) -> list[TimedOperation]:
+    """Reads a history in which a call and its response are separate lines.
+
+    A call without a response keeps an unknown outcome.
+    """
     kinds = columns.derive((*KINDS, "id"), lambda line: _event_kind(line.data) or "")
     has_kind = [kind in BEGIN or kind in END for kind in kinds]
     is_of_client = _find_client_events(history, columns, kinds, has_kind)
@@ -322,7 +341,7 @@ def _read_events(history: History, columns: Columns, clock: HistoryClock) -> lis
 def _find_client_events(
     history: History, columns: Columns, kinds: list[str], has_kind: list[bool]
 ) -> list[bool]:
-    """Which lines are calls or responses of clients. Raises UsageError."""
+    """Returns, for each line, whether it is a call or response of a client. Raises UsageError."""
     processes = columns.first(PROCESSES)
     # With `action` and `clock`, it is the step of a node in a record of `spectrace run`.
     is_of_client = [
@@ -402,6 +421,10 @@ def _check_same_operation(operation: ClientOperation, response: LogLine) -> None
 def _read_complete(
     history: History, columns: Columns, names: tuple[str, str, str], clock: HistoryClock
 ) -> list[TimedOperation]:
+    """Reads a history with one line for each operation.
+
+    names: the fields of the start, the end and the duration, one of which is "".
+    """
     start_field, end_field, duration_field = names
     time_field = start_field or end_field
     is_call = [
@@ -455,6 +478,8 @@ def _rank_times(history: History, spans: list[TimedOperation], margin: int) -> N
     begins = [span.begin for span in spans]
     ends = [span.end + 2 * margin for span in spans if span.end is not None]
     history.order_lost = bool(ends) and 0 <= min(ends) - begins[-1] < 2 * margin
+    # Each distinct time gets an even rank, and a response that rank plus one. So a call at the same
+    # time as a response comes before it, and the two operations are concurrent.
     times = begins + ends
     rank = -2
     latest = None

@@ -1,4 +1,16 @@
-"""The lines of a history in any format: NDJSON, a JSON array, a table, EDN, or Jepsen's columns."""
+"""Detects the format of a history's file, and parses it into one dict for each entry.
+
+A history is the log of clients' calls and replies that `spectrace linearizable` checks. The format
+is told from the first bytes:
+
+    NDJSON         {"op": "read", …} on each line
+    a JSON array   [{…}, {…}], also wrapped as in {"history": […]}
+    a table        CSV with a header; see cells.py
+    EDN            {:type :invoke, :f :read, …}, the Clojure notation of Jepsen's `history.edn`
+    columns        `process :type :f value` on each line, as in Jepsen's `history.txt`
+
+histories.py interprets the fields.
+"""
 
 from __future__ import annotations
 
@@ -16,12 +28,13 @@ from spectrace.logs.files.layouts import FRAME
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace.logs.numbers import JSON_DECODER
 
+# After blanks and `;` comments, EDN begins with a bracket, or with a `#` tag before one.
 EDN_START = re.compile(rb"(?:\s|;[^\n]*\n)*+(?:[{\[(]|#[_\w.:/-]*\s*[{\[(#])")
 HINT = "`spectrace docs linearizable` explains histories"
 
 
 def read_lines(log: Log) -> Iterator[LogLine]:
-    """The objects in a file, with their places. Raises UsageError, RecursionError."""
+    """Yields the objects in a file, with their places. Raises UsageError, RecursionError."""
     data = log.bytes()
     first = data.lstrip()[:1]
     if first in (b"{", b"[") and not _is_json(data) and not data.lstrip().startswith(b"{'"):
@@ -48,7 +61,10 @@ def read_lines(log: Log) -> Iterator[LogLine]:
 
 
 def _indented_object(log: Log, data: bytes) -> list[LogLine]:
-    """The only line of a file that is one object over several lines, with a list of objects."""
+    """Parses a file that is one JSON object over several lines, and contains a list of objects.
+
+    Returns that object as a single line, or an empty list for any other file.
+    """
     if not re.match(rb"\s*\{[ \t]*[\r\n]", data) or FRAME.match(data):
         return []
     try:

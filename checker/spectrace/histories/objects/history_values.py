@@ -1,8 +1,14 @@
 """Decides what the arguments and results of a history stand for, and which of them are keys.
 
-One line cannot tell. The result `"timeout"` is an outcome in most histories, but a value in one
-that writes this string. `{"value": 1, "revision": 7}` is an envelope around 1, unless such objects
-are written. So these questions are decided for the whole history, by what it writes.
+A history is the log of clients' calls and replies that `spectrace linearizable` checks. calls.py
+has extracted each operation's name `f`, argument `given` and result `answer`, and this module
+corrects them in place. A *span* is an operation with its times and its outcome (`status`), which is
+"ok", "fail" (no effect) or "info" (unknown).
+
+A single line does not show what a value means. The result `"timeout"` is an outcome in most
+histories, but a value in one that writes this string. `{"value": 1, "revision": 7}` is an
+*envelope* around the result 1, unless such objects are written. So these questions are decided for
+the whole history, by what it writes.
 
 Keys are found in the same way. The argument `[3, 7]` means the value 7 for the key 3 only if no
 operation has a key of its own, and all arguments are such pairs.
@@ -47,6 +53,7 @@ def read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
     operations = [span.operation for span in spans]
     given = [operation.given for operation in operations]
     answers = [operation.answer for operation in operations]
+    # Most histories have only integers and strings, and can skip the slower steps.
     is_plain = _are_plain([*given, *answers, *[operation.key for operation in operations]])
     if not is_plain:
         for operation, argument in zip(
@@ -85,6 +92,7 @@ def _parse_word(result: str) -> str | None:
 
 
 def _open_envelopes(answered: list[TimedOperation], written: list[Any]) -> None:
+    """Replaces results that are envelopes by their content, and keeps the whole in `envelope`."""
     objects = WrittenObjects(written)
     writes_nan = any(map(is_nan, written))
     by_name: dict[tuple[str, str], list[ClientOperation]] = defaultdict(list)
@@ -135,7 +143,7 @@ def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None
 
 
 def _read_success_flags(spans: list[TimedOperation]) -> None:
-    """A write with `success: false` has an unknown outcome, if other writes have `true` there."""
+    """Gives a write with `success: false` an unknown outcome, if other writes have `true` there."""
     flagged = [s for s in spans if s.status == "ok" and s.operation.changed is not MISSING]
     writes = [span for span in flagged if _is_unconditional_write(span.operation)]
     if any(parse_bool(s.operation.changed) for s in writes):

@@ -1,4 +1,9 @@
-"""The values that the keys of a history have at the start."""
+"""The values that the keys of a store have before the first operation of a recorded history.
+
+`spectrace linearizable` assumes an empty object, so a read of a value that was there from the start
+would be a violation. The user can say `--initial 0` for all keys, `--initial x=0` for one, or
+`--any-initial` to let the check choose. MISSING means that no value was given, as opposed to null.
+"""
 
 from __future__ import annotations
 
@@ -52,7 +57,8 @@ class InitialValues:
         return {identity_name(key): value for key, value in reversed(self.keys)}
 
     def list_unused(self, keys: Iterable[Any]) -> list[NotChecked]:
-        """An entry if a value is given for none of these keys, perhaps by a misspelling."""
+        """Returns a warning if a value is given for a key that is not among `keys`, as by a
+        typo."""
         used = {name for key in keys for name in _list_spellings(key)} if self.keys else set()
         unused = ", ".join(name for name in self._by_name if name not in used)
         text = f"--initial: no operation has the key {unused}"
@@ -60,7 +66,10 @@ class InitialValues:
         return [entry] if unused else []
 
     def of(self, key: Any) -> Any:
-        """The value under a key. On the command line, a key that is a list is given as its text."""
+        """Returns the initial value of a key, or MISSING.
+
+        On the command line, a key that is a list is given as its text.
+        """
         names = _list_spellings(key) if self.keys else ()
         return next((self._by_name[n] for n in names if n in self._by_name), self.everywhere)
 

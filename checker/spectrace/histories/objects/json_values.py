@@ -1,7 +1,8 @@
 """The JSON values of a history: their equality, their parts, and their texts in messages.
 
-A log may spell one value in several ways: a client writes 1 and reads back "1". So values are
-compared by `identity_name`, which merges such spellings, but shown as `canonical` gives them.
+A history is the log of clients' calls and replies that `spectrace linearizable` checks. It may
+spell one value in several ways: a client writes 1 and reads back "1". So values are compared by
+`identity_name`, which merges such spellings, but shown as `canonical` gives them.
 MISSING stands for an absent field, which differs from null.
 """
 
@@ -21,7 +22,10 @@ VALUE_ROWS = 6  # keys or values that a message lists
 
 
 class NestedKey(list[Any]):
-    """`[store, key]`: if a transaction has a key itself, that names the store of its steps."""
+    """A key within one of several independent stores, as `[store, key]`.
+
+    It is used if a whole transaction has a key, which then names the store of its steps.
+    """
 
 
 def canonical(x: Any) -> Any:

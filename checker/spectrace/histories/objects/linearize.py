@@ -1,24 +1,38 @@
 """Checks linearizability: does a sequential object allow an order that respects real time?
 
+This is the search of `spectrace linearizable`, for the recorded operations on one key. It sees the
+object, such as a register, only through numbers: one for each state, and one for each *class* of
+operations with the same name, arguments and result. `after(state, class)` gives the next states,
+and none if the logged result is impossible there.
+
 The algorithm is the search of Wing and Gong (Testing and verifying concurrent objects, 1993) with
 just-in-time linearization (Lowe, Testing for linearizability, 2017): an operation takes effect only
 when the next response needs it.
 
-For example, A writes 1 and B writes 2, and while both are pending, a read returns 2. That response
-needs B's write, which takes effect then. A's write may have come just before it, or may still come.
-One configuration stands for both orders, until a later read tells them apart.
+A *level* is the number of responses processed so far. An operation is *pending* between its call
+and its response. An *unanswered* one never gets a response, so it may take effect at any later
+time, or never. A configuration consists of the level, the state, and three bit sets:
+
+    applied   the pending operations that took effect
+    free      the pending operations that may have taken effect without a trace
+    used      the unanswered operations that took effect
+
+An operation is *unobservable* at a point where it is allowed and changes nothing, or right before
+an operation that overwrites everything. Instead of branching there, the search marks it as free: it
+counts as done at its response, and can still take effect before that. For example, A writes 1 and B
+writes 2, and while both are pending, a read returns 2. That response needs B's write, which takes
+effect then. A's write may have come just before it, or may still come. So A is free, and one
+configuration stands for both orders, until a later read tells them apart.
 
 Invariant: in each configuration, every operation that has returned has taken effect or is free.
 
-A *level* is the number of responses processed so far. An *unanswered* operation never gets a
-response. A configuration is (level, pending operations that took effect, unanswered operations
-that took effect, state). It is skipped if a visited one has the same level and state, used no other
-unanswered operations, and leaves at least as many choices.
+Three more things keep the search small:
 
-An operation is *unobservable* at a point where it is allowed and changes nothing, or right before
-an operation that overwrites everything. Such operations are marked as *free*: they count as done at
-their response, and can still take effect before that. Unanswered operations take effect only right
-before an operation that needs them.
+- A configuration is skipped if a visited one has the same level and state, used no other unanswered
+  operations, and leaves at least as many choices.
+- Unanswered operations take effect only right before an operation that needs them.
+- An object may supply a *rule* (`LookAhead`) that forbids a change of state which later responses
+  contradict, such as overwriting a value that is still to be read.
 """
 
 from __future__ import annotations
@@ -73,12 +87,13 @@ class LinearizationResult:
 # Bit sets: pending operations that took effect; pending operations that are free (they may have
 # taken effect unobserved); unanswered operations that took effect.
 Taken = tuple[int, int, int]
-# (level, bit sets, state, operations so far, the state before the last unanswered operation as long
-# as no other operation has needed that one, whether an unanswered operation comes next)
+# An entry of the search's stack: (level, bit sets, state, operations so far, `before`, whether an
+# unanswered operation comes next). If an unanswered operation has just taken effect, `before` is
+# the state before it, until another operation has needed it. Otherwise it is NO_UNANSWERED.
 Row = tuple[int, Taken, int, OrderLink | None, int, bool]
 NO_UNANSWERED = -1
 MAX_RETRY = 20_000  # limit on configurations in the extra searches that explain a rejection
-RETRY_LEVELS = 2_000  # a long history gets that limit again for so many levels: bisection is dearer
+RETRY_LEVELS = 2_000  # MAX_RETRY is granted again for each so many levels, as bisection costs more
 
 
 class SequentialObject(Protocol):
@@ -145,6 +160,8 @@ class Subhistory:
         self.operations = operations
         self.initial = obj.initial if initial is None else initial
         self.classes = [obj.operation(operation) for operation in operations]
+        # The indices of the unanswered operations that may change the state. The n-th has the bit
+        # n.
         self.unanswered: list[int] = []
         self.since: dict[int, int] = {}  # operation → the first level at which it is open
         self.levels = self._make_levels()
@@ -154,11 +171,17 @@ class Subhistory:
             self.unanswered_of_class[c] = self.unanswered_of_class.get(c, 0) | 1 << n
         # Does some unanswered operation read the state?
         self.state_is_read = any(not obj.hides(c, c) for c in self.unanswered_of_class)
+        # `answered` maps an operation to the level of its response. `effects` is the cache of
+        # `_unanswered_effects`.
         self.answered = {at.number: level for level, at in enumerate(self.levels)}
         self.effects: dict[tuple[int, int], list[tuple[int, list[int]]]] = {}
 
     def _make_levels(self) -> list[Level]:
-        """One level for each response, in order."""
+        """Returns one level for each response, in order. Also fills `unanswered` and `since`.
+
+        The bit of an operation is reused after its response, so bit sets are only as wide as the
+        concurrency.
+        """
         events = [(operation.call, i, True) for i, operation in enumerate(self.operations)]
         events += [
             (operation.ret, i, False)
@@ -194,7 +217,9 @@ class Subhistory:
         result = self._search_from_start(limit, end, rule)
         if result.verdict != "reject" or rule is None:
             return result
-        # a rule uses responses of later levels
+        # The verdict stands. But a rule uses responses of later levels, so the search may have
+        # stopped before the one that is to blame. Search again without the rule, or failing that,
+        # bisect.
         budget = min(limit, MAX_RETRY) * (1 + end // RETRY_LEVELS)
         plain = self._search_from_start(budget, end, None)
         if plain.verdict == "reject":
@@ -289,6 +314,8 @@ class Subhistory:
                 rest = applied & ~current.bit, free & ~current.bit, used
                 stack.append((level + 1, rest, state, link, before, False))
                 continue
+            # Pending operations that would change nothing here become free. One that has only just
+            # become possible has needed the last unanswered operation.
             settled = applied | free | _bit(current, without)
             if unchanging := self._unchanging(current, state) & ~settled:
                 free |= unchanging
@@ -332,6 +359,7 @@ class Subhistory:
         current = self.levels[level]
         length = link.length + 1 if link else 1
         answered: list[Row] = []
+        # If the operation that returns at this level is done, go on to the next level.
         if (applied | free) & current.bit and before == NO_UNANSWERED:
             order = link
             if not applied & current.bit:
@@ -344,6 +372,7 @@ class Subhistory:
             return answered
         free &= ~current.bit  # from here on it needs an explicit linearization point
         rows: list[Row] = []
+        # Alternatively, let one more operation take effect: an unanswered one, or a pending one.
         if current.unanswered:
             rows.append((level, (applied, free, used), state, link, before, True))
         for bit, c, i, read_only in reversed(current.pending):
@@ -380,7 +409,10 @@ class Subhistory:
         return rows
 
     def order(self, links: list[OrderLink]) -> list[OrderLink]:
-        """The operations from `steps`, with unobservable ones moved to a valid position."""
+        """Returns a linearization for the report, from the list that the function `steps` gives.
+
+        The search records a free operation at its response. This moves it back to a valid position.
+        """
         first = [link for link in links if not link.early][:1]
         for initial in self.initial:  # the links do not say from which one they start
             if any(
@@ -430,7 +462,11 @@ class Subhistory:
         return effects
 
     def _after(self, state: int, c: int, before: int) -> Sequence[int]:
-        """The states after an operation; none if they do not need the last unanswered one."""
+        """Returns the states after an operation of the class c.
+
+        Right after an unanswered operation, there are none if they can be reached from `before` as
+        well, since that operation was not needed then.
+        """
         successors = self.object.after(state, c)
         if before == NO_UNANSWERED or not successors:
             return successors
@@ -452,6 +488,8 @@ def _add_new(
     settled = seen.get((state, NO_UNANSWERED), ())
     visited = seen.setdefault((state, before), [])
     for group in (settled, visited) if settled is not visited else (visited,):
+        # The known one dominates if its `applied` and `used` are subsets, and `applied | free` a
+        # superset. Below, those that the new one dominates are removed.
         for a, f, u in group:
             if a & applied == a and (a | f) & done == done and u & used == u:
                 return False
@@ -465,7 +503,7 @@ def _add_new(
 
 
 def steps(link: OrderLink | None) -> list[OrderLink]:
-    """The operations that took effect, in order."""
+    """Returns the operations in a linked list, in the order in which they took effect."""
     links: list[OrderLink] = []
     while link:
         links.append(link)

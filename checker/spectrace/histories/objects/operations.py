@@ -1,4 +1,19 @@
-"""The operations of clients, and a history of them."""
+"""The data that `spectrace linearizable` works on: the operations of clients, and a history of
+them.
+
+An operation is a call and its reply, read from one or two lines of a log. The line `{"client": 0,
+"op": "write", "key": "x", "value": 1, "start": 0, "end":
+10}` has the name `f` "write", the key "x" and the argument `given` 1. Its outcome is one of three,
+as in Jepsen:
+
+    "ok"     it took effect before its reply, and is called `known`
+    "fail"   it had no effect, and is moved to `History.aborted`
+    "info"   unknown, as after a timeout: it may take effect at any time after its call, or never
+
+The format of a log is largely guessed. So many attributes only record how it was read, and let the
+report list what the verdict does not cover (`not_checked`). MISSING stands for an absent field. An
+*echo* is a reply that repeats the argument, and an *envelope* an object around a result.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +27,7 @@ from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.files.lines import LogLine
 from spectrace.logs.look_alikes import is_same
 
-NEVER = 1 << 62
+NEVER = 1 << 62  # the time of a response that does not come
 DECLARE = "name it in --not-checked"
 
 
@@ -72,7 +87,7 @@ class ClientOperation:
 
     @property
     def has_result_as_argument(self) -> bool:
-        """Is it one line, whose `value` may be either?"""
+        """Is the operation logged in one line, whose `value` may be its argument or its result?"""
         return self.done is self.at and not self.explicit and is_same(self.given, self.answer)
 
     def rename(self, f: str) -> None:
@@ -119,7 +134,10 @@ class History:
 
 @dataclass(slots=True)
 class TimedOperation:
-    """An operation and its times; `end` is None if it is unknown whether it took effect."""
+    """An operation with its times, while the log is being read.
+
+    `end` is None unless it is known to have taken effect.
+    """
 
     operation: ClientOperation
     begin: int

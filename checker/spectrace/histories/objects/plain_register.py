@@ -1,7 +1,15 @@
-"""The shipped `register` and `append_register` on numbers and strings, without their specs.
+"""A fast path of `spectrace linearizable` for long histories of registers.
 
-Converting a value and running a spec on it costs far more than the search of an easy history.
-Here a state is the value itself. Only keys with a linearization are decided this way.
+Normally the sequential object is a spec, even for `register` and `append_register`, which ship with
+spectrace. But converting a value and running a spec on it costs far more than the search of an easy
+history. So this module has the semantics of these two in plain Python, for integers and strings. A
+state is the value itself, and the search is that of quick_search.py.
+
+It can only accept a key. On anything unusual, or if it finds no linearization, it gives up, and the
+full search with the spec decides. That leaves it free to guess, for example an initial value.
+
+An `Interval` is (time of the response, time of the call, is read-only, `Call`). A `cas` that has
+returned false becomes the action "differ", which only requires another value.
 """
 
 from __future__ import annotations
@@ -29,13 +37,17 @@ class _NotPlain(Exception):
 
 @dataclass
 class PlainRegister:
-    """`name`: of the shipped object."""
+    """A register whose `name` is a key of ACTIONS."""
 
     name: str
     initial: InitialValues
 
     def search(self, operations: list[ClientOperation], limit: int) -> int | None:
-        """See `find_order`. Raises UsageError for a result that is not understood."""
+        """Searches for a linearization of the operations on one key.
+
+        Returns the number of configurations that it took, or None if it gave up. Raises UsageError
+        for a result that is not understood.
+        """
         try:
             intervals = self._read(operations)
         except _NotPlain:
@@ -92,9 +104,11 @@ def _may_have_failed(operation: ClientOperation) -> bool:
 
 
 def _answer(intervals: list[Interval]) -> list[Interval]:
-    """Guesses unknown outcomes: a write took effect if its value is read, and nobody else wrote it.
+    """Returns the intervals with a guess for each unknown outcome.
 
-    Any guess is sound, since such a write may take effect at any time after its call, or never.
+    A write took effect if its value is read and nobody else wrote it, and then gets the response
+    time of the first such read. Other ones are dropped. Any guess is sound, since such a write may
+    take effect at any time after its call, or never.
     """
     known = [interval for interval in intervals if interval[0] != NEVER]
     if len(known) == len(intervals):
@@ -108,6 +122,8 @@ def _answer(intervals: list[Interval]) -> list[Interval]:
 
 
 def _after(value: Any, call: Call) -> tuple[Any, ...]:
+    """Returns the register's value after a call, as a tuple that is empty if the call does not
+    fit."""
     action, compared, written = call
     if action == "write":
         return (written,)

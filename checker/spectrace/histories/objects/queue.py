@@ -1,7 +1,13 @@
-"""Prunes the search for a FIFO queue or a stack by looking ahead at the results.
+"""Prunes the search for a linearization of a FIFO queue or a stack by looking ahead at the results.
 
-Of two items, the one dequeued first was enqueued first, and an item stays until the operation that
-dequeues it is called. Without this, the search tries all orders of concurrent enqueues.
+The search (linearize.py) goes through the responses of a recorded history in order, and its *level*
+is the number of those that it has processed. If a and b are enqueued concurrently, it would try
+both orders, and notice a wrong one only when they are dequeued, perhaps much later. With many
+concurrent enqueues, that is exponential.
+
+But the whole history is known. If the dequeue of a has returned before that of b is called, b
+cannot be ahead of a. And an item stays until the operation that dequeues it is called. `earliest`
+states both rules, as the first level at which a change of the contents is allowed.
 """
 
 from __future__ import annotations

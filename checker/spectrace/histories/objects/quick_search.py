@@ -1,7 +1,11 @@
-"""A first search for long histories, in which few operations on a key overlap.
+"""A first search for a linearization of long histories, in which few operations on a key overlap.
 
-This is Wing and Gong's plain backtracking. It prepares nothing, and gives up once it has to go back
-often. So it can only accept: every other verdict is left to `linearize`.
+This is Wing and Gong's plain backtracking: apply any operation that real time allows to come next
+and that fits the object's state, and go back if there is none. A *configuration* is the state with
+the operations that remain, and none is expanded twice.
+
+Unlike the full search in linearize.py, it prepares nothing, and gives up once it has to go back
+often. So it can only accept: every other verdict is left to that one. plain_register.py calls it.
 """
 
 from __future__ import annotations
@@ -16,22 +20,26 @@ FIRST_BUDGET = 2_000
 BUDGET_PER_OPERATION = 20
 MAX_RETREAT = 2_000  # it also gives up if it has to go back by this many operations
 
-# (response, call, is read-only, what `after` takes)
+# An operation: (time of its response, time of its call, is read-only, what `after` takes).
 Interval = tuple[int, int, bool, Any]
 
 
 def find_order(
     operations: list[Interval], state: Any, after: Callable[[Any, Any], Sequence[Any]], limit: int
 ) -> int | None:
-    """The number of configurations that it took to find a linearization; None if it gave up.
+    """Searches for a linearization. Returns the number of configurations tried; None if it gave up.
 
-    `operations` are in the order of their calls. Invariant: `pending` has the operations that may
-    come next, which are those that were called before the first response among them.
+    operations: in the order of their calls.
+    after: returns the states after an operation, and none if it does not fit.
+
+    Invariant: of the first `called` operations, `pending` has those that are not linearized yet,
+    sorted by response. They may come next, as each was called before the first response among them.
     """
     count = len(operations)
     responses = [operation[0] for operation in operations]
     called = furthest = 0
     pending: list[int] = []
+    # The configurations to go back to, as (called, pending, state).
     alternatives: list[tuple[int, tuple[int, ...], Any]] = []
     seen = set()
     for configurations in range(limit):
@@ -48,6 +56,7 @@ def find_order(
                 state = states[0]
                 break
         else:
+            # No move is forced, so branch. The operation that responds first is tried first.
             if (configuration := (called, state, *pending)) not in seen:
                 seen.add(configuration)
                 for position, index in reversed(list(enumerate(pending))):

@@ -1,6 +1,9 @@
 """Reads an operation as a transaction, with its reply: for the store and for isolation levels.
 
-A transaction has conditions and *steps*, or micro-operations, such as
+`spectrace linearizable` has parsed a log into operations, each with a name `f`, an argument `given`
+and a result `answer`. This module makes a `Txn` of each, for store.py and ../isolation/.
+
+A transaction has conditions (`expects`) and *steps*, or micro-operations, such as
 `[["r", "x", null], ["w", "y", 2]]`. A single read, write or compare-and-set is a transaction too.
 The reply fills in what the reads returned, in one of three forms:
 
@@ -57,7 +60,10 @@ def resolve_outer_keys(operations: Sequence[ClientOperation], whole: bool) -> li
 
 
 def _warn_of_shared_keys(transactions: Sequence[ClientOperation]) -> list[NotChecked]:
-    """A warning if the verdict could change if the keys of whole transactions named stores."""
+    """Returns a warning if transactions with different outer keys touch the same key.
+
+    The verdict could then change if the outer keys named separate stores.
+    """
     first_users: dict[str, ClientOperation] = {}
     for operation in transactions:
         for key in _parse(operation).keys:
@@ -76,9 +82,10 @@ def list_written(operations: Sequence[ClientOperation]) -> set[str]:
 
 
 def read_transaction(operation: ClientOperation, written: set[str]) -> tuple[Txn, bool | None]:
-    """A transaction, and whether its conditions held; None if that is unknown. Raises UsageError.
+    """Returns an operation as a transaction, and whether its conditions held (None: unknown).
 
-    If they held, each read has the value that it returned.
+    If they held, each read has the value that it returned. `written` is from `list_written`. Raises
+    UsageError.
     """
     txn = _parse(operation)
     done = _is_done(operation, txn, written) if operation.known else None
@@ -115,6 +122,7 @@ def _parse(operation: ClientOperation) -> Txn:
 
 
 def _is_done(operation: ClientOperation, txn: Txn, written: set[str]) -> bool:
+    """Did the conditions of a completed operation hold? Raises UsageError for a doubtful reply."""
     match kind(operation.f):
         case "cas":
             return operation.answer is not False and results.succeeded(operation)

@@ -1,4 +1,18 @@
-"""Interprets the results of operations. A result that is not understood is an error."""
+"""Interprets the replies in a history: as an acknowledgement, as true or false, or as a failure.
+
+A history is the log of clients' calls and replies that `spectrace linearizable` checks. A result
+that is not understood is an error. If a write that is logged as done returns "denied", for example,
+either guess about its effect could give a wrong verdict.
+
+The functions look at these attributes of a `ClientOperation`:
+
+    given, answer   the argument and the result; MISSING if the log has no such field
+    explicit        the result is from a field such as `result`. Otherwise it is from `value`,
+                    where it may be an *echo*: Jepsen's replies repeat the argument
+    changed         the value of a separate field such as `success`
+    envelope        the object from which the result was unwrapped, as in {"value": 1, "rev": 7}
+    at, done        the lines of the call and of the reply
+"""
 
 from __future__ import annotations
 
@@ -46,9 +60,9 @@ def is_unstated(operation: ClientOperation) -> bool:
 
 
 def succeeded(operation: ClientOperation) -> bool:
-    """The result of an operation that returns true or false. Raises UsageError.
+    """Returns the result of an operation that answers true or false, such as a `cas`.
 
-    Without a result it is true, since false would have been logged as a failure.
+    Without a result it is true, since false would have been logged as a failure. Raises UsageError.
     """
     envelope = operation.answer if operation.envelope is None else operation.envelope
     reported = operation.answer
@@ -109,5 +123,5 @@ def missing_result(operation: ClientOperation) -> UsageError:
 
 
 def place_of(operation: ClientOperation) -> str:
-    """The line with the result."""
+    """Returns the file and line of an operation's reply, or without one, of its call."""
     return (operation.done or operation.at).place

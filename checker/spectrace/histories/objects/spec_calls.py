@@ -1,14 +1,17 @@
 """Reads the operations of a history as calls of the actions of a spec.
 
-The parameters of an action are the arguments; a parameter or choice called `result` is the result.
+`spectrace linearizable` checks a log of clients' operations against a spec of the sequential
+object. An operation has a name `f`, a JSON argument `given` and a result `answer`, from the lines
+`at` (the call) and `done` (the reply). The parameters of the action with that name are the
+arguments; a parameter or choice called `result` is the result.
 
 So for `action Put(value: int, result: bool)`, a `put` of 3 that returns true is `Put(3, true)`. A
-parameter `process` gets the client. If the outcome is unknown, `result` is left open.
+parameter `process` gets the client. If the outcome is unknown (not `known`), `result` is left open.
 
 Several arguments may be a list, an object with their names, or fields of the line itself. A reply
-may be no result, but an echo or a mere "ok". Each operation records which fields were `taken`, and
-which values were only `assumed`, so that account.py can report the rest. ../__init__.py defines the
-terms. Subclasses read the values for one language.
+may be no result, but a mere "ok", or an *echo* that repeats the argument. Each operation records
+which fields were `taken`, and which values were only `assumed`, so that account.py can report what
+the verdict does not cover. Subclasses read the values for one language (../spec/, ../tla.py).
 """
 
 from __future__ import annotations
@@ -52,6 +55,8 @@ class CallReader(ABC):
         self.machine = machine
         self.name = machine.name
         self.actions = {action_key(action.name): action for action in actions}
+        # What the whole history contains helps to read a single line: the values that are written,
+        # the JSON objects that occur, and the field names of the objects that are returned.
         self.written = {identity_name(x) for x in (*(op.given for op in operations), *initial)}
         self.argument_objects = {
             value_text(x) for op in operations for x in objects_in([op.given, op.answer])
@@ -60,11 +65,13 @@ class CallReader(ABC):
         self.result_fields = {name for x in objects_in(replies) for name in x}
         # The operations whose lines have real results in the field of the argument.
         self.answering = {op.f for op in operations if op.known and _has_implicit_result(op)}
+        # The operations that state a result at least once. For these, a reply without one is an
+        # error.
         self.stating = {op.f for op in operations if op.known and not results.is_unstated(op)}
 
     @abstractmethod
     def read_value(self, t: Type, plain: Any) -> Value:
-        """Raises UnreadableValue."""
+        """Converts a JSON value to the spec's type `t`. Raises UnreadableValue."""
 
     @abstractmethod
     def changes_nothing(self, action: Action) -> bool:
@@ -72,7 +79,7 @@ class CallReader(ABC):
 
     @abstractmethod
     def _classify_result(self, action: Action) -> type:
-        """`bool`, `int`, or `object` for any other result."""
+        """Returns the type of an action's result: `bool`, `int`, or `object` for any other."""
 
     def _is_structure(self, t: Type, x: Any) -> bool:
         """Is a value a record or a map of this type?"""
@@ -138,6 +145,7 @@ class CallReader(ABC):
     def _arguments(
         self, operation: ClientOperation, parameters: list[tuple[str, Type]]
     ) -> dict[str, Value]:
+        """Returns the value of each parameter, from the argument or the line. Raises UsageError."""
         if not parameters:
             return {}
         given = operation.given
@@ -166,6 +174,7 @@ class CallReader(ABC):
                 f"({names}), not {value_text(given)}",
                 PAIR_HINT if operation.has_paired_key else None,
             )
+        # A sort accepts any value, so null or a misnamed object would pass unnoticed. Record that.
         for (name, t), x in zip(parameters, given, strict=True) if self.is_custom else ():
             is_unnamed = x is operation.given and type(x) is dict and not self.result_fields & {*x}
             if (is_unnamed or x in (None, [], {})) and self._may_stand_in(t, x):
@@ -173,7 +182,10 @@ class CallReader(ABC):
         return {n: self._read(operation, t, x) for (n, t), x in zip(parameters, given, strict=True)}
 
     def _sole_argument(self, operation: ClientOperation, name: str, t: Type) -> Any:
-        """The argument of an action with one parameter: an object may be it, or name it."""
+        """Returns the argument for an action with one parameter.
+
+        For the parameter `x`, `{"x": 1}` means 1, unless such objects are values themselves.
+        """
         given = operation.given
         operation.taken = tuple(given) if isinstance(given, dict) else ()
         if not isinstance(given, dict) or not self.has_named_arguments:

@@ -1,7 +1,13 @@
 """A sequential object defined by a spec, whose actions are the operations.
 
-States are numbered, and so are classes of operations (those with equal arguments and results).
-Actions are tabulated, so the search only compares numbers.
+`spectrace linearizable` searches for an order of a log's operations that the object allows
+(linearize.py), and asks again and again which states can follow a state by an operation. So states
+are numbered, and so are *classes* of operations (those with equal action, arguments and result).
+`after` runs the spec once for each pair and tabulates the answer, so the search only compares
+numbers. In the signatures, `s` is the number of a state, and `c` that of a class.
+
+The base class (spec_calls.py) turns a logged operation into an action with its arguments. The
+subclasses are in ../spec/objects.py for `.spec` files, and in ../tla.py for TLA+.
 """
 
 from __future__ import annotations
@@ -29,7 +35,7 @@ from spectrace.histories.objects.spec_calls import Call, CallReader
 
 
 class SpecObject(CallReader):
-    """Each language adds how values are read and shown, and what it knows about its actions."""
+    """The object for one history. A subclass adds how values are read and shown in its language."""
 
     shown: list[str]  # the variables that tell states apart
     initial: list[int]
@@ -46,8 +52,8 @@ class SpecObject(CallReader):
         super().__init__(machine, actions, operations, initial)
         self.numbers: dict[Any, int] = {}  # the values of the variables → the number of the state
         self.states: list[State] = []
-        self.classes: dict[Any, int] = {}
-        self.calls: list[Call] = []
+        self.classes: dict[Any, int] = {}  # an action's name and values → the number of the class
+        self.calls: list[Call] = []  # by class
         # known[class][state]: the states after the operation
         self.known: list[dict[int, tuple[int, ...]]] = []
 
@@ -84,7 +90,10 @@ class SpecObject(CallReader):
     # ── states ──
 
     def starting(self, value: Any) -> list[int]:
-        """The initial states with this value. Raises UsageError."""
+        """Returns the initial states with the value of `--initial`. Raises UsageError.
+
+        The value is that of the only variable, or an object with a field for each variable.
+        """
         given = value if isinstance(value, dict) and value.keys() == set(self.shown) else None
         if len(self.shown) == 1 and value_text(value) in self.argument_objects:
             given = None  # a value of the history, whose field has the name of the variable
@@ -110,9 +119,10 @@ class SpecObject(CallReader):
         return self.read_value(self.machine.variables[name], plain)
 
     def anything(self, operations: list[ClientOperation]) -> list[int]:
-        """The initial states, plus one for each value that occurs in these operations.
+        """Returns the initial states for `--any-initial`. Raises UsageError unless it is
+        overridden.
 
-        Raises UsageError.
+        These are the usual ones, plus one for each value that occurs in these operations.
         """
         raise UsageError(
             f"--any-initial is for registers and locks, not for {self.name}",
@@ -168,7 +178,8 @@ class SpecObject(CallReader):
         return self._number(s)
 
     def look_at(self, c: int) -> None:
-        """Does nothing, as states are shown whole."""
+        """Does nothing, as `state` shows all variables. `StoreObject` selects the keys to show
+        here."""
 
     def call(self, operation: ClientOperation, c: int) -> str:
         """An operation with its arguments and result, for messages."""

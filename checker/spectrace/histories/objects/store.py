@@ -1,14 +1,23 @@
 """A key-value store as a sequential object.
 
-Its operations are transactions that take effect atomically between call and response, so this
-checks strict serializability.
+`spectrace linearizable` searches for an order of a log's operations that an object allows
+(linearize.py). Here they are transactions that take effect atomically between call and response,
+so this checks strict serializability.
 
-As for other objects, states and classes of operations are numbers. A value is interned by its
+The search sees only numbers: `after(s, c)` gives the states that follow the state s by an operation
+of the *class* c, where equal transactions with equal results share one. A value is interned by its
 JSON; a list that grows by appending is interned as (previous list, new item), so long lists are
 cheap. A state is a hash-consed tree over the keys, so the cost of a transaction depends only on
 the keys that it touches.
 
 Invariant: two states have the same number if and only if all keys have the same values.
+
+What the whole history has *observed*, that is, read or expected in a condition, prunes the search:
+
+- A transaction with an unknown outcome (not `known`) is left out if nobody observed its writes, as
+  it may never have happened. If it stays, its unobserved values are merged into one.
+- If [1, 2, 3] is ever read from a key that is only appended to, then 3 cannot be appended to [1].
+  That order is refused at once, and not only at the read.
 """
 
 from __future__ import annotations
@@ -57,6 +66,7 @@ class StoreObject:
         written = list_written(operations)
         replies = [read_transaction(operation, written) for operation in operations]
         self.lists = any(step[0] == "append" for txn, _ in replies for step in txn.steps)
+        # The tables that give values, keys and classes their numbers, each with its inverse.
         self.values: dict[Any, int] = {None: NIL}
         # by number: a value, or for a list (the list before, the new item)
         self.shown: list[Any] = [None]
@@ -64,12 +74,14 @@ class StoreObject:
         self.spellings: list[Any] = []  # by number: a key as it was first written
         self.classes: dict[StoreCall, int] = {}
         self.calls: list[StoreCall] = []
-        self.known: list[dict[int, tuple[int, ...]]] = []
-        self.shown_keys: list[int] = []
+        self.known: list[dict[int, tuple[int, ...]]] = []  # the cache of `after`, by class
+        self.shown_keys: list[int] = []  # see `look_at`
         self.call_of = {
             id(operation): self._call(*reply)
             for operation, reply in zip(operations, replies, strict=True)
         }
+        # `_observe` fills these three: the observed (key, value) pairs with all prefixes of lists,
+        # the (key, item) pairs of those lists, and the keys on which a condition has failed.
         self.read = set[tuple[int, int]]()
         self.items = set[tuple[int, int]]()
         self.keys_of_failed_conditions: set[int] = set()
@@ -84,6 +96,9 @@ class StoreObject:
         self.class_of = {
             id(operation): self._class(self._simplify(operation)) for operation in operations
         }
+        # The tree of a state. A node is a tuple of the numbers of its children, or at level 0 of
+        # values. The digits of a key's number in base CHILDREN are its path, and a state is its
+        # root's number.
         self.node_numbers: dict[tuple[int, ...], int] = {}
         self.nodes: list[tuple[int, ...]] = []
         empty = self._node((NIL,) * CHILDREN)
@@ -150,9 +165,10 @@ class StoreObject:
                     self.items.add((key, x[1]))
 
     def _longest_lists(self) -> dict[int, tuple[set[int], int]]:
-        """For each append-only key, the longest list that was read and all its prefixes.
+        """Returns, for each key that is never overwritten, the longest list that was read from it.
 
-        The value of the key must pass through these prefixes.
+        Each is given as (the set of its prefixes, the list itself). The value of the key must pass
+        through these prefixes.
         """
         overwritten = {
             k for c in self.call_of.values() for step_kind, k, _ in c.txn.steps if step_kind == "w"
@@ -285,7 +301,11 @@ class StoreObject:
         return sorted(set(readers.values()))
 
     def _outcome(self, state: int, call: StoreCall, contradicted: set[int]) -> tuple[int, ...]:
-        """`contradicted` gets the keys whose lists would differ from what is read of them."""
+        """Runs a transaction, and returns the next state; nothing if it contradicts its logged
+        reply.
+
+        `contradicted` gets the keys whose lists would differ from what is read of them.
+        """
         new: dict[int, int] = {}
         diverged = []
 

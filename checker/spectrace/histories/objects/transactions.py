@@ -1,5 +1,8 @@
 """The sequential semantics of transactions over the keys of a store.
 
+`spectrace linearizable` reads logged operations as such transactions, and the store that
+`spectrace run` serves executes them (`execute`). So both share this definition.
+
 A transaction reads, writes and appends in order, if its conditions on some keys hold. A single
 `get`, `put` or `cas` is a transaction on one key. A key without a value has None.
 
@@ -144,7 +147,10 @@ def execute(op: Any, args: Any, pairs: dict[str, Any]) -> Any:
 
 
 def from_store_operation(op: Any, args: Any) -> Txn | None:
-    """The transaction for an operation of that store; None if there is none."""
+    """Returns the transaction for an operation of the store that `spectrace run` serves, or None.
+
+    That store accepts only string keys, and the spellings `get`, `put`, `cas` and `txn`.
+    """
     txn = transaction(op, args) if op in ("get", "put", "cas", "txn") else None
     if txn is None or not all(isinstance(k, str) for k in txn.keys):
         return None

@@ -1,6 +1,7 @@
 """Finds the fields of a history that are not read, although they may hold a reply or a key.
 
-Fields are recognised by their names, so one with an unusual name is skipped, and a wrong history
+A history is the log of clients' calls and replies that `spectrace linearizable` checks. Its
+fields are recognised by their names, so one with an unusual name is skipped, and a wrong history
 can pass. `account.py` lists every skipped field. This module picks out those that look like a
 mistake, and gives them a warning with a specific remedy. There are three kinds:
 
@@ -10,6 +11,8 @@ mistake, and gives them a warning with a specific remedy. There are three kinds:
 
 Nothing here changes a verdict. In the code, `kind(f)` is "r", "w", "append", "cas" or "txn" for the
 operations of a key-value store, and `at` and `done` are the lines of a call and of its reply.
+`given` is the argument, and `answer` the result, which is `explicit` if a field such as `result`
+had it. `parameters` names what the object's action has used, with "result" if that was compared.
 """
 
 from __future__ import annotations
@@ -47,7 +50,7 @@ WITHOUT_KEY = {*fields.KNOWN, *fields.OTHER_FIELDS, *PLACES, "ok", "index", "num
 
 
 def list_unread_fields(history: History, verdict: str) -> Iterator[NotChecked]:
-    """An entry for each unread reply, argument and part of a key, in this order."""
+    """Yields an entry for each unread reply, argument and part of a key, in this order."""
     operations = history.operations
     answered = [op for op in operations if op.ret != NEVER and op.done]
     replies = Columns([op.done for op in answered if op.done], history.fields)
@@ -231,7 +234,10 @@ def _list_unread_keys(
 
 
 def _divides_keys(pairs: list[tuple[Any, Any]], must_recur: bool) -> bool:
-    """Does a key occur with several values? Those that rarely recur may be serial numbers."""
+    """Does some key occur with several values, among these pairs of a key and a field's value?
+
+    must_recur: answer no if the values rarely recur, since they may be serial numbers.
+    """
     given = [(key, x) for key, x in pairs if not fields.is_blank(x) and type(x) is not bool]
     distinct = {(identity_name(key), identity_name(x)) for key, x in given}
     is_plausible = not must_recur or len(distinct) <= max(2, len(given) / 2)

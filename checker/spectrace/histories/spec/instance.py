@@ -1,9 +1,11 @@
-"""The instance of a sequential object whose sorts contain the values of a history.
+"""Makes a finite instance of a sequential object's spec, whose sorts have the values of a history.
 
-A spec of an object says `sort Value`, but not which values there are. Here each distinct value in
-the history becomes an identity of the sort, so a history that writes 7 and "a" gets a sort with
-these two. At first every value is in every sort. A spec that counts or chooses members needs more
-care: it is bound again with the `members` that were really read as each sort.
+`spectrace linearizable` checks a log of clients' operations by running their arguments (`given`)
+and results (`answer`) through such a spec. It says `sort Value`, an uninterpreted type, but not
+which values there are. Here each distinct value in the history becomes an *identity*, an element of
+the sort, so a history that writes 7 and "a" gets a sort with these two. At first every value is in
+every sort. A spec that counts or chooses members needs more care: it is bound (instantiated) again
+with the `members` that were really read as each sort.
 
 If the object keeps a sequence, a string is split into the pieces that were written. After appends
 of "ab" and "c", the read "abc" is the sequence of these two.
@@ -45,7 +47,7 @@ from spectrace.histories.objects.operations import ClientOperation
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.values import Decoder
 
-# in the order in which they are tried
+# The objects that ship with spectrace, in the order in which they are tried for a history.
 OBJECTS = (
     "register",
     "mutex",
@@ -166,9 +168,16 @@ class HistoryInstance:
         if any(b.startswith(a) for a, b in pairwise(pieces)):
             self.written_texts = set()
             return re.compile(".", re.DOTALL)
+        # Without pieces, `\b\B` never matches.
         return re.compile("|".join(map(re.escape, pieces)) or r"\b\B")
 
     def _bind_instance(self, name: str | None, members: Members | None) -> Instance:
+        """Binds the spec with the history's values as its sorts, and without limits on capacities.
+
+        name: the instance that the user has chosen. Its parameters apply, and its sizes are
+        minimums. Without one, the first instance supplies only what neither the history nor a
+        default gives.
+        """
         model = self.model
         if name is None:
             base = next(iter(model.instances.values()), InstanceDecl("history"))
@@ -196,7 +205,11 @@ class HistoryInstance:
         return bind(unlimited, decl.name, {sort: len(names[sort]) for sort in names})
 
     def _add_unseen(self, sort: str, seen: list[str], least: int) -> tuple[str, ...]:
-        """An identity parameter may also be a value that does not occur in the history."""
+        """Returns the names of a sort's elements: those `seen` in the history, and invented ones.
+
+        One is added for each `param` of this sort, since that may be a value that does not occur in
+        the history, and more until there are `least`.
+        """
         unseen = [
             f"<another {var.name}>"
             for var in self.model.vars.values()
@@ -210,6 +223,7 @@ class HistoryInstance:
             self.ids.setdefault(identity_name(x), len(self.ids))
             if self.has_sequences and is_text(x):
                 self.ids.setdefault(identity_name(str(x)), len(self.ids))
+            # Only the pattern that splits into characters has this flag.
             if is_text(x) and self._pattern.flags & re.DOTALL:
                 for c in str(x):
                     self.ids.setdefault(identity_name(c), len(self.ids))

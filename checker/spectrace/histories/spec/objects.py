@@ -1,11 +1,18 @@
 """A `.spec` model as a sequential object, whose global actions are the operations.
 
-The search for a linearization takes any object, and sees its states as numbers. This class also
-helps it where the state is one variable, as in a register:
+`spectrace linearizable` searches for an order of a log's operations that the object allows
+(../objects/linearize.py). The base class `SpecObject` numbers states and operations for that
+search, and tabulates the steps. This class adds what depends on the spec language: it reads logged
+JSON by the types of parameters, and tells from an action's body whether it only reads or overwrites
+everything.
+
+It also helps the search where the state is one variable, as in a register (single_value.py):
 
 - All states whose value no operation reads or compares behave alike, and are merged into `other`.
-- `successor_levels` tells how early one state may follow another. For example, a value that a later
-  read needs, and that nothing writes again, must not be overwritten before that read.
+- `successor_levels` tells how early one state may follow another, as a *level*: the number of
+  responses that the search has processed. For example, a value that a later read needs, and that
+  nothing writes again, must not be overwritten before that read. A queue or a stack (`container`)
+  has rules of its own.
 """
 
 from __future__ import annotations
@@ -80,6 +87,7 @@ class TypedObject(SpecObject):
         self.other = -1  # the state for all values that no operation names
         self.initial = [self._number(s) for s in start_states(with_free_parameters(self.instance))]
         all_values = [x for operation in operations for x in (operation.given, operation.answer)]
+        # A bound on the length of any text that the history can build.
         longest = 2 * sum(map(_length, (*all_values, *initial)))
         self.single_value = SingleValue.of(self.instance, self.shown, longest)
         if self.single_value:
@@ -101,7 +109,10 @@ class TypedObject(SpecObject):
         return action, values
 
     def find_members(self, operations: list[ClientOperation], initial: tuple[Any, ...]) -> Members:
-        """Which sort a value has shows only when it is read as an argument, result or variable."""
+        """Returns the values of each sort, by reading all operations and initial values.
+
+        Which sort a value has shows only when it is read as an argument, result or variable.
+        """
         for operation in operations:
             self.read_call(operation)
         for value in initial:

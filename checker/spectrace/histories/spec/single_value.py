@@ -1,10 +1,18 @@
-"""A smaller search for objects that hold one value, like a register, a lock or a growing text.
+"""Shrinks the search for a linearization if the object holds one value, like a register or a lock.
 
-Such an object only compares its whole value with the values in operations. So all values that no
-operation mentions behave alike, and one state stands for them (`NamedValues`). A value that only
-one operation writes cannot come back once it is overwritten, so it must last until all operations
-that read it have been called (`Overwriting`). The actions of the spec determine whether an object
-is of this kind.
+`spectrace linearizable` searches for an order of a log's operations that a spec of the object
+allows. `SingleValue.of` inspects the spec's actions, to see if they only set the value, append to
+it, or compare it as a whole with parameters and constants. If so, objects.py uses two reductions:
+
+- `NamedValues`: all values that no operation compares with behave alike, so one state stands for
+  them. If 1, 2 and 3 are written and only 3 is read, the states with 1 and 2 are merged.
+- `Overwriting`: a value that only one operation writes cannot come back once it is overwritten, so
+  it must last until all operations that read it have been called. Time is given as a *level*, the
+  number of responses that the search has processed.
+
+The value may be a *text*: a sequence of pieces that grows by appending. A prefix of a text that is
+read matters too, as it may still grow into that. A `Call` is an action with the values of its
+parameters, among them the result.
 """
 
 from __future__ import annotations
@@ -57,7 +65,9 @@ class SingleValue:
         return variable
 
     def _only_compares(self, s: ir.Node, action: str, longest: int) -> bool:
+        """Is a statement of the allowed forms? Also collects `constants` and `sets`."""
         match s:
+            # A guard on the length of a text is harmless if the history cannot reach its limit.
             case ir.Require(cond=ir.Apply(op="le", args=(left, ir.Const(value=int(most))))) if (
                 self.text and _is_length(left)
             ):
@@ -77,6 +87,7 @@ class SingleValue:
         return False
 
     def _record_assignment(self, e: ir.Expr, action: str) -> bool:
+        """Notes what is assigned to the value. Is it a constant, a parameter, or one appended?"""
         match e:
             case ir.Const(value=v):
                 self.constants.add(v)
@@ -90,9 +101,9 @@ class SingleValue:
         return False
 
     def _compares(self, e: ir.Expr) -> bool:
-        """Does it only compare the value with parameters and constants?
+        """Does an expression use the value only to compare it with parameters and constants?
 
-        Then it cannot fault either.
+        Such an expression cannot cause an evaluation error either.
         """
         match e:
             case ir.Apply(
@@ -158,9 +169,12 @@ class NamedValues:
 
 
 class Overwriting:
-    """When a value may be overwritten.
+    """Says from which level on a value may be overwritten.
 
-    The first item of a text identifies the operation that wrote it.
+    since: for each of `calls`, the level at which it is called.
+    first: the possible initial values.
+
+    The first item of a text, its *origin*, identifies the operation that wrote it.
     """
 
     def __init__(
@@ -178,7 +192,10 @@ class Overwriting:
             if n in parameters
         )
         writers.update(_origin(variable, v) for v in first)
+        # The spec may assign a constant any number of times, so that never counts as written once.
         writers.update({_origin(variable, v): 2 for v in variable.constants})
+        # For each origin with a single writer: the results of its reads, and the levels of their
+        # calls.
         self.reads: dict[Any, list[tuple[Value, int]]] = {}
         for (action, parameters), level in zip(calls, since, strict=True):
             if action.name in variable.reads and parameters:
