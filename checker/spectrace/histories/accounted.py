@@ -42,7 +42,7 @@ class AccountedResult(ReportedResult):
 
     @property
     def not_checked(self) -> list[NotChecked]:
-        """What the history and the object have, and the check has not used."""
+        """The entries for what the history and the object contain, and the check has not used."""
         return self._mark(self._entries)
 
     def _mark(self, entries: Iterable[NotChecked]) -> list[NotChecked]:

@@ -190,7 +190,7 @@ class HistoryResult(AccountedResult):
         return None if any(is_same(value, x) for x in written) else format_value(value)
 
     def _key(self, part: Subhistory | AcceptedKey) -> Any:
-        """The key of a part, or its keys."""
+        """Returns the key of a part; for transactions, the list of its keys."""
         if isinstance(self.object, StoreObject):
             return self.object.key_values(part.operations)
         return part.operations[0].key

@@ -142,7 +142,7 @@ class Weakening(CommandResult):
 
     @property
     def properties(self) -> dict[str, tuple[int, int]]:
-        """For each property: how many changes it notices, and how many only it notices."""
+        """Maps each property to how many changes it notices, and how many it alone notices."""
         names = self._describe().properties
         noticed = [trial.by for trial in self.trials if trial.verdict == "noticed"]
         totals = Counter(name for by in noticed for name in by)

@@ -111,7 +111,6 @@ class RunKind:
     has_limits: bool = True  # does the command have the flags --time-limit and --max-memory?
 
     def figure(self, name: str) -> Figure | None:
-        """The figure with this name."""
         return find_figure(name, {f.name: f for f in self.figures})
 
     def column(self, size: str) -> str:
@@ -146,7 +145,7 @@ def format_value(value: Any) -> str:
 
 
 def format_label(value: Any) -> str:
-    """A value in tables and plots."""
+    """Formats a value for a table or plot: None is blank, and the empty string is "none"."""
     return "" if value is None else format_value(value) or "none"
 
 

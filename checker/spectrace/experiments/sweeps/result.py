@@ -128,7 +128,7 @@ class Sweep(CommandResult):
         }
 
     def _repr_html_(self) -> str:
-        """For notebooks."""
+        """Returns the plots and tables as HTML, which a notebook displays."""
         from spectrace.experiments.sweeps.page import render_results
         from spectrace.experiments.sweeps.plots import is_installed
 

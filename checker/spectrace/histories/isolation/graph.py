@@ -34,7 +34,10 @@ MAX_VISITS = 3_000_000  # edges that are followed in search of a shorter cycle
 
 
 class DependencyGraph:
-    """`edges[source][target]` is the dependency behind an edge; None from a start to its commit."""
+    """A graph whose nodes are numbers.
+
+    `edges[source][target]` is the dependency behind an edge, or None from a start to its commit.
+    """
 
     def __init__(self, level: str) -> None:
         self.level = level

@@ -160,8 +160,7 @@ class Subhistory:
         self.operations = operations
         self.initial = obj.initial if initial is None else initial
         self.classes = [obj.operation(operation) for operation in operations]
-        # The indices of the unanswered operations that may change the state. The n-th has the bit
-        # n.
+        # The indices of the unanswered operations that may write; the n-th has the bit n.
         self.unanswered: list[int] = []
         self.since: dict[int, int] = {}  # operation → the first level at which it is open
         self.levels = self._make_levels()
@@ -449,7 +448,8 @@ class Subhistory:
         return None
 
     def _unanswered_effects(self, state: int, before: int) -> list[tuple[int, list[int]]]:
-        """For each class of unanswered operations: their bits, and the states they lead to."""
+        """Returns the bits and the next states of each class of unanswered operations that
+        applies."""
         effects = self.effects.get((state, before))
         if effects is None:
             by_class = (

@@ -73,7 +73,7 @@ class ClientOperation:
 
     @property
     def title(self) -> str:
-        """Its name in messages."""
+        """The operation's name as the history writes it, for messages."""
         return self.written_as or self.f
 
     @property

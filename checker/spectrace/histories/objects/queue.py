@@ -25,7 +25,7 @@ Items = tuple[Value, ...]
 
 
 class Queue:
-    """Which contents of a queue may follow which.
+    """Tells from which level on one content of a queue may follow another.
 
     `puts`: the enqueued items, in any order.
     `taken`: the dequeued items, with the levels at which their dequeues were called and answered.
@@ -55,7 +55,7 @@ class Queue:
 
 
 class Stack(Queue):
-    """The same for a stack: an item is popped before all that lie below it."""
+    """The rules of `Queue` for a stack, where an item is popped before all that lie below it."""
 
     def earliest(self, items: Items, after: Items) -> int:
         if len(after) < len(items):

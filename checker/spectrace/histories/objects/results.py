@@ -96,7 +96,7 @@ def check_acknowledged(operation: ClientOperation, written: set[str]) -> None:
 
 
 def is_failure(reply: Any) -> bool:
-    """Is it false, an error message, or an object that says one of these and has no value?"""
+    """Is a reply false, an error message, or an object that says so and has no value?"""
     if isinstance(reply, dict):
         parts = normalize_fields(reply)
         if len(parts) == 1 and (

@@ -42,8 +42,6 @@ MICRO_OPERATION_LENGTHS = {"r": (2, 3), "w": (3,), "append": (3,)}
 
 @dataclass(frozen=True)
 class Txn:
-    """A transaction."""
-
     expects: tuple[tuple[Any, Any], ...]  # its conditions: (key, value)
     steps: tuple[tuple[str, Any, Any], ...]  # ("r" | "w" | "append", key, value)
 

@@ -132,7 +132,7 @@ def _only_returns_value(action: Transition) -> bool:
 
 
 def _is_length(e: ir.Expr) -> bool:
-    """Is it a sum of lengths?"""
+    """Is an expression a sum of lengths?"""
     match e:
         case ir.Apply(op="add", args=args):
             return all(map(_is_length, args))
