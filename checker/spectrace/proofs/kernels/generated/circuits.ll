@@ -1,4 +1,4 @@
-; made from b28c1d3a3137abd5069ea7e90d85d772a4b24331ac3eb6296f1cad75703b8072
+; made from d60c4c553872074112ff41050c23ad3167d819b325ed848fe53e0648a6052917
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @evaluate_gates(ptr readonly %0, i64 %1, ptr %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = ptrtoint ptr %2 to i64
