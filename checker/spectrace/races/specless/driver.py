@@ -205,7 +205,8 @@ def _refuse_awaitable(value: Any) -> Any:
 def _refuse_uncalled(function: Any, value: Any) -> None:
     """Raises DriverError for `lambda shop: shop.buy`, which would pass without doing anything."""
     name = name_function(function) if inspect.isroutine(value) else None
-    if name and name.endswith(f".{value.__name__}"):
+    # In Python 3.14 and later, a `partial` counts as a routine, though it has no name.
+    if name and name.endswith(f".{getattr(value, '__name__', '')}"):
         raise DriverError(f"`{name}` is not called", f"write `{name}()`")
 
 
