@@ -218,6 +218,7 @@ def test_a_time_limit_stops_the_parser_of_tla(cli: Command) -> None:
     assert cli("check", "Test.tla", "--time-limit", "500ms").code == 20
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     "command",
     [

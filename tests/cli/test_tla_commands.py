@@ -322,6 +322,7 @@ def test_the_audit_notices_a_missed_violation(
     assert outcome.code == 71 and "Exclusive is false" in outcome.err
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("merging", "cause"),
     [
@@ -394,6 +395,7 @@ def test_flags_for_tla_are_refused_elsewhere(cli: Command) -> None:
     assert "only for TLA+" in cli("check", "die_hard", "--config", "Lock.cfg").err
 
 
+@pytest.mark.slow
 def test_a_failing_walk_is_saved_and_resumed(cli: Command) -> None:
     outcome = cli("simulate", "LockCareless.cfg", "--seed", 1, "-o", "walk.json")
     assert outcome.code == 12 and "a = b is false" in outcome.out

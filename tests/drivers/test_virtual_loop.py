@@ -308,6 +308,7 @@ def swallow_the_interruption() -> None:
         threading.Event().wait()
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("hang", [spin, block_in_a_task, swallow_the_interruption])
 def test_a_step_that_hangs_is_a_failure(code: AsyncControls, hang) -> None:
     handler = signal.getsignal(signal.SIGURG)

@@ -39,6 +39,7 @@ def list_unintended(result) -> list[str]:
     return [entry.subject for entry in result.not_checked if not entry.intended]
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("chunk", chunks(20))
 @pytest.mark.parametrize(("language", "command"), USES)
 def test_break_one_thing(language: str, command: str, chunk: int, tmp_path: Path) -> None:

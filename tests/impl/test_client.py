@@ -186,6 +186,7 @@ def test_a_repeated_request_of_an_expired_session_may_have_been_executed(
         session.ask("put", "k", "v")
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     "reply", [b"HTTP/1.1 400 Bad Request\r\n\r\n", b"\0\0\0\3abc", b"\0\0\0\1\1", b"\0\0\0\2\x92\1"]
 )

@@ -106,6 +106,7 @@ def deliver(plan, folders, count=1):
     return {name: host.failure for name, host in hosts.items() if host.failure}
 
 
+@pytest.mark.slow
 def test_every_crash_is_told_from_every_rollback(plan, tmp_path):
     """The files are copied around each transaction, and combined from different moments.
 

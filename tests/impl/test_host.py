@@ -131,6 +131,7 @@ instance main:
 """
 
 
+@pytest.mark.slow
 def test_a_fifo_network_survives_restarts(tmp_path: Path) -> None:
     """Each message is handled exactly once and in order.  The receiver accepts no other order."""
     plan = make_plan(load_model(Source("queue", QUEUE)), None, None)

@@ -19,6 +19,7 @@ MAX_MODELS = 40
 SMT = SymbolicOperations()
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("declare", [declare, declare_value])
 @pytest.mark.parametrize(
     "t", [t for t in TYPES if card(t) <= MAX_MODELS and unknowns(t) <= 200], ids=show

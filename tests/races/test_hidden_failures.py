@@ -74,6 +74,7 @@ def object_to_an_abort():
     raise AssertionError("planted") from KeyError()
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     "mistake",
     [

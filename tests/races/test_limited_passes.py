@@ -79,6 +79,7 @@ def test_an_order_in_which_a_call_waits_is_no_failure():
     assert (result.verdict, result.orders) == ("accept", 1)
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("call", "observe", "subjects"),
     [

@@ -100,6 +100,7 @@ async def add_in_thread(self):
     await asyncio.to_thread(self.add_guarded)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("add", [add_below_own_loop, add_in_thread])
 def test_loops_and_pools_mix(drive, check_race, add):
     assert check_race(Add=add).lanes == drive(100, Add=add).lanes
@@ -148,6 +149,7 @@ def test_a_worker_that_starts_only_once_is_a_limit(drive):
     assert "needs `mailer`" in drive(Add=add).reason
 
 
+@pytest.mark.slow
 def test_a_lock_of_a_module_serves_many_runs(check_race):
     async def add(self):
         async with self.guard():
@@ -266,6 +268,7 @@ async def add_through_stream(self):
             self.n = int(await asyncio.wait_for(reader.readline(), 30)) + 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("add", "lock"), [(add_through_socket, LOCK), (add_through_stream, ASYNC_LOCK)]
 )
@@ -330,6 +333,7 @@ def with_lock_file(self):
     self.file.with_suffix(".lock").unlink()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("guard", "buffering"), [(flocked, -1), (with_lock_file, 0)])
 def test_files_and_their_locks_switch(check_race, tmp_path, guard, buffering):
     def add(self):
@@ -341,6 +345,7 @@ def test_files_and_their_locks_switch(check_race, tmp_path, guard, buffering):
     check_race(guard, add=add, file=tmp_path / "n", setup=lambda self: self.file.write_text("\0"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_buffered", [False, True])
 def test_a_file_that_was_opened_before_the_run_switches(check_race, is_buffered):
     def write(n):
@@ -358,6 +363,7 @@ def test_a_file_that_was_opened_before_the_run_switches(check_race, is_buffered)
         check_race(add=add, setup=lambda self: write(0))
 
 
+@pytest.mark.slow
 def test_the_status_of_a_changed_file_switches(check_race, tmp_path):
     def add(self):
         assert os.stat in os.supports_follow_symlinks
@@ -366,6 +372,7 @@ def test_the_status_of_a_changed_file_switches(check_race, tmp_path):
     check_race(add=add, setup=lambda self: (tmp_path / "one").write_text("1"))
 
 
+@pytest.mark.slow
 def test_iterating_over_a_cursor_switches(check_race):
     def add(self):
         with closing(sqlite3.connect(":memory:")) as connection:
@@ -376,6 +383,7 @@ def test_iterating_over_a_cursor_switches(check_race):
     check_race(add=add)
 
 
+@pytest.mark.slow
 def test_shared_memory_needs_switches_at_lines(drive):
     def add(self):
         self.memory[0] = self.n = self.n + 1
@@ -386,6 +394,7 @@ def test_shared_memory_needs_switches_at_lines(drive):
         assert drive(**members, switch_in=[__name__]).verdict == "accept"
 
 
+@pytest.mark.slow
 def test_a_pipe_of_multiprocessing_switches(check_race):
     def add(self):
         ours, theirs = multiprocessing.Pipe()
@@ -396,6 +405,7 @@ def test_a_pipe_of_multiprocessing_switches(check_race):
     check_race(add=add)
 
 
+@pytest.mark.slow
 def test_a_raw_thread_is_scheduled(check_race):
     def add(self):
         done = threading.Event()
@@ -432,6 +442,7 @@ def test_a_client_may_read_its_answers_in_a_thread(drive):
     assert result.verdict == "accept", result
 
 
+@pytest.mark.slow
 def test_a_lock_of_multiprocessing_is_scheduled(check_race):
     lock = multiprocessing.get_context("fork").Lock()
 
@@ -604,6 +615,7 @@ async def block_the_loop(self):
     wait_for_timer(self)
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("add", [wait_for_timer, wait_for_callback, block_the_loop])
 def test_a_call_may_wait_for_a_timer(drive, add):
     assert drive(Add=add).verdict == "accept"

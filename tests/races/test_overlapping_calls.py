@@ -124,6 +124,7 @@ def test_a_lost_update_is_shrunk_and_shown(drive, spec):
     assert all("pause" in result.draw(form) for form in ("html", "svg", "mermaid"))
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("lock", [EARLY_LOCK, threading.RLock(), EARLY_CONDITION])
 def test_locks_from_before_the_run_are_scheduled(drive, lock):
     result = drive(Tickets, {"guard": lambda self: lock})
@@ -150,6 +151,7 @@ async def sell_async(self, result):
     return Tickets.Buy(self) or True
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     "buy",
     [
@@ -191,6 +193,7 @@ class LazyLock(Tickets):
             return super().observe()
 
 
+@pytest.mark.slow
 def test_the_first_observe_hides_no_race(drive, tmp_path):
     first = drive(LazyLock, saved=tmp_path, schedules=500)
     assert first.inputs == ["Buy", "Buy"] and "`observe` does not run before" in str(first)
@@ -207,6 +210,7 @@ def test_a_driver_may_rely_on_the_first_observe(drive):
     assert result.verdict == "accept" and "first use were not tested" in result.warnings[0]
 
 
+@pytest.mark.slow
 def test_lines_switch_only_in_named_modules(drive):
     def buy(self):
         self.sold += self.sold < 3
@@ -255,6 +259,7 @@ def test_a_line_switches_between_its_calls(drive):
     assert drive(Tickets, {"Buy": code["buy"], "switch_in": ["shop"]}).inputs == ["Buy", "Buy"]
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("acquire", "verdict"),
     [
@@ -275,6 +280,7 @@ def test_a_call_can_give_up_on_a_lock(drive, acquire, verdict):
     assert drive(Atomic, {"Buy": buy}, shrink=False).verdict == verdict
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize(
     "is_busy", [lambda thread, done: thread.is_alive(), lambda thread, done: not done.is_set()]
 )
@@ -311,6 +317,7 @@ def test_an_answer_is_stale_when_the_code_uses_it(drive, source):
         assert drive(Stale).failure.actual == "1"
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("source", ["get_nowait", "get", "lock"])
 def test_a_refusal_is_stale_when_the_code_uses_it(drive, source):
     def pause(self):
@@ -376,6 +383,7 @@ def test_threads_of_the_code_are_scheduled_and_stopped(drive):
     assert "background 2" in str(drive(Tickets, {"Buy": buy_in_thread}))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("start", [lambda f: threading.Thread(target=f).start(), EARLY_POOL])
 def test_an_exception_in_the_background_fails(drive, start):
     def pause(self):
@@ -404,6 +412,7 @@ def test_a_deadlock_is_a_failure_and_frees_its_locks(drive):
     assert result.failure.text.count("with second:") == 2
 
 
+@pytest.mark.slow
 def test_an_exception_fails_unless_it_is_an_abort(drive):
     def buy(self):
         sold = self.sold
@@ -466,6 +475,7 @@ def test_calls_wait_exactly_where_the_spec_disables_them(drive):
     assert (eager.failure.actual, len(eager.inputs)) == ("it returns", 3)
 
 
+@pytest.mark.slow
 def test_a_guard_at_which_the_code_never_waits_has_to_be_listed(drive):
     members = {"wake": lambda self: EARLY_CONDITION.notify_all(), "callers": None}
     result = drive(Pool, {**members, "preconditions": ()})
@@ -522,6 +532,7 @@ def test_sqlite_waits_and_fails_as_it_does_with_real_timeouts(drive, tmp_path, m
     assert run(begin="begin immediate").verdict == "accept"
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize(("level", "verdict"), [(None, "reject"), ("DEFERRED", "accept")])
 def test_sqlite_commits_each_row_of_a_batch_in_autocommit_mode(drive, tmp_path, level, verdict):
     class Batch(Database, Atomic):
@@ -573,6 +584,7 @@ class AsyncTickets(Tickets):
             return sold < 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("delay", [0, 0.1])
 def test_async_callers_get_the_same_judge(drive, delay):
     def guard(self):
@@ -583,6 +595,7 @@ def test_async_callers_get_the_same_judge(drive, delay):
     assert drive(AsyncTickets, {"delay": delay, "guard": guard}).verdict == "accept"
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize(("pool", "verdict"), [(None, "reject"), (EARLY_POOL, "accept")])
 def test_async_calls_show_races_between_jobs(drive, pool, verdict):
     async def buy(self):
@@ -591,6 +604,7 @@ def test_async_calls_show_races_between_jobs(drive, pool, verdict):
     assert drive(AsyncTickets, {"Buy": buy}, schedules=20, shrink=False).verdict == verdict
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize(("seconds", "verdict"), [(0.1, "reject"), (Driver.patience, "accept")])
 def test_a_short_async_timeout_may_pass(drive, seconds, verdict):
     async def buy(self):
@@ -625,6 +639,7 @@ def test_an_async_call_that_never_ends_is_a_failure(drive):
     assert "stays waiting" in drive(AsyncTickets, {"Buy": buy}).failure.text
 
 
+@pytest.mark.slow
 def test_a_failure_is_saved_and_replayed_first(drive, tmp_path):
     first = drive(Tickets, saved=tmp_path)
     (entry,) = json.loads(first.saved_in.read_text())
@@ -635,11 +650,13 @@ def test_a_failure_is_saved_and_replayed_first(drive, tmp_path):
     assert (sequential.verdict, sequential.warnings) == ("accept", [])
 
 
+@pytest.mark.slow
 def test_equal_seeds_give_equal_runs(drive):
     members = {"guard": lambda self: EARLY_LOCK}
     assert len({drive(Tickets, members, schedules=30).switches for _ in range(2)}) == 1
 
 
+@pytest.mark.slow
 def test_an_endless_loop_is_reported_with_its_stack(drive):
     def spin(self):
         while True:
@@ -699,6 +716,7 @@ def test_ctrl_c_stops_all_threads(drive):
         drive(Tickets, {"pause": interrupt, "guard": lambda self: EARLY_LOCK})
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("members", "options", "text"),
     [

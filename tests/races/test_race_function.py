@@ -68,11 +68,13 @@ def test_the_fix_passes_strictly():
     assert (result.exit, result.orders, len(result.raised)) == (0, 1, 1)
 
 
+@pytest.mark.slow
 def test_a_lambda_may_return_a_coroutine():
     result = race(Shop, lambda shop: shop.buy_later(), Shop.buy_later, observe=Shop.count)
     assert (result.failure.expected, result.failure.actual) == ("-1", "0")
 
 
+@pytest.mark.slow
 def test_a_failure_is_saved_and_tried_first(tmp_path):
     results = [race(Shop, Shop.buy, Shop.buy, saved=tmp_path) for _ in range(2)]
     assert [result.found_by for result in results] == ["schedules", "saved"]

@@ -160,6 +160,7 @@ def test_a_driver_reaches_a_late_window_within_a_line(tmp_path):
     assert "KeyError" in result.failure.text
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("is_large", [False, True])
 def test_a_conflict_that_only_an_overlap_reveals_is_added(is_large, monkeypatch):
     if is_large:
@@ -231,6 +232,7 @@ async def add_in_two_steps(box, delay=0):
     box.count = count + 1
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize(
     "calls",
     [
@@ -375,6 +377,7 @@ def test_every_opcode_that_loads_stores_or_calls_has_a_rule():
 # what is listed
 
 
+@pytest.mark.slow
 def test_the_first_use_of_a_library_is_listed(library):
     calls = [lambda _: library["find_rate"]()] * 2
     assert list_subjects(race(Box, *calls, invariant=bool)) == ["first_use"]
@@ -447,6 +450,7 @@ class Row:
     stamp: int = field(default_factory=itertools.count().__next__, compare=False)
 
 
+@pytest.mark.slow
 def test_fields_that_equality_ignores_are_compared():
     result = race(Row, Box.add, Box.add, observe=lambda row: {"rows": [row]})
     assert "count=2" in result.failure.expected and "count=1" in result.failure.actual
@@ -499,6 +503,7 @@ def test_a_long_failure_is_short_and_names_the_lines_of_the_library(library, tmp
     assert len(str(result).splitlines()) <= 60
 
 
+@pytest.mark.slow
 def test_the_cause_may_be_guarded_by_a_lock_or_lie_across_an_await():
     def add(box):
         with box.lock:

@@ -79,6 +79,7 @@ def list_entries(result):
 # lines
 
 
+@pytest.mark.slow
 def test_strict_needs_the_lines_to_be_switched_or_declared(drive):
     assert drive(strict=True).exit == 20
     assert drive(strict=True, not_checked=["lines"]).exit == 0
@@ -105,6 +106,7 @@ def test_a_module_that_runs_and_is_not_in_switch_in_is_listed(drive, tmp_path):
     assert list_entries(result) == {"switch:lines:helper"}
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("uses_thread", [False, True])
 def test_an_async_driver_lacks_lines_only_if_it_uses_a_thread(drive, uses_thread):
     async def add(self):
@@ -132,6 +134,7 @@ def write_in_thread(write):
     thread.join()
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="needs Linux")
 @pytest.mark.parametrize("route", [lambda write: write(), write_in_thread])
 def test_a_write_that_no_patch_sees_is_listed(drive, tmp_path, route):
@@ -141,6 +144,7 @@ def test_a_write_that_no_patch_sees_is_listed(drive, tmp_path, route):
         assert not list_entries(drive(work=lambda self: route(lambda: file.write(b"x"))))
 
 
+@pytest.mark.slow
 def test_native_code_that_no_profiler_sees_is_listed_unless_it_is_one_step(drive):
     class Client:
         library = ctypes.CDLL(None)
@@ -153,6 +157,7 @@ def test_native_code_that_no_profiler_sees_is_listed_unless_it_is_one_step(drive
     assert not list_entries(drive(**members, clients=[lambda: switch_at(Client, "ask")]))
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.filterwarnings("ignore:unclosed database")
 @pytest.mark.parametrize("journal", ["delete", "wal"])
 def test_output_and_databases_are_no_native_writes(drive, tmp_path, journal):

@@ -117,6 +117,7 @@ def _callable_as_before(old: list[list[Any]], new: list[list[Any]]) -> bool:
     return all(optional for _, _, optional in remaining.values())
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     "program",
     [p for r in RELEASES for p in recorded.programs(r)],

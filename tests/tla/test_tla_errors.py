@@ -156,6 +156,7 @@ def test_errors_in_an_expression(text: str) -> None:
     assert "<expression>:" in raised.value.render()
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", ["Syntax", "Recursion", "Instances", "Replacements"])
 def test_a_damaged_file_is_loaded_or_explained(name: str) -> None:
     draw = random.Random(name)

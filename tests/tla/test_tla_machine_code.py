@@ -74,6 +74,7 @@ def compare(
     return exploration
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", CASES)
 def test_the_rules_of_finding_states(name: str) -> None:
     assert compare(*CASES[name].texts)

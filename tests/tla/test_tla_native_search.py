@@ -198,6 +198,7 @@ def test_the_heap_counts_for_the_memory_limit(run: Run, tmp_path: Path) -> None:
     assert (outcome.search.stopped_by, outcome.search.distinct) == ("depth", 2201)
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     "step",
     [
