@@ -138,6 +138,7 @@ def _dispatch(argv: list[str]) -> int:
         from spectrace.core.commands.plain_words import UnusualWords, read_words
 
         module = import_command(argv[0])
+        # A command may rearrange its words first, as `tlc` does for flags such as `-config`.
         arrange = getattr(module, "arrange_words", list)
         try:
             values = read_words(module.command.flags, arrange(argv[1:]))

@@ -286,6 +286,7 @@ class Finder:
 
     @staticmethod
     def exec_module(module: "ModuleType") -> None:
+        """Makes the old name stand for the present module, or fills in a proxy for a package."""
         import importlib
         import warnings
 
@@ -377,7 +378,7 @@ def _find_foreign_checker() -> "ModuleSpec | None":
 
 
 def _has_foreign_source(spec: "ModuleSpec") -> bool:
-    """Is it a module or a folder with Python files, other than `checker/` of a checkout?"""
+    """Is `spec` a module, or a folder with Python files other than a checkout's `checker/`?"""
     if spec.origin is not None:
         return True
     for top in spec.submodule_search_locations or ():

@@ -1,1 +1,1 @@
-"""The commands that write or rewrite a spec: `new`, `fmt`, `show` and `export`."""
+"""The commands that create, format, outline and convert a spec: `new`, `fmt`, `show`, `export`."""

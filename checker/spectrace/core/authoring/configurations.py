@@ -36,8 +36,8 @@ from spectrace.core.tla.semantics.terms import Kind, Level
 from spectrace.core.tla.semantics.values import FALSE, TRUE
 
 MAX_TRIALS = 150
-TRIAL_STATES = 30
-TRIAL_UNITS = 200_000
+TRIAL_STATES = 30  # that a trial expands
+TRIAL_UNITS = 200_000  # of work (base/meter.py), for each assumption and for these states
 OPERANDS = {  # what the operands of an operator are
     **dict.fromkeys(["+", "-", "*", "%", "\\div", "..", "<", ">", "<=", ">="], ("number",) * 2),
     **dict.fromkeys(["\\subseteq", "\\cup", "\\cap", "\\", "\\X"], ("set",) * 2),
@@ -78,6 +78,7 @@ class ConfigDraft:
         self._root = root = resolved.require_root()
         units = (unit for module in resolved.loader.modules.values() for unit in module.units)
         theorems = {x.definition for x in units if isinstance(x, syntax.Statement)}
+        # The definitions without parameters, which alone a configuration can name; no theorems.
         self._definitions = {
             name: symbol
             for name, symbol in root.symbols.items()
@@ -135,6 +136,7 @@ class ConfigDraft:
             similar = [name for name in names if usual.lower() in name.lower()]
             return usual if usual in names else next(iter(similar), None)
 
+        # A specification contains `[A]_v`. One that begins with `[]` has no initial predicate.
         specs = [
             name
             for name in self._list_at(Level.TEMPORAL)
@@ -192,6 +194,8 @@ class ConfigDraft:
         for name in names:
             own = _format_set(members[name])
             others = [x for x in sets if x != members[name]]
+            # The values by the kind of use; "" is for no telling use. `N = N` makes a model value,
+            # and `others` offers an element or a subset of another set.
             by_kind = {
                 "": [name, *(x[0] for x in others), '"text"', "{}"],
                 "number": ["3", "2", "1", "0", "4", "10"],
@@ -222,6 +226,7 @@ class ConfigDraft:
         except Error as error:
             return Trial(problem=next((x.message for x in getattr(error, "diagnostics", ())), ""))
         evaluator = Evaluator(loaded.model, EvaluatorOptions(lambda _: None))
+        # An assumption counts as false unless it evaluates to true within the limit of work.
         false = []
         for assumption in loaded.model.assumptions:
             false.append(assumption)
@@ -259,6 +264,7 @@ class ConfigDraft:
             pass
         except EvaluationError as error:
             return done, f"{error.place}: {error.text}"
+        # More than any trial with a problem can reach, even if the model has fewer states.
         return TRIAL_STATES + 1, ""
 
     def _choose_values(self) -> tuple[dict[str, str], Trial]:
@@ -267,13 +273,17 @@ class ConfigDraft:
         values = {name: own[0] for name, own in options.items()}
         best = self._try(values)
         most = max(map(len, options.values()), default=0)
+        # The first value of each constant, then the second of each, and so on. All are tried twice,
+        # since a value may help only after another constant has changed.
         changes = [(name, x[i]) for i in range(most) for name, x in options.items() if x[i:]]
         for name, value in (changes * 2)[:MAX_TRIALS]:
             if not best.problem:
                 break
             if value != values[name] and (new := self._try(values | {name: value}))[:2] > best[:2]:
+                # The assumptions allow the old number as well, so its problem may be a bug of the
+                # spec. A remark tells the user.
                 if new.assumptions == best.assumptions and (values[name] + value).isdigit():
-                    self._remarks.append(f"With {name} = {values[name]}: {best.problem}")  # a bug?
+                    self._remarks.append(f"With {name} = {values[name]}: {best.problem}")
                 values[name], best = value, new
         return values, self._try(values)
 
@@ -282,6 +292,7 @@ class ConfigDraft:
     def _list_properties(self) -> Iterator[str]:
         """Yields the lines for properties and constraints; doubtful ones are commented out."""
         definitions = {name: syntax.original_of(x) for name, x in self._definitions.items()}
+        # A definition that another one mentions is probably a part, and no property of its own.
         named = {getattr(node, "name", "") for x in definitions.values() for node in _list_parts(x)}
         for name in self._candidates:
             value = self._initial_values.get(name)
@@ -296,6 +307,7 @@ class ConfigDraft:
         is_fair = spec and self._has(spec, *FAIRNESS)
         for name in self._list_unused(Level.TEMPORAL):
             if not self._has(name, *FAIRNESS):
+                # Without fairness a behaviour may stutter forever, so `<>` and `~>` mostly fail.
                 can_hold = is_fair or not self._has(name, "<>", "~>")
                 is_doubtful = (
                     name in named or "spec" in name.lower() or (spec and self._has(name, spec))

@@ -79,6 +79,7 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
     def call(*args: Any, **kwargs: Any) -> R:
         if not parameters.takes(args, kwargs):
             _check_call(call, parameters, args, kwargs)
+        # The parameter of each positional argument. `variadic` is `("args",)` or empty.
         names = [*parameters.positional, *parameters.variadic * len(args)]
         args = tuple(_convert_parameter(parameters, name, x) for name, x in zip(names, args))
         kwargs = {name: _convert_parameter(parameters, name, x) for name, x in kwargs.items()}
@@ -87,6 +88,7 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
         try:
             result = function(*args, **kwargs)
         except UsageError as error:
+            # An OSError that the caller is handling during this call is no cause.
             cause = error.__cause__ or (error.__context__ if error.__suppress_context__ else None)
             is_from_system = isinstance(cause, OSError) and cause is not callers_error
             if type(error) is not UsageError or not is_from_system:
@@ -138,6 +140,7 @@ def _convert_parameter(parameters: Parameters, name: str, value: Any) -> Any:
         # such as progress=False, or sizes=()
         if isinstance(value, bool | tuple | list) and not value and not default:
             return default
+        # A dict in one of these positions was probably meant as `sizes`.
         if "sizes" in parameters.defaults and name in ("instance", "protocols", "steps"):
             values = value if isinstance(value, tuple) else [value]
             mappings = [x for x in values if isinstance(x, Mapping)]

@@ -30,7 +30,7 @@ from spectrace.core.system.folders import (
 MAX_FILES = 4096  # per folder; above this, the least recently used eighth is deleted
 DIGEST_BYTES = 32  # each file begins with a SHA-256 checksum
 _warned: list[str] = []
-_written: list[str] = []
+_written: list[str] = []  # the names that this process has stored
 
 
 def read(name: str) -> bytes | None:

@@ -81,7 +81,7 @@ class CommandResult:
 
     @property
     def fails_strictly(self) -> bool:
-        """Would this be a pass without `strict`?"""
+        """Does `strict` turn a pass into a failure, for an unintended entry of `not_checked`?"""
         if not self.strict or self.verdict_exit != Exit.OK:
             return False
         return not all(entry.intended for entry in self.not_checked)

@@ -151,7 +151,10 @@ def enforce_limits(end: float | None, memory: int | None) -> Iterator[None]:
 
 
 def _owner_of_block() -> FrameType | None:
-    """The innermost frame that stays on the stack while a block that is being entered runs."""
+    """Returns the frame of the function that has the `with` statement being entered.
+
+    The frames of context managers are skipped: they are not on the stack while the block runs.
+    """
     for frame in islice(_callers(sys._getframe()), 1, None):
         is_generator = frame.f_code.co_flags & CO_GENERATOR
         if not is_generator and frame.f_globals.get("__name__") != "contextlib":
@@ -250,6 +253,7 @@ def _raise_deferred_interrupt() -> None:
 
 
 def _on_alarm(_: int, frame: FrameType | None) -> None:
+    """Handles the alarm: raises the exception that is due, or defers it in protected code."""
     if frame is not None and _is_in_handler(frame):
         return
     try:

@@ -22,7 +22,7 @@ from spectrace.core.base.field_tables import MISSING, Field, add_fields, read_fi
 
 T = TypeVar("T")
 
-MAX_INTERPRETED_USES = 8
+MAX_INTERPRETED_USES = 8  # instances of a class, before its `__init__` is compiled
 INIT_FIELDS: dict[type, tuple[str, ...]] = {}
 FIELD_GETTERS: dict[type, Callable[[Any], Any]] = {}
 

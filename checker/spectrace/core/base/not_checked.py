@@ -179,6 +179,7 @@ def mark_intended(
             return entry
         if not matching:
             return replace(entry, _declare_in=where, _declared=tuple(declarations))
+        # No declaration names this entry itself: only a bare kind or a wildcard covers it.
         is_broad = all(
             x != entry.subject and (x == entry.kind or x.endswith("*")) for x in matching
         )

@@ -45,12 +45,14 @@ class TomlFile:
 
         0 if it does not occur.
         """
+        # The text as it is, and with the escapes that it would have in a TOML string.
         forms = dict.fromkeys(
             (near, near.replace("\\", "\\\\").replace('"', '\\"'), near.replace("\\", "\\\\"))
         )
         lines = [
             (n, x) for n, x in enumerate(self.text.split("\n"), 1) if not x.lstrip().startswith("#")
         ]
+        # A whole string, a key, a whole word, and any occurrence.
         for template in (r"""(["']){}\1""", r"""^\s*["']?{}["']?\s*=""", r"(?<!\w){}(?!\w)", "{}"):
             for form in forms:
                 pattern = re.compile(template.replace("{}", re.escape(form)))

@@ -34,6 +34,7 @@ from spectrace.core.system.processes import ProcessTree, name_cause_of_death
 
 POLL_SECONDS = 0.1
 GRACE_SECONDS = 1.0  # for a worker to answer after the time limit
+# Is appended to a program that defines `work`. Its arguments are the pipe and the parent's id.
 SERVE = """
 from spectrace.core.base.workers import Connection, serve
 serve(work, Connection(int(sys.argv[1])), int(sys.argv[2]))
@@ -87,7 +88,9 @@ def run_in_workers(
     end: float | None = None,
     memory: int | None = None,
 ) -> Generator[tuple[T, R | NoResult]]:
-    """Yields each item with its result, as they arrive. Where no fork is possible, it works here.
+    """Yields each item with its result as it arrives, using up to `jobs` workers.
+
+    If forking is not possible, this process does the work itself, without `timeout` or `memory`.
 
     work: the function; or a program that defines `work`, which then runs in new interpreters.
     timeout: the seconds after which the worker of an item is killed.
@@ -152,6 +155,8 @@ class _Worker:
         try:
             if self.pipe.poll():
                 result = self.pipe.recv()
+                # The first message only says that the worker has started. The timeout counts from
+                # it.
                 if not self._is_ready:
                     self._is_ready = True
                     self._since = now
@@ -202,7 +207,11 @@ def _fork(work: Callable[[Any], object], pipe: Connection, memory: int | None) -
 def serve(
     work: Callable[[Any], object], pipe: Connection, parent: int, memory: int | None = None
 ) -> NoReturn:
-    """The loop of a worker. It watches its parent, which cannot stop it after being killed."""
+    """Runs the loop of a worker.
+
+    A thread ends the worker if it grows by more than `memory` bytes, or if its parent is gone: a
+    parent that is killed cannot stop its workers.
+    """
     limit = memory_limit(memory)
 
     def watch() -> None:

@@ -48,7 +48,7 @@ if TYPE_CHECKING:
     from spectrace.core.system.processes import ProcessTree
 
 SWITCH_VARIABLE = "SPECTRACE_SWARM"  # "off" acts like --no-swarm
-START_SECONDS = 2.0  # of both CPU time and real time
+START_SECONDS = 2.0  # of the search before the walks start, in both CPU time and real time
 SETUP_SECONDS = 1.0  # of CPU time, to start and to compile
 # The share of the walks in the time of the search, until they have had FIRST_SECONDS and
 # after that. It is less if the search may end within ENDLESS_SECONDS.
@@ -56,7 +56,7 @@ FIRST_SHARE = 0.2
 LATER_SHARE = 0.05
 FIRST_SECONDS = 7.0
 ENDLESS_SECONDS = 30.0  # by an estimate that is often several times too low
-ENDING_FACTOR = 0.3
+ENDING_FACTOR = 0.3  # scales the share then
 NEAR_END_SECONDS = 15.0  # a search that may take less in all needs no walks
 NARROW_LEVEL = 8  # with so few states in a level, as in a trace spec, the search outruns the walks
 HOPELESS_SECONDS = 300.0  # a depth that takes longer is out of reach
@@ -80,7 +80,7 @@ class SearchAbandoned(KeyboardInterrupt):
 
 @dataclass(frozen=True)
 class Message:
-    """What the process reports."""
+    """What the process of the walks reports to the search."""
 
     kind: str
     """"found", "minimised", "waiting" (for a larger allowance) or "ended"."""
@@ -104,7 +104,7 @@ class BackgroundWalks:
         self._has_ended = False  # will the walks report nothing more?
         self.is_abandoned = False
         self._announcement = ""  # of the first discovery, for the progress line
-        self._allowance = 0.0
+        self._allowance = 0.0  # CPU seconds
         self._used_up = -1.0  # the last allowance for which the process has waited
         self._started = perf_counter()
         self._cpu_started = time.process_time()
@@ -275,13 +275,14 @@ class BackgroundWalks:
             self._receive(self._messages.get())
         if self.discovery is None or self._summary is None:
             return None
-        cause = (
+        cause = (  # None if the search was not cut short
             result.stopped_by
             if result.stopped_by in (*LIMITS, StopCause.TIME, StopCause.INTERRUPT)
             else None
         )
         if self.is_abandoned:
             cause = StopCause.OUT_OF_REACH
+        # The search's message, such as how to resume it, is kept in the summary of the walks.
         remark = result.message if cause else ""
         result.swarm = replace(self._summary, search_stopped_by=cause, remark=remark)
         result.stopped_by = StopCause.EVENT

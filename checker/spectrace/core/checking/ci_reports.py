@@ -33,7 +33,7 @@ OUTCOMES = {  # status of a case → the id, level and description of its rule
     "FAIL": ("unexpected", "error", "An instance is not as the spec expects"),
     "unknown": ("no-verdict", "warning", "A limit was reached before a verdict"),
 }
-OMISSIONS = {
+OMISSIONS = {  # the id and description of the rules for what was not checked
     "caveat": "The result is not for the PlusCal algorithm",
     "not-checked": "The result does not cover all that the spec says",
 }
@@ -43,7 +43,8 @@ OMISSIONS = {
 class CiFinding:
     """One problem in a spec, and its location.
 
-    rule: an error code, or the id of a rule in OUTCOMES.
+    rule: an error code, or the id of a rule in OUTCOMES or OMISSIONS.
+    steps: the label and the line of each step of a counterexample.
     """
 
     rule: str

@@ -88,7 +88,7 @@ class EarlyLiveness(Generic[C]):
         self._share = TimeShare()
         self._checked = 0  # the states of the last check
         self._cost = 0.0  # its seconds
-        self._expected = 0.0  # those of the next
+        self._expected = 0.0  # the predicted seconds of the next check
 
     @property
     def search_options(self) -> SearchOptions:
@@ -104,6 +104,7 @@ class EarlyLiveness(Generic[C]):
             self.options.progress(progress)
         if not self._is_due(progress):
             return
+        # The check gets the memory that the search leaves, and is skipped if that is too little.
         memory = self.options.limits.max_memory
         if memory is not None:
             memory -= progress.memory
@@ -170,7 +171,10 @@ class EarlyLiveness(Generic[C]):
         return self.model.adopt_lasso(conclusion, self.found)
 
     def _check_rest(self, distinct: int, is_python: bool, has_time: bool) -> None:
-        """Checks ever more of the `distinct` states of a stopped search, for a limited time."""
+        """Checks ever more of the `distinct` states of a stopped search, for a limited time.
+
+        has_time: the search was stopped by a limit other than time (LIMITS).
+        """
         end = shorten_end(None, GRACE_SECONDS)
         if has_time:
             end = shorten_end(self.end, max(LAST_SECONDS, self._share.elapsed))
@@ -179,5 +183,6 @@ class EarlyLiveness(Generic[C]):
                 return
             states = min(self._next_states, distinct)
             self._check(states, self.options.limits.max_memory, is_python, end)
+            # The check has run out of time or memory.
             if self._checked < states:
                 return

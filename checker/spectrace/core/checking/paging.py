@@ -50,6 +50,8 @@ def repeat_with_paging(
     result = first.result
     if result.stopped_by != StopCause.MEMORY or not may_page(options):
         return first
+    # Paging cannot help if memory ran out before the search, as in compiling. If no level was
+    # finished, it is tried for any check.
     has_begun = result.peak_memory_bytes or result.distinct_states or options.resume
     if not has_begun or (result.levels and not needs_all_states):
         return first

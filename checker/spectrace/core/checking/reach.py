@@ -3,9 +3,9 @@
 `check` uses this to decide whether random walks and early checks of liveness are worth their time
 beside a search, and whether the search can still reach a counterexample that a walk has found.
 
-A *level* is the set of states at one depth, and its *growth* is the logarithm of its size divided
-by that of the level before. In most searches the growth falls from level to level, so it is
-extrapolated from the last levels, and the states are converted to time at the speed so far.
+A *level* is the set of states at one depth, and its *growth* is log(its size / the size of the
+level before). In most searches the growth falls from level to level, so it is extrapolated from the
+last levels, and the states are converted to time at the speed so far.
 
 The two estimates differ in how it falls. Towards a depth, a positive growth decays by a factor and
 so stays positive. Towards the end, it falls by a constant amount, so that the levels shrink to
@@ -35,6 +35,7 @@ def estimate_seconds_to_depth(progress: Progress, depth: int) -> float | None:
     earlier, later = _measure_growth(progress)
     decay = 1.0
     if later > 0:
+        # The two measurements are two levels apart, so the root is the decay per level.
         decay = math.sqrt(later / earlier) if earlier > 0 else MAX_DECAY
         decay = min(max(decay, MIN_DECAY), MAX_DECAY)
     growths = (later * decay**level for level in range(1, depth - progress.depth + 1))
@@ -53,7 +54,7 @@ def estimate_seconds_to_end(progress: Progress) -> float:
 
 
 def _measure_growth(progress: Progress) -> tuple[float, float]:
-    """The logarithm of the growth per level, before the last two levels and in them.
+    """Returns the growth per level before the last two levels, and in them.
 
     Each is a mean over two levels, since the growth of single levels may alternate.
     """
@@ -65,7 +66,7 @@ def _measure_growth(progress: Progress) -> tuple[float, float]:
 
 
 def _add_levels(progress: Progress, growths: Iterator[float]) -> float:
-    """The seconds for further levels with these logarithms of their growth."""
+    """Estimates the seconds for further levels, which have these growths."""
     level = float(progress.levels[-1])
     states = 0.0
     for growth in islice(growths, MAX_LEVELS):

@@ -65,10 +65,11 @@ class RandomWalks:
         self.result = Result(Verdict.UNKNOWN, exhaustive=False, engine="python", fired=fired)
         self._weights = options.weights
         self._depth = options.depth
-        self._taken: Counter[str] = Counter()
+        self._taken: Counter[str] = Counter()  # unlike `fired`, without stuttering actions
         self._on_steps = [each for each in machine.properties if each.kind == "step"]
         self._on_states = [each for each in machine.properties if each.kind != "step"]
         self._on_states.sort(key=lambda each: each.kind == "reachable")
+        # Conditions need not hold, but must evaluate without an error.
         self._on_states += machine.conditions
 
     def run(
@@ -110,7 +111,7 @@ class RandomWalks:
             self.result.fired[name] = self._taken[name]
             self.result.transitions += 1
             self.result.depth = max(self.result.depth, path.depth)
-            if not self.sampler:
+            if not self.sampler:  # with one, `check_step` has checked the state
                 self.check_state(path)
 
     def _choose_step(self, path: Path) -> Step | None:
@@ -121,6 +122,7 @@ class RandomWalks:
             groups = self.sampler(path, weights)
         else:
             groups = [machine.steps(path.state, level=path.level)]
+        # Any step prevents a deadlock, even one that the walk may not take.
         is_stuck = self.options.deadlock
         for steps in groups:
             by_action: dict[str, list[Step]] = {}
@@ -150,6 +152,7 @@ class RandomWalks:
             is_within = machine.is_within_bound(source.state, path.state, path.level)
         except ModelError as error:
             raise WalkFailure(source, error=error) from None
+        # As in TLC, the first state outside the bound must satisfy the invariants too.
         if machine.checks_beyond_bound and not is_within:
             self.check_state(path)
         self._check(path, self._on_steps)

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from spectrace.core.checking.options import SearchOptions
     from spectrace.core.engines.native.searching.checkpoint import SearchFolder
 
-SPEC_HASH = "the text of the spec"  # a stored key
+SPEC_HASH = "the text of the spec"  # a key in saved searches, so it must not change
 
 
 def hash_text(text: str) -> str:
@@ -38,8 +38,7 @@ def open_folders(
 
     Each is None if it is not wanted. The second is a function since most searches never spill.
 
-    name, text: those of the spec.
-
+    name, text: the name and the whole text of the spec.
     describe: returns the settings that must be the same to resume.
 
     Raises UsageError, CheckpointError.
@@ -70,6 +69,7 @@ def open_folders(
     if saved_in is not None:
         from spectrace.core.engines.native.searching.temporary import is_temporary
 
+        # A search that resumes from a temporary folder removes it once there is a verdict.
         is_spilled = save is None and is_temporary(Path(saved_in))
         folder = SearchFolder(
             Path(saved_in),

@@ -56,7 +56,7 @@ class Scenarios(CommandResult):
         self.presenters = [presenter for presenter, _ in results]
         self.found = [outcome for _, outcome in results]
         self.total = seconds
-        self.dropped: list[str] = []
+        self.dropped: list[str] = []  # ignored lines of a pasted trace that look like steps
 
     @property
     def trace(self) -> Trace | None:

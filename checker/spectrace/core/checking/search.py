@@ -42,6 +42,7 @@ def _search(model: CheckedModel[C], options: SearchOptions, end: float | None) -
     liveness = EarlyLiveness(model, options, end)
     with BackgroundWalks(model, liveness.search_options, end) as walks:
         conclusion = model.search(walks.search_options, end)
+        # Both helpers end a search by raising a KeyboardInterrupt, which is not the user's.
         is_abandoned = walks.is_abandoned or liveness.found is not None
         was_interrupted = conclusion.result.stopped_by == StopCause.INTERRUPT and not is_abandoned
         is_decided = conclusion.has_safety_failure or liveness.found is not None

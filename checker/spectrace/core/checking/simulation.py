@@ -114,6 +114,7 @@ def simulate(
 
 
 def walk_model(model: CheckedModel[C], options: WalkOptions, end: float | None) -> Simulation:
+    """Takes the walks, in machine code if possible, and returns their result with its report."""
     walked = model.walk_natively(options, end) if options.may_compile else None
     conclusion, traces = walked or model.walk_with_reference(options, end)
     result = model.report(conclusion, SearchOptions(options.limits, deadlock=options.deadlock))

@@ -92,6 +92,7 @@ class StateSpace:
     def graph(self, max_states: int = 1_000_000) -> Graph:
         """Explores all states. Raises UsageError if there are more than `max_states`."""
         arguments.check_numbers(1, max_states=max_states)
+        # A search without steps lazily drops duplicates among the initial states.
         distinct = search_breadth_first(self._table.initial(), lambda _: ())
         starts = list(islice(distinct, max_states + 1))
         numbers = {key: number for number, key in enumerate(starts)}
@@ -112,6 +113,7 @@ class StateSpace:
         return Graph(_States(self, keys), list(range(len(starts))), edges)
 
     def _list_steps(self, key: Key) -> list[tuple[LabelledStep, Key]]:
+        """Returns the steps from a state with their targets, but none that leave the bound."""
         labels = self._table.labels
         return [
             (self._steps.get(number) or self._describe(key, number, target), target)

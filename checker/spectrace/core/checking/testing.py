@@ -90,7 +90,7 @@ class Case:
     refuted: bool = False
     """Does the audit contradict the search?"""
     caveat: str | None = None
-    """What the result is for, if that is not what the user may take it for."""
+    """Says what was checked if the user may expect otherwise, as for a module with PlusCal."""
     has_crashed: bool = False
     """Has spectrace had an internal error?"""
     not_checked: list[NotChecked] = field(default_factory=list)
@@ -203,6 +203,7 @@ def run_case(
             entries = [_describe_count(name, case) for name in sorted(counts)]
             case.not_checked += mark_intended(entries, checked.intended, checked.declared_in)
     except (Exception, KeyboardInterrupt) as error:  # the other instances are still tested
+        # A limit in the second exploration must not hide a mismatch of the first.
         if not (case.problems and isinstance(error, LIMIT_ERRORS)):
             _record_error(case, error)
     case.seconds = perf_counter() - started

@@ -31,7 +31,7 @@ UNLISTED_START = "there are too many initial states to check all, so each walk h
 
 @dataclass(frozen=True)
 class WalkOptions:
-    """`spectrace.simulate` documents each option for users."""
+    """How random walks are taken. `spectrace.simulate` documents the options that users have."""
 
     seed: int
     traces: int | None = None

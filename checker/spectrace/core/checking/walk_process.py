@@ -34,6 +34,7 @@ class Connection:
         self._changed = threading.Condition()
 
     def listen(self) -> None:
+        """Reads allowances until the search closes the pipe, and then ends this process."""
         while len(data := self.input.read(ALLOWANCE.size)) == ALLOWANCE.size:
             self._allow(ALLOWANCE.unpack(data)[0])
         kill_own_tree()

@@ -1,5 +1,4 @@
-"""Puts temporal formulas into negation normal form, which tableau.py needs to search for
-violations.
+"""Puts temporal formulas into the negation normal form from which tableau.py builds its automaton.
 
 In it `Not` applies only to atoms, `Fair` is always strong, and constants are folded. Weak fairness
 becomes `[]<>(~enabled or taken)`. For example, the negation of `[](p => <>q)` is `<>(p and []~q)`.

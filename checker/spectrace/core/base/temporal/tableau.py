@@ -162,9 +162,11 @@ class Tableau:
     def _advance(self, formula: Formula, letter: Letter) -> list[Obligations]:
         """What a temporal formula demands of the next position, as alternatives."""
         later = self._postpone(formula, letter)
+        # Only the cycle decides a formula such as `[]<>p`, so the stem just passes it on.
         if ignores_prefix(formula):
             return later
         assert isinstance(formula, Always | Eventually)
+        # `[]f` is f now and `[]f` later. `<>f` is f now or `<>f` later.
         now = self._expand(formula.body, letter, self._advance)
         return _combine(now, later) if isinstance(formula, Always) else _minimize(now + later)
 
@@ -183,6 +185,7 @@ class Tableau:
             case And():
                 parts = (self._expand(part, letter, expand_temporal) for part in formula.operands)
                 return reduce(_combine, parts, NO_OBLIGATION)
+            # A disjunction that only the cycle decides stays one obligation, and so adds no nodes.
             case Or() if formula == FALSE or not ignores_prefix(formula):
                 parts = (self._expand(part, letter, expand_temporal) for part in formula.operands)
                 return _minimize([obligations for part in parts for obligations in part])
@@ -252,6 +255,8 @@ def _list_choices(formula: Formula) -> list[Choice]:
                 return choices
             return [(plain, ()), *((disjoin([plain, p]), needed) for p, needed in choices)]
         case Always() | Eventually():
+            # On a cycle, `[]p` needs p at every position, and `<>p` needs it at one, which is
+            # `[]<>p`. Either then holds everywhere, so the choice's proposition is TRUE.
             choices = []
             for proposition, constraints in _list_choices(formula.body):
                 if proposition != TRUE:
@@ -259,7 +264,7 @@ def _list_choices(formula: Formula) -> list[Choice]:
                     constraints = (*constraints, Always(demand))
                 choices.append((TRUE, constraints))
             return choices
-    return [(TRUE, (formula,))]
+    return [(TRUE, (formula,))]  # strong fairness
 
 
 def _choose_both(first: list[Choice], second: list[Choice]) -> list[Choice]:

@@ -87,6 +87,7 @@ class DividedAudit(SearchAudit):
                 self._add(outcome)
 
     def _count_processes(self) -> int:
+        """Returns how many processes the parts may use, within the search's threads and memory."""
         search = self.store
         assert isinstance(search, MemorySearch)
         if not IS_LINUX:  # the system libraries of macOS do not survive a fork
@@ -152,6 +153,7 @@ class AuditPart(SearchAudit):
             self._recheck_flags: FLAGS,
             self._look_for_hidden: HIDDEN,
         }
+        # The checks that `owners` does not list work on the sample, and run in each of its parts.
         owner = None if self._number < SAMPLE_PARTS else self._number
         checks = self._list_checks()
         own = [(check, weight) for check, weight in checks if owners.get(check) == owner]

@@ -37,7 +37,7 @@ class ReferenceSearch:
         self.machine = model.machine
         self.meter = meter
         self.max_depth = max_depth
-        self.checked: set[Hashable] = set()
+        self.checked: set[Hashable] = set()  # the keys of the states whose properties were checked
         self.depth = 0  # the most steps from an initial state that were checked
         self.transitions = 0  # from the states that were expanded
         self.complete = False  # has the breadth-first search checked every state?
@@ -98,7 +98,9 @@ class ReferenceSearch:
     def check_step(self, path: Path) -> bool:
         """Checks the last step, or else the start. Returns whether it is within the bound."""
         machine = self.machine
-        is_step = path.previous or path.from_start  # a stored state has no way that leads to it
+        # A state from the engine's store has no step and need not be initial: only the bound
+        # applies to it.
+        is_step = path.previous or path.from_start
         for prop in self._properties["step" if path.previous else "initial"] if is_step else ():
             if not self._holds(prop, path):
                 raise Refuted(f"{prop.name} is false of the {_name_end(path)}", path)
@@ -113,7 +115,7 @@ class ReferenceSearch:
         return True
 
     def check_state(self, path: Path) -> bool:
-        """Checks the last state. Returns whether to continue from it."""
+        """Checks the last state. Returns whether to continue from it, which a subclass may deny."""
         self.meter.spend(1 + UNITS_PER_VARIABLE * len(path.state))
         key = self.key(path)
         if key not in self.checked:
@@ -124,7 +126,7 @@ class ReferenceSearch:
         return True
 
     def key(self, path: Path) -> Hashable:
-        """The last state, with anything else of the path that the model can read."""
+        """Returns the key of the last state, with its depth if the model can read that."""
         key = self.machine.key(path.state)
         return (key, path.depth) if self.machine.reads_level else key
 

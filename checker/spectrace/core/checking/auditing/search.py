@@ -59,8 +59,8 @@ from spectrace.core.engines.results import AuditSummary, Result, Verdict
 from spectrace.core.models.search import Path
 
 BREADTH_FIRST_SHARE = 0.2  # of the budget; the weights in `_list_checks` divide the rest
-FINISHING_SHARE = 1.25  # it continues if it is expected to finish within this
-REPRESENTATIVES_SHARE = 0.05  # in addition, after it has finished
+FINISHING_SHARE = 1.25  # the breadth-first search continues if it may finish within this share
+REPRESENTATIVES_SHARE = 0.05  # in addition, for `_check_representatives` after it has finished
 
 # The work that is charged for what the interpreter does not count.
 UNITS_PER_STATE = 30  # converting a state to a row or back, and looking it up
@@ -92,9 +92,12 @@ class SearchAudit(ReferenceSearch):
         self.units = meter.limit
         self.warnings: list[str] = []
         self._random = Random(SEED)
+        # The `reachable` properties for which the search has found no witness.
         self._unreached = [name for name in engine.goals if name not in result.witnesses]
-        self._recorded: dict[Hashable, tuple[Rows, Path]] = {}  # by the state that was reached
-        self._reached: dict[bytes, tuple[Rows, Path]] = {}  # the first of those for each stored row
+        # Each state that the reference has reached, with its row, by the state's key.
+        self._recorded: dict[Hashable, tuple[Rows, Path]] = {}
+        # The first of these for each row. The search must have stored all these rows.
+        self._reached: dict[bytes, tuple[Rows, Path]] = {}
         self._wrong_step: Refuted | None = None  # it is raised last, as any other finding says more
         self._walks = self._sampled = self._spliced = self._rechecked = 0
         self._liveness = False
@@ -150,6 +153,7 @@ class SearchAudit(ReferenceSearch):
         """Searches with a share of the budget, and goes on if it is then likely to finish."""
         with suppress(WorkLimitExceeded):
             self.search(pause_at=BREADTH_FIRST_SHARE * self.units)
+            # The work so far is extrapolated from the rows met to all stored ones.
             met = max(1, len(self._reached))
             if self.meter.spent * self.result.distinct_states / met < FINISHING_SHARE * self.units:
                 self.meter.limit = FINISHING_FACTOR * self.units
@@ -168,7 +172,10 @@ class SearchAudit(ReferenceSearch):
         self._run_checks(self._list_checks(), meter.limit)
 
     def _list_checks(self) -> list[tuple[Check, int]]:
-        """The checks after the breadth-first search, with their weights."""
+        """Returns the checks after the breadth-first search, with their weights in the budget.
+
+        Those of weight 0 ignore their share, and run to their end.
+        """
         checks: list[tuple[Check, int]]
         if self.complete:
             checks = [(self._check_representatives, 1)]
@@ -199,6 +206,7 @@ class SearchAudit(ReferenceSearch):
 
     def check_step(self, path: Path) -> bool:
         is_within = super().check_step(path)
+        # `cut` counts the steps that the bound has left out, and `excluded` the initial states.
         if not is_within and not (self.result.cut or self.result.excluded):
             raise Refuted("the bound cuts this state, though the search has cut nothing", path)
         return is_within
@@ -223,11 +231,11 @@ class SearchAudit(ReferenceSearch):
     def _compare_successors(
         self, path: Path, row: Rows, expected: dict[bytes, Path]
     ) -> Refuted | None:
-        """Compares the machine code's successors of `row` with the reference's, and returns any
-        error.
+        """Returns the refutation if the machine code's successors differ from the reference's.
 
         `row` stands for the last state of `path`, so they must be the same up to merging.
-        `expected` has the reference's successors by their rows.
+        `expected` has the reference's successors by their rows. The machine code may leave out a
+        step back to `row` itself.
         """
         rows = self._expand_natively(row)
         if rows is None:
@@ -284,7 +292,7 @@ class SearchAudit(ReferenceSearch):
 
         It takes every n-th state, with n chosen so that the estimated work fits into its share.
         """
-        wanted = self.store.kernel.stop
+        wanted = self.store.kernel.stop  # the flags that end a search
         for bit, name in enumerate(self.engine.flag_names):
             wanted |= (name in self._unreached) << bit
         if not (wanted and len(self._sample)):
@@ -292,6 +300,7 @@ class SearchAudit(ReferenceSearch):
         meter = self.meter
         path = self._decode(self._sample[0])
         before = meter.spent
+        # The cost per state is estimated from what the reference needs for one.
         self.engine.predict(path)
         units = max(self.engine.min_flag_units, (meter.spent - before) / NATIVE_SPEED)
         stored = self.result.distinct_states
@@ -321,6 +330,7 @@ class SearchAudit(ReferenceSearch):
         In a reachable state every invariant is true, and so it says little about the code for it.
         """
         engine = self.engine
+        # The flags that end a search, and those of the `reachable` properties.
         wanted = self.store.kernel.stop | self.store.kernel.watch
         if not wanted:
             return
@@ -342,6 +352,7 @@ class SearchAudit(ReferenceSearch):
             self._spliced += 1
 
     def _expand_sample(self, until: float) -> None:
+        """Checks sampled states with the reference, and compares their successors."""
         for row in self._iterate_sample(until):
             self._expand_stored(row)
             self._sampled += 1
@@ -381,9 +392,11 @@ class SearchAudit(ReferenceSearch):
             if not isinstance(path := refuted.trace, Path):
                 raise
             self.meter.limit = math.inf
+            # A failure in a state that the search has stored itself was not hidden but missed.
+            # Checking such a state again raises Refuted.
             for end in filter(None, (path.previous, path)):
                 row = self._try_encode(end)
-                if row is not None and self._is_stored_itself(row):  # then nothing hides a failure
+                if row is not None and self._is_stored_itself(row):
                     plain.check_state(end)
                     plain.list_successors(end)
             hider = self.engine.hider
@@ -421,7 +434,8 @@ class SearchAudit(ReferenceSearch):
         if not result.symmetry and self.transitions != result.transitions:
             raise Refuted(f"there are {self.transitions:,} transitions, not {result.transitions:,}")
 
-    # The stored states and the machine code
+    # The stored states and the machine code. Ctrl-C or the time limit makes that code return early
+    # with an incomplete answer, so each call is followed by `check_halt`, which raises then.
 
     @cached_property
     def _sample(self) -> Rows:
@@ -473,7 +487,10 @@ class SearchAudit(ReferenceSearch):
         return stored is not None and np.array_equal(row, stored)
 
     def _identify(self, row: Rows) -> bytes:
-        """Returns the leading words of a row by which the search tells it from others."""
+        """Returns the bytes by which the search tells a row from others.
+
+        These are its first `kernel.compared` words, as with a view, or all if that number is 0.
+        """
         return row[: self.store.kernel.compared or None].tobytes()
 
     def _find_stored(self, row: Rows) -> Rows | None:

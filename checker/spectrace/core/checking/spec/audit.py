@@ -52,6 +52,7 @@ if TYPE_CHECKING:
 SECONDS_PER_TRANSITION = 3e-9
 SECONDS_PER_WORD = 10e-9  # of each successor
 
+# The compiled successor function: (row, out, room in `out`, steps, event) -> number of successors.
 EXPAND = ctypes.CFUNCTYPE(*[ctypes.c_int64] * 6)
 
 
@@ -83,13 +84,17 @@ class SpecEngine:
         self._meter = meter
         self._instance = instance = exploration.instance
         self._layout = exploration.compiled.layout
+        # Internal variables that say why the bound has cut a state. The layout may lack them, and
+        # within the bound they have these values.
         self._uncut = make_uncut_values(plain)
-        self._reduction = exploration.forgetting
+        self._reduction = exploration.forgetting  # of `--reduce`
         self._is_symmetric = exploration.symmetry
+        # The variables whose types have a capacity: a size that spectrace has guessed.
         self._guessed = {name: t for name, t in self._layout.types.items() if has_capacities(t)}
         self._identities = [[Id(sort, i) for i in range(n)] for sort, n in instance.sorts.items()]
         predicates = exploration.program.predicates
-        # With very many properties, several share a flag.
+        # The predicates behind each flag; with very many, several share one. A predicate of the
+        # kind "fault" is true where its property has an evaluation error.
         self._flags = [[predicates[i] for i in bit] for bit in predicate_bits(exploration.program)]
         self._expand = EXPAND(self.search.kernel.expand)
         self._out = np.zeros((1, self._layout.words), np.uint64)
@@ -119,7 +124,7 @@ class SpecEngine:
     def expand(self, row: Rows) -> Rows | None:
         kernel = self.search.kernel
         steps = np.zeros(kernel.actions + 1, np.int64)  # of each action, with those that are cut
-        event = np.zeros(e.EVENT_WORDS, np.int64)
+        event = np.zeros(e.EVENT_WORDS, np.int64)  # where the code reports a failure
         while True:
             cap = len(self._out) - 1  # successors that do not fit overwrite one spare row
             out = address_of(self._out)
@@ -136,6 +141,7 @@ class SpecEngine:
         return self.search.sweep_rows(self.search.kernel.check, wanted, rows)
 
     def predict(self, path: Path) -> int | None:
+        # The properties that the machine code tests for errors. An error in another one is a bug.
         partial = {p.index for members in self._flags for p in members if p.kind == "fault"}
         flagged = {p.index for members in self._flags for p in members}
         values = {}
@@ -189,6 +195,7 @@ class SpecEngine:
         return spliced
 
     def _reduce(self, state: State) -> State:
+        """Returns the state with the local states merged and the messages dropped by `--reduce`."""
         return self._reduction.light(state) if self._reduction else state
 
     def _shuffle(self, state: State, random: Random) -> State:

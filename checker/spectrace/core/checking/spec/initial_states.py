@@ -1,7 +1,7 @@
 """Draws random initial states of a `.spec` instance, as the starts of random walks.
 
-Only states within the instance's *bound*, its constraint on states, are drawn. A few initial states
-are listed and chosen from. If there are too many, each is built from random choices.
+Only states within the instance's *bound*, its constraint on states, are drawn. If there are few
+initial states, they are listed and chosen from. Otherwise each is built from random choices.
 """
 
 from __future__ import annotations
@@ -28,6 +28,7 @@ def draw_initial(machine: SpecMachine, random: Random) -> Iterator[State]:
     """Yields random initial states within the bound forever, or nothing if there is none."""
     is_within = partial(machine.is_within_bound, None)
     states = list(islice(machine.initial_states(), MAX_LISTED + 1))
+    # Without a state within the bound, this loop would never yield or end.
     if len(states) > MAX_LISTED and any(map(is_within, machine.initial_states())):
         while True:
             yield from filter(is_within, machine.initial_states(random))

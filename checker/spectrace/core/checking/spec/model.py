@@ -88,7 +88,7 @@ class SpecModel(CheckedModel[SpecConclusion]):
     ) -> SpecConclusion:
         from spectrace.core.engines.order import nothing_failed
 
-        if self.instance.unhidden:
+        if self.instance.unhidden:  # the instance leaves ghost variables out of the state
             from spectrace.core.checking.spec.hidden_ghosts import confirm_with_ghosts
 
             conclusion = confirm_with_ghosts(self.instance, conclusion, options)
@@ -203,6 +203,7 @@ class SpecModel(CheckedModel[SpecConclusion]):
     def adopt_walk(self, conclusion: SpecConclusion, discovery: Discovery) -> SpecConclusion:
         result = conclusion.result
         assert result.swarm
+        # A search that was not cut short must have found the failure too, unless a view hides it.
         if result.swarm.search_stopped_by is None and not result.viewed:
             raise AuditError(
                 f"the search has missed what a random walk found: {discovery.claim}; this is a bug "

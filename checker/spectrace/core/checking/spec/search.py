@@ -95,7 +95,8 @@ def run_search(instance: Instance, options: SearchOptions, end: float | None) ->
     try:
         conclusion = repeat_with_paging(search(options), search, options, needs_all_states=True)
     except Disagreement:
-        # A trace keeps the messages that the reduction removes, so they may overflow a capacity.
+        # The replay of a counterexample has failed. That is no bug if the network has a declared
+        # capacity: the replay keeps the messages that `--reduce` removes, and these may exceed it.
         if not (options.reduce and instance.model.limited):
             raise
         conclusion = run_search(instance, replace(options, reduce=False), end)
@@ -141,8 +142,10 @@ def _search_once(
         if options.engine == "python":
             instance = widening.with_unlimited_capacities(instance)
             attempt = PythonSearch(options, end).attempt
-        # Counts under a view depend on the layout.
+        # `masks` are capacities that let some sets be stored as bit masks. Not under a view, whose
+        # counts depend on the layout.
         masks = None if instance.view or instance.model.capacities else choose_masks(instance)
+        # A search that is not saved may begin with a trial (see `NativeSearch.attempt`).
         instance, result = widening.explore_with_widening(
             instance, limits, attempt, checkpoints is None, masks
         )
@@ -169,7 +172,7 @@ def search_for_lasso(
             if result.stopped_by not in (None, StopCause.STATES, StopCause.DEPTH):
                 return result
             assert exploration.search
-            has_expanded = exploration.search.partition.source > 0
+            has_expanded = exploration.search.partition.source > 0  # the next state to expand
             return check_liveness(exploration, result) if has_expanded else result
 
     # A part of the graph cannot refute `recoverable`: the way back may lie beyond the limits.
@@ -297,10 +300,15 @@ class NativeSearch:
         self.spill = spill
         # the finished levels of the attempt that overflowed
         self._earlier: PreviousSearch | None = None
-        self._is_long = False  # what the last attempt predicts for the next
+        self._is_long = False  # does the last attempt predict that optimised code will pay?
         self._has_searched = False
 
     def attempt(self, instance: Instance, limits: Limits, is_trial: bool) -> Result:
+        """Searches once with the capacities of this instance. An overflow is a result too.
+
+        is_trial: this is a short first search with generous capacities. If the instance proves
+            large, it is followed by one with the capacities that were needed.
+        """
         try:
             with reporting_unsupported():
                 exploration, result = self._explore(instance, limits, is_trial)
@@ -407,6 +415,8 @@ class NativeSearch:
             if name in result.witnesses
         }
         result = check_graph(exploration, result, limits)
+        # A violation without a trace is a `reachable` property without a witness. Like `holds`, it
+        # cannot be replayed, and so is audited.
         is_unreached = result.verdict is Verdict.VIOLATED and result.trace is None
         if options.audit and (result.verdict is Verdict.HOLDS or is_unreached):
             from spectrace.core.checking.spec.audit import audit_instance

@@ -87,7 +87,7 @@ class _SmallSearch(ReferenceSearch):
         # the transitions of each state by their action, and how many were cut
         self._counts: dict[Key, tuple[Counter[str], int]] = {}
         self._depths: dict[Key, int] = {}
-        self._edges: list[tuple[Key, Key]] = []  # those on shortest paths
+        self._edges: list[tuple[Key, Key]] = []  # the steps that lie on shortest paths
 
     def decide(self) -> Result | None:
         """Searches, and returns the result if it is that of the native search, else None.
@@ -98,7 +98,7 @@ class _SmallSearch(ReferenceSearch):
             result = self.run()
             if result.stopped_by == StopCause.INTERRUPT:
                 return result
-            if self.excluded:
+            if self.excluded:  # the bound has left out initial states
                 return None
             if result.trace is not None:
                 return self._count_orbits(result) if self._is_only_counterexample() else None
@@ -122,6 +122,7 @@ class _SmallSearch(ReferenceSearch):
         new = super()._expand(state)
         self._counts[self.key(state)] = self.fired - fired, self.cut - cut
         expanded = len(self._counts)
+        # The work so far is extrapolated to the waiting states and their descendants.
         predicted = expanded + DESCENDANTS * (len(self.states) - expanded)
         if self._meter.spent * predicted / expanded > MAX_PREDICTED_WORK:
             raise WorkLimitExceeded
@@ -138,6 +139,7 @@ class _SmallSearch(ReferenceSearch):
     def _representatives(self) -> dict[Key, Key]:
         """For each state, the first of its orbit."""
         keys = list(self.states)
+        # Swaps of neighbouring identities generate all permutations of a sort.
         swaps = [
             {Id(sort, i - 1): Id(sort, i), Id(sort, i): Id(sort, i - 1)}
             for sort, size in self.instance.sorts.items()
@@ -145,7 +147,7 @@ class _SmallSearch(ReferenceSearch):
         ]
         # With an identity as a parameter, the orbits also have states that are not reachable.
         closure, images = close_under_renamings(keys, swaps, MAX_RENAMED)
-        if len(images) < len(closure):
+        if len(images) < len(closure):  # MAX_RENAMED has cut it short
             raise WorkLimitExceeded
         return {closure[i]: closure[orbit[0]] for orbit in find_orbits(images) for i in orbit}
 
@@ -169,6 +171,8 @@ class _SmallSearch(ReferenceSearch):
 
         Otherwise the engines may choose different ones.
         """
+        # A finding is a failure of some kind. Those with the least key are first in the order in
+        # which the engines report them.
         first = min(finding.key for finding in self.findings)
         findings = [finding for finding in self.findings if finding.key == first]
         if findings[0].rank not in (findings[0].RANKS[x] for x in ("invariant", "deadlock")):

@@ -97,9 +97,12 @@ class InstanceSwarm:
             if self._widen(widening.needed_capacities(self.instance, result)):
                 space.close()
                 space = self.space = self._compile()
-                hunt.tally.registers[:] = 0  # the same states now have other rows
-                hunt.tally.least_steps[:] = f.NEVER  # and the predicates other bits
-            elif hunt.settings.skips_overflows:  # the kernel cannot tell it from a failure
+                # The estimate of distinct states and the steps to each predicate start again,
+                # since the new code packs states and numbers predicates differently.
+                hunt.tally.registers[:] = 0
+                hunt.tally.least_steps[:] = f.NEVER
+            elif hunt.settings.skips_overflows:
+                # The machine code has taken this overflow for a failure, so its run is skipped.
                 hunt.finished_runs += 1
             else:
                 hunt.settings = replace(hunt.settings, skips_overflows=True)
@@ -117,7 +120,11 @@ class InstanceSwarm:
                     self._enlarge(overflow.needs)
 
     def _widen(self, needed: dict[str, int]) -> bool:
-        """Enlarges the capacities and returns True, or returns False if they have grown enough."""
+        """Enlarges the capacities and returns True, or returns False if they have grown enough.
+
+        `needed` has the sizes by the capacities' names. One for an end of a range of numbers is
+        known by its prefix; any other limits the elements of a collection.
+        """
         for name, size in needed.items():
             is_number = name.startswith((LOWER_PREFIX, UPPER_PREFIX))
             if abs(size) > (widening.MAX_MAGNITUDE >> 2 if is_number else MAX_ELEMENTS):
@@ -143,6 +150,7 @@ class InstanceSwarm:
         """Puts the statistics into the result."""
         tally = self.hunt.tally
         witnesses = self._result.witnesses
+        # `watched` has the `reachable` properties that the machine code looks for, by their bits.
         for bit, name in space.watched.items():
             if (steps := int(tally.least_steps[bit])) < witnesses.get(name, f.NEVER):
                 witnesses[name] = steps

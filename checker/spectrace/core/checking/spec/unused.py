@@ -186,6 +186,7 @@ class _Unseen:
         for name, t in layout.types.items():
             if not exploration.search or not any(e in walk_type(t) for e, _ in self.members - seen):
                 continue
+            # Only the distinct values of this variable's bits in the packed states are decoded.
             mask = np.array(layout.mask([name]), np.uint64)
             for block in exploration.search.states():
                 for row in np.unique(block & mask, axis=0):
@@ -271,6 +272,7 @@ def _find_needed(instance: Instance) -> set[Node]:
                         roots |= _reads(instance, address, fields)
             else:
                 roots |= needed
+    # Variables that spectrace has added, such as the network, always count as needed.
     roots |= {(v.name,) for v in instance.vars.values() if v.hidden}
     return set(search_breadth_first(roots, lambda node: needs.get(node, ())))
 
@@ -329,6 +331,10 @@ def _analyse_discards(instance: Instance) -> Iterator[tuple[UnusedDeclaration, b
 
     The finding's `why` is empty if the line is needed even with `--reduce`.
     """
+    # The analysis of `--reduce` explores each process alone, and merges its local states into
+    # classes. For a process `c`, `c.of` has the class of each local state, `c.useful` the messages
+    # that each class can still use, and `c.graph.discarded` those that each local state discards.
+    # `analysis.kinds` are the kinds of messages that `--reduce` can drop.
     analysis = analyse(instance)
     sent = {m.name for c in analysis.classes for m in c.graph.sent}
     for a in instance.actions:
@@ -350,13 +356,15 @@ def _analyse_discards(instance: Instance) -> Iterator[tuple[UnusedDeclaration, b
 
 
 def _find_unneeded_discards(model: Model, end: float) -> list[UnusedDeclaration]:
-    """The `discard` lines that the first instance does not need with `--reduce`, and those that
-    never discard in any instance.
+    """Finds the `discard` lines that are needless with `--reduce`, or that never discard.
+
+    The first is judged by the first instance that is not slow. The second must be so in all of
+    these, and is not reported if the time runs out before.
     """
     if all(a.receive is None or a.receive.discard is None for a in model.actions):
         return []
     findings: list[UnusedDeclaration] = []
-    idle: dict[str, UnusedDeclaration] = {}
+    idle: dict[str, UnusedDeclaration] = {}  # the lines that have discarded nothing so far
     for n, decl in enumerate(d for d in model.instances.values() if not d.slow):
         if n and (not idle or perf_counter() > end):
             break

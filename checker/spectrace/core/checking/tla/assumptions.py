@@ -62,6 +62,7 @@ def _decide(evaluator: Evaluator, limits: Limits, assumption: Formula) -> bool |
     context.options = replace(options, print=lines.append)
     try:
         with Meter(TRIAL_WORK).running():
+            # A false assumption is left to the caller's own evaluation, which reports it.
             holds = evaluator.holds(assumption.term) or None
     except EvaluationError:
         holds = None

@@ -120,8 +120,10 @@ class TlaEngine:
         # Recursion may take exponential time without memos, so it gets empty ones.
         is_recursive = any(term.kind is Kind.CALL for term in inspector.walk_terms())
         self._context = machine.make_context(has_memos=is_recursive)
+        # The time that the machine code may still run without memos; infinite for no limit.
         self._seconds_left = NO_MEMO_FACTOR * meter.limit / UNITS_PER_SECOND
-        # Memos save calls of the reference, so the clock would decide how far the budget goes.
+        # Code that calls the reference is never switched to memos. They save such calls, which
+        # are charged, so the clock would decide how far the budget goes.
         units = machine.units.by_number.values()
         if is_recursive or any(unit.mode is Mode.REFERENCE and unit.term.free for unit in units):
             self._seconds_left = math.inf
@@ -166,7 +168,7 @@ class TlaEngine:
     def expand(self, row: Rows) -> Rows | None:
         with self._running_natively():
             rows = self._exploration.expand_row(row, self._context)
-        words = self._context.words
+        words = self._context.words  # what the code has reported, at the offsets in `h`
         is_deadlock = self._model.check_deadlock and not words[h.GENERATED]
         return None if is_deadlock or words[h.VIOLATED] else rows
 
@@ -174,6 +176,7 @@ class TlaEngine:
         return wanted & (not all(map(self._satisfy_invariant, self._machine.restore_rows(rows))))
 
     def _satisfy_invariant(self, rows: Rows) -> bool:
+        """Does the machine code find all invariants true in all of these states?"""
         states = np.arange(len(rows), dtype=np.int32)
         no_steps = np.zeros(0, np.int64)
         holds = np.zeros(len(rows), np.bool_)  # it stays false from an evaluation error on
@@ -200,7 +203,10 @@ class TlaEngine:
         return keys[0] == keys[1]
 
     def may_differ(self, stored: tuple[Value, ...], image: tuple[Value, ...], level: int) -> bool:
-        """By the machine code, does a permutation fail a check, or lead to other orbits?"""
+        """Screens a state and its permutation in machine code, for audit_symmetry.py.
+
+        Returns True if either fails a check, or if their steps lead to different orbits.
+        """
         self._meter.spend(UNITS_PER_PAIR)
         orbits = []
         for state in (stored, image):

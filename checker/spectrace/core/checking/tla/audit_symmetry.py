@@ -112,6 +112,8 @@ class SymmetryAudit:
                 location = self._locate([formula.term], pair[0], pair[1], inverse)
                 return f"lets a step violate {formula.name}", location or formula.location
 
+        # The image is a deadlock. Otherwise stuttering is no difference, so `state` is in both
+        # lists.
         if not others and self._model.check_deadlock:
             unmatched = list(own)
         else:

@@ -39,7 +39,7 @@ from spectrace.core.tla.semantics.values import State
 
 BATCH_STATES = 5_000  # of the walks that are joined into one graph
 LEAST_SECONDS = 3.0  # that the checks of walks may take in all, however short these are
-DUE_SECONDS = 0.5  # for less, walks are not paused
+DUE_SECONDS = 0.5  # walks are paused only when the share of the time has grown to this
 FIRST_WALKS = 50  # of a simulation without an end; they are checked at once
 
 TakeWalk = Callable[[], Behaviour | None]  # returns a further walk, if any
@@ -119,6 +119,8 @@ class PartialCheck(TemporalCheck):
                     if outcome and self._is_reported(outcome):
                         return outcome
             except ReplayError as error:
+                # With a VIEW, or with effects that bear on the property, a lasso of the graph need
+                # not be a behaviour. Otherwise this is a bug.
                 if not (self.model.view or each in self.rule.obstacles):
                     raise Disagreement(f"a lasso is wrong: {error}") from None
         return TemporalOutcome()
@@ -139,7 +141,11 @@ def _join_walks(walks: Sequence[Sequence[State]]) -> TlaSearchResult:
 
 
 class WalkLiveness:
-    """Checks the walks of a simulation, in batches, as far as its share of the time goes."""
+    """Checks the walks of a simulation, in batches, as far as its share of the time goes.
+
+    The walker asks `is_due` now and then, and if so calls `pause`. At its end it calls `conclude`.
+    Both get a function that returns the next unchecked walk.
+    """
 
     def __init__(self, evaluator: Evaluator, options: WalkOptions, end: float | None) -> None:
         evaluator = evaluator.copy(quiet=True)
@@ -150,6 +156,8 @@ class WalkLiveness:
         self._share = TimeShare()
         first_end = shorten_end(end, OVERRUN * LEAST_SECONDS)
         self._check = PartialCheck(evaluator, options.limits, first_end, options.full_liveness)
+        # `full_liveness` is for `spectrace tlc`. With a number of walks, it checks all of them,
+        # however long that takes.
         self.checks_all = options.full_liveness and options.traces is not None
         self._is_sample = not options.full_liveness
         self._checked = 0  # walks
@@ -189,6 +197,10 @@ class WalkLiveness:
         conclusion.caveats = (f"{', '.join(names)}: no lasso in {walks}",)
 
     def _check_walks(self, take: TakeWalk, end: float | None, is_last: bool) -> None:
+        """Checks batches until a lasso is found, or the walks or the available time run out.
+
+        is_last: the simulation has ended, so what is left of LEAST_SECONDS may be used too.
+        """
         share = self._share
         try:
             while not self.found:

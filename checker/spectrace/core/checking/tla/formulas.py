@@ -103,6 +103,7 @@ class Translator:
         )
 
     def _number(self, term: Term, is_action: bool) -> Atom:
+        """Returns the atom for a term. Terms that differ only in their locations share one."""
         key = self._strip(make(Kind.TUPLE, term, terms.TRUE if is_action else terms.FALSE))
         if key not in self._atoms:
             numbered = self.action_terms if is_action else self.state_terms
@@ -174,6 +175,7 @@ def _on_stuttering(term: Term) -> bool | None:
     values = [_on_stuttering(operand) for operand in term.operands]
     if term.kind is Kind.NOT:
         return None if values[0] is None else not values[0]
+    # One true operand decides a disjunction, and one false operand a conjunction.
     decisive = term.kind is Kind.OR
     if decisive in values:
         return decisive

@@ -38,7 +38,8 @@ class ReferenceGraph(RecordedStates):
 
     def __init__(self, searched: TlaSearchResult, translator: Translator) -> None:
         super().__init__(searched, translator)
-        # With the level in the VIEW, even a step that changes nothing leads to another node.
+        # Steps that change nothing are dropped, but only if they stay at their node: with the level
+        # in the VIEW, they lead to another one.
         edges = [
             dict.fromkeys(
                 (target, step.state)
@@ -51,6 +52,7 @@ class ReferenceGraph(RecordedStates):
         self.ends: Array = np.array([0, *accumulate(map(len, edges))], np.int64)
         self.targets: Array = np.array([target for row in edges for target, _ in row], np.int32)
         self.initial: Array = np.array(searched.initial, np.int32)
+        # The state after each edge. With a VIEW it may differ from the stored state of the target.
         self._successors = [state for row in edges for _, state in row]
 
     def state_truth(self, atom: int, states: Array) -> Array:
@@ -134,6 +136,7 @@ class PartialGraph:
             raise UndefinedAtom(error, int(sources[index]), target) from None
 
     def _has_value(self, atom: int, states: Array, wanted: bool) -> Array:
+        """Returns for each state whether the atom evaluates to `wanted` there, without an error."""
         term = self.translator.state_terms[atom]
         with suppress(EvaluationError):
             values: Array = self.graph.state_truth(atom, states) == wanted

@@ -114,11 +114,13 @@ def check_and_audit_liveness(
     from spectrace.core.tla.vacuity.fairness import list_doubtful_properties
 
     is_audited = False
+    # The audit goes first unless the native check has more to report: the states without SYMMETRY,
+    # or properties that may hold vacuously.
     if options.tries_interpreter and not (model.symmetry or list_doubtful_properties(model)):
         with suppress(AuditError):  # it is violated, and machine code finds a short lasso
             audit(is_alone=True)
             is_audited = True
-    if conclusion.holds and not conclusion.result.audit:
+    if conclusion.holds and not conclusion.result.audit:  # it is set if the audit has decided
         check_liveness(evaluator, searched, conclusion, options, end)
     if not is_audited:
         audit(is_alone=False)
@@ -132,6 +134,7 @@ def _audit_cycles(
     end: float | None,
     is_alone: bool,
 ) -> None:
+    """Runs `confirm_liveness` within the budget, and sets the result's `audit` if it decides."""
     from spectrace.core.checking.auditing.disagreement import report_bug
     from spectrace.core.checking.auditing.interface import Refuted
 

@@ -112,6 +112,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
             complete_search(self.opened.evaluator, conclusion, options.limits, end)
         if conclusion.holds and self.opened.model.symmetry and not options.audit:
             conclusion.result.omit(UNTESTED_SYMMETRY)
+        # No step was taken, perhaps because of a condition that is false whatever the state.
         if conclusion.holds and not conclusion.result.depth:
             self.opened.check_constant_conditions()
         return conclusion
@@ -124,7 +125,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
         return self._restart(model if formula else replace(model, check_deadlock=False), dropped)
 
     def drop_safety(self, name: str) -> TlaModel:
-        """Like `drop_failure`, but a property keeps its conjuncts that need a lasso."""
+        """Returns the model without the safety part of a property; its temporal part stays."""
         model = _drop_properties(self.opened.model, [name])
         model = replace(model, temporal_properties=self.opened.model.temporal_properties)
         return self._restart(model, (*self._dropped, name))

@@ -105,7 +105,10 @@ class NativeModelSearch:
         return conclusion
 
     def _record(self, outcome: TlaOutcome, exploration: TlaExploration) -> TlaConclusion:
-        """Converts the counts of the search to a conclusion, and to the statistics of `TLCGet`."""
+        """Converts the counts of the search to a conclusion, and to the statistics of `TLCGet`.
+
+        `outcome.kind` is the kind of failure that the machine code has found, if any.
+        """
         search = outcome.search
         fired: Counter[str] = Counter()
         for action, times in zip(self.model.actions, outcome.fired, strict=True):
@@ -153,6 +156,8 @@ class NativeModelSearch:
         self, exploration: TlaExploration, outcome: TlaOutcome, conclusion: TlaConclusion
     ) -> None:
         """Replays a counterexample; or else checks the temporal properties, and audits `holds`."""
+        # A sequential search stores each successor at once, on one thread. Any other may have gone
+        # on after the spec's request to exit.
         has_exited = self.evaluator.context.exit_requested and not exploration.is_sequential
         if outcome.kind and has_exited and self.inspector.is_repeatable():
             raise NotCompilable(AFTER_EXIT)
@@ -162,9 +167,11 @@ class NativeModelSearch:
         if conclusion.holds and exploration.model is not self.model:  # see possibilities.py
             with conclusion.catch_limits():
                 track_witnesses(self.evaluator, exploration, conclusion.threads)
+        # For a spec that validates a log, the deepest states show how far the log was followed.
         if conclusion.holds and may_follow_log(self.model):
             with recording_bugs(conclusion.result.internal_errors, "hint"):
                 conclusion.deepest = exploration.list_deepest(MAX_DEEPEST)
+        # Without --ray, a model with temporal properties never moves its states to disk.
         if conclusion.holds and self.model.temporal_properties and exploration.serialised_search:
             name = self.model.temporal_properties[0].name
             conclusion.stop(StopCause.MEMORY)
@@ -182,9 +189,15 @@ class NativeModelSearch:
                 )
 
     def _replay(self, outcome: TlaOutcome, is_sequential: bool) -> Failure:
+        """Replays the states of the search's failure, and returns what the reference finds there.
+
+        Raises Disagreement if that is nothing, or NotCompilable if the model is not repeatable.
+        """
         try:
             with rehearse(self.evaluator):
                 failure = self.inspector.find_failure(outcome.states)
+            # The replay reads the statistics of the search's end, so a spec that uses them may fail
+            # for another reason than it did in the search.
             is_other = failure.kind != outcome.kind
             if is_other and is_sequential and not self.inspector.is_repeatable():
                 raise ReplayError("it may fail only with the statistics of the end")

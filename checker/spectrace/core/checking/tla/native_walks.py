@@ -10,7 +10,13 @@ A walk usually chooses among all initial states, and among all successors of an 
 its choices are tried in random order, up to the first that succeeds. `draws_start` does so for the
 initial predicate, and `draws_values` for the steps. The result warns if either was forced.
 
-The *registers* of `TLCSet` and `TLCGet` belong to a thread, which keeps them in its *bank*.
+The `Simulator` (engines/native/tla/simulator.py) has a *walker* for each thread. Of n walkers,
+number i takes the walks i, i + n, and so on. A walker's `q` is an array of settings and counters,
+whose indices are in `fields`. Its *bank* has its own *registers*, those of `TLCSet` and `TLCGet`.
+
+The *mode* "weighted" is that of `simulate`: it chooses an action by weight, and then an instance.
+"simulate" and "generate" are those of `spectrace tlc`, in which all instances are equally likely.
+"generate" always draws.
 """
 
 from __future__ import annotations
@@ -103,6 +109,7 @@ class PlainWalks:
                 seconds = time.process_time() - started
                 slowness = describe_slowness(simulator.machine, seconds)
                 self.result.advice = self.result.advice or slowness
+                # The replay of a failure raises it, and so does not return.
                 if not is_start_correct:
                     self._replay.follow(None, simulator.listing)
                 if simulator.failure:
@@ -127,6 +134,8 @@ class PlainWalks:
                     self._walk(simulator, draws_start)
                 return is_prepared
             except (TooWide, MemoryLimitExceeded):
+                # The phase that was too large, the steps or the initial states, draws next time. If
+                # it has drawn already, nothing helps.
                 if draws_values if is_prepared else draws_start:
                     raise
                 draws_start |= not is_prepared
@@ -154,6 +163,7 @@ class PlainWalks:
         if init is None:
             raise NotCompilable("the model has no states")
         is_weighted = options.mode == "weighted"
+        # The effects whose order matters, such as output and registers.
         ordered = [x for x in self._effects if not is_level(x) and "!Random" not in x.data]
         # Only TLC's command line promises a worker for each thread, whatever that changes.
         threads = 1 if is_weighted and ordered else limit_threads(options.threads)
@@ -181,6 +191,7 @@ class PlainWalks:
             for text in self.result.warnings
         ]
         self._taken = 0
+        # May a walk depend on the earlier ones of its thread? Then repeating it repeats those too.
         inherits = any(uses_register(term) or term.data == "TLC!TLCGet" for term in ordered)
         return Simulator(machine, settings, threads, inherits, self._end)
 
@@ -214,6 +225,8 @@ class PlainWalks:
     def _record(self, simulator: Simulator) -> None:
         result = self.result
         context = self._evaluator.context
+        # These arrays have an entry for each action, after a first one that counts the walks. An
+        # action that had steps but none to take counts as fired once.
         self.count, *taken = simulator.add_up(fields.TAKEN)
         counts = zip(simulator.machine.actions, taken, simulator.add_up(fields.ENABLED)[1:])
         result.fired = {name: times or min(enabled, 1) for name, times, enabled in counts}
@@ -236,6 +249,7 @@ class PlainWalks:
         context = self._machine.evaluator.context
         with self._machine.session():
             path = None
+            # If the initial states were listed, the first move only names one of them.
             if simulator.initial_count:
                 state = moves.pop(0).state
                 assert state
@@ -244,6 +258,7 @@ class PlainWalks:
                     context.registers = dict(self._first_registers)
                     self._replay.confirm_listed(replace(simulator.listing, state=state))
             context.registers = registers
+            # `TLCGet` must give the replay the statistics that the machine code saw in this walk.
             statistics = context.statistics
             statistics.traces = number + 1
             statistics.diameter, statistics.worker = divmod(number, len(simulator.walkers))

@@ -66,7 +66,7 @@ class StepSampler:
         for name in sorted(self.groups, key=draw_rank):
             for instance in self._rotate(self.groups[name]):
                 steps = self.solve(instance, path)
-                yield from zip(steps) if self._draws_values else [steps]
+                yield from zip(steps) if self._draws_values else [steps]  # `zip` makes 1-tuples
 
     @cached_property
     def groups(self) -> dict[str, list[Instance]]:
@@ -76,7 +76,7 @@ class StepSampler:
         """The instances in TLC's order: from a random one, with a random stride."""
         size = len(instances)
         first = stride = 0
-        while size and gcd(stride, size) != 1:
+        while size and gcd(stride, size) != 1:  # a coprime stride visits each instance once
             first, stride = self._evaluator.context.random.choices(range(size), k=2)
         return (instances[(first + tried * stride) % size] for tried in range(size))
 
@@ -113,7 +113,7 @@ class Replay:
         self._context = machine.evaluator.context
         self._checks = RandomWalks(machine, options)
         self._checks.sampler = self._sampler = StepSampler(machine, options.mode, False)
-        self._generator = [0]
+        self._generator = [0]  # the state of the random generator, which `follow` sets
         self._context.random = SplitMix(self._generator)
 
     def follow(self, path: Path | None, move: Move) -> Path:
@@ -133,6 +133,7 @@ class Replay:
                 found = self._attempt(path, instance, move.state)
             if found:
                 return found
+            # A failing move in which no instance has had a step can only be a deadlock.
             if path and not move.state and self._context.statistics.generated == generated:
                 self._check_deadlock(path, [instance for instance, _ in attempts])
         if move.state:
@@ -160,6 +161,8 @@ class Replay:
                 continue
             if self._checks.check_step(path, step):
                 found = found or (path.then(step) if is_wanted else None)
+                # A repeatable model needs only the wanted step. Any other evaluates as much as the
+                # machine code did: all steps, or with drawing up to the first allowed one.
                 if found if self._is_repeatable else instance.draws_values:
                     break
         return found
@@ -175,6 +178,7 @@ class Replay:
         return None
 
     def _check_deadlock(self, path: Path, disabled: list[Instance]) -> None:
+        """Raises WalkFailure for a deadlock, if the disabled instances are all that there are."""
         tried = {(each.term, *each.bound.values()) for each in disabled}
         instances = (each for group in self._sampler.groups.values() for each in group)
         if all((each.term, *each.bound.values()) in tried for each in instances):

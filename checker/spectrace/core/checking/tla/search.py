@@ -62,11 +62,12 @@ if TYPE_CHECKING:
 ONLY_DRAWN = "only the values that were drawn are checked"
 TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
 TRIAL_TERMS = 8_000  # a model with more terms takes longer to compile, and gets a longer trial
-TRIAL_STATES = 5  # these are slow, since the evaluator prepares each term for its first use
-TRIAL_SHARE = 1 / 16  # of the time, after which the speed of the further ones is extrapolated
+TRIAL_STATES = 5  # the first states are slow, as the evaluator prepares each term at its first use
+TRIAL_SHARE = 1 / 16  # of the trial's time, for measuring the speed of the states after these
 PENDING_FACTOR = 2  # a cautious guess of the states to come, for each that waits to be expanded
-TRIAL_OVERRUN = 2  # the clock ends it after this many times as long
-TRIAL_BYTES_PER_SECOND = 1 << 27  # of its allowed time; the process would keep what it has taken
+TRIAL_OVERRUN = 2  # the clock ends a trial after this many times its allowed time
+# The memory that a trial may take, by its allowed time. The process would keep what it has taken.
+TRIAL_BYTES_PER_SECOND = 1 << 27
 MEASURING_SECONDS = 0.005  # between two readings of the memory
 
 
@@ -119,7 +120,8 @@ class ModelSearch:
         self.inspector = Inspector(self.model, self.evaluator)
         self.options = options
         self.end = end
-        self._needs_all_states = bool(self.model.temporal_properties)
+        self._needs_all_states = bool(self.model.temporal_properties)  # would paging help?
+        # The folder of a search on disk that has still run out of memory. Paging resumes from it.
         self._overflowed: SearchFolder | None = None
 
     def run(self) -> TlaConclusion:
@@ -146,7 +148,8 @@ class ModelSearch:
         return conclusion
 
     def _run_once(self) -> TlaConclusion:
-        if self.model.init is None:
+        """Runs the trial, then machine code if needed, and the reference if that cannot be used."""
+        if self.model.init is None:  # the model has only assumptions
             return TlaConclusion(Result(Verdict.HOLDS, generated_states=0, engine="python"))
         options = self.options
         is_local = options.engine == "python" or options.depth_first
@@ -166,6 +169,7 @@ class ModelSearch:
 
         context = self.evaluator.context
         registers = dict(context.registers)
+        # Only the reference search records the length of the queue for each state (recorded.py).
         temporal = list_effects(list_terms(*EffectRule(self.model).plain.temporal_properties))
         try:
             if QUEUE in map(name_effect, temporal) and not self._is_saved:
@@ -231,7 +235,8 @@ class ModelSearch:
         return self.options.engine == "native" and not needs_code and not self._may_write
 
     def _try_reference(self) -> TlaConclusion | None:
-        """The conclusion of the reference search, unless that takes longer than compiling."""
+        """Runs the trial. Returns its conclusion, or None if it would take longer than
+        compiling."""
         context = self.evaluator.context
         settings = context.options
         registers = dict(context.registers)

@@ -107,6 +107,7 @@ class ModelSwarm:
             self._compile()
             if self._space.has_initial_failure:
                 return []
+            # For a failing step, the path ends in the state before it.
             status = swarm_fields.STEP if fails_in_step else swarm_fields.PREDICATE
             rows = self._space.encode(states[:-1] if fails_in_step else states)
             return self._minimise(FailingPath(rows, status, 0), lambda _: None)
@@ -141,11 +142,14 @@ class ModelSwarm:
             self._space = TlaSpace(self.model, self.evaluator, self.memory, self.hunt.pace.threads)
 
     def _is_crowded(self) -> bool:
+        """Is the heap full, or would a new space free more than half of the allowed memory?"""
         machine = self._space.machine
         freeable = machine.used_bytes - machine.heap.atom_bytes
         return self._space.is_full or freeable > self.memory // 2
 
     def _search(self) -> FailingPath | None:
+        """Hunts until a walk fails or the walks end, with pauses for liveness and for new
+        spaces."""
         hunt = self.hunt
         liveness = self._liveness
         while True:
@@ -160,6 +164,7 @@ class ModelSwarm:
                 continue
             if path or hunt.stopped_by or not hunt.is_halted:
                 return path
+            # The space has halted the walks, as it does when its heap is full.
             try:
                 self._space.machine.raise_error()
             except MemoryLimitExceeded:
@@ -195,7 +200,8 @@ class ModelSwarm:
             self._space = TlaSpace(self.model, self.evaluator, self.memory, self.hunt.pace.threads)
         shortest = minimise_in(self._space)
         if self._space.is_full and not self.hunt.stopped_by:
-            # How far it got depends on what other threads and earlier walks had put there.
+            # How far the minimisation got depends on what other threads and earlier walks had put
+            # into the heap. So it is repeated in an empty one, with one thread.
             self.hunt.pace = replace(self.hunt.pace, threads=1)
             self._space = TlaSpace(self.model, self.evaluator, self.memory, 1)
             repeated = minimise_in(self._space)

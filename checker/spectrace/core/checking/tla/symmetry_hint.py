@@ -47,6 +47,7 @@ def suggest_symmetry(model: Model, end: float | None) -> str:
         return ""
     try:
         sets = SymmetricSets(inspector.evaluator)
+        # `sets.named` has the sets of model values by name. These are not in the model's SYMMETRY.
         undeclared = [x for x in sets.named if sets.declared_values.isdisjoint(sets.named[x])]
         sample = _take_sample(inspector) if undeclared or sets.choose() else []
         occurring = collect_model_values(tuple(sample))
@@ -114,6 +115,7 @@ def _looks_symmetric(
     remaining = iter(sample)
     audit = SymmetryAudit(_make_inspector(sets.declare([values])), Meter(2 * UNITS))
     differences = audit.run(remaining, end)
+    # The audit has consumed as many states as its budget allowed.
     compared = len(sample) - len(list(remaining))
     return not differences and compared >= MIN_COMPARED
 

@@ -223,7 +223,9 @@ class TemporalCheck:
             return TemporalOutcome(stopped_by=StopCause.INTERRUPT)
 
     def run(self, searched: TlaSearchResult | TlaExploration, may_compile: bool) -> TemporalOutcome:
+        """Builds the graph, from the first search or by a second one, and checks the properties."""
         fairness, properties = self._translate_all()
+        # After a reference search, machine code pays only for a large second search.
         is_native = True
         if isinstance(searched, TlaSearchResult):
             most_states = searched.distinct * self.max_orbit
@@ -286,7 +288,7 @@ class TemporalCheck:
         graph = PartialGraph(built, self.translator)
         self.caveats = [SYMMETRY_CAVEAT.format(len(graph.ends) - 1)] if self.has_symmetry else []
         formula_search = FormulaSearch(graph, fairness)
-        unconfirmed = []
+        unconfirmed = []  # caveats for lassos whose replay has failed because of the VIEW
         for self.current, formula in properties:
             try:
                 with name_formula(self.current.name), self._within_limits():
@@ -307,7 +309,7 @@ class TemporalCheck:
     def _list_unfair(
         self, finder: FormulaSearch, properties: list[tuple[Property, Formula]]
     ) -> Iterator[NotChecked]:
-        """The properties that hold vacuously, such as `P ~> Q` if `P ~> FALSE` holds too."""
+        """Yields the properties that hold vacuously, such as `P ~> Q` if `P ~> FALSE` holds too."""
         from spectrace.core.checking.tla.graphs import UndefinedAtom
 
         is_exact = not (self.accepted_stops or self.rule.obstacles)
@@ -321,6 +323,8 @@ class TemporalCheck:
             with suppress(UndefinedAtom, FormulaTooLarge), self._within_limits():
                 for each, formula in properties:
                     if list(atoms_of(formula)) and not is_violated(drop_goal(formula)):
+                        # The conjuncts of a property share its name. FALSE is violated if the
+                        # model has any fair behaviour.
                         is_whole = names.count(each.name) == 1
                         yield describe_unfair(each, is_whole, is_violated(FALSE), self.model)
         except (TimeLimitExceeded, MemoryLimitExceeded, MemoryError):
@@ -434,6 +438,7 @@ class TemporalCheck:
         chooser: StepChooser,
     ) -> TemporalOutcome:
         """Replays a lasso, and evaluates the fairness and the property on it."""
+        # The stem ends in the state at which the cycle starts, and `cycle` leads back to it.
         cycle = [state for state, _ in lasso.cycle]
 
         def judge(stem: list[int]) -> tuple[Behaviour, _JudgedLasso]:
@@ -459,7 +464,10 @@ class TemporalCheck:
         )
 
     def _replay(self, stored: list[State], loop: int | None, chooser: StepChooser) -> Behaviour:
-        """A behaviour whose states have the same VIEW as these. Raises ReplayError."""
+        """Returns a behaviour whose states have the same VIEW as these. Raises ReplayError.
+
+        loop: the position at which its cycle starts, or None for a plain path.
+        """
         model = self.model
         if not self.rule.has_fixed_graph:  # the constraints have allowed the stored steps
             model = replace(model, constraints=(), action_constraints=())
@@ -476,7 +484,7 @@ class TemporalCheck:
                 if is_same and inspector.allows_step(state, step.state, level):
                     yield replace(step, term=step.term and self._written_actions[step.term])
 
-        # What any draw gives is a step.
+        # With random operators, each step is tried repeatedly: it exists if any draw gives it.
         has_chance = self.rule.name_remaining(model.init, model.next) & DRAWS
         tries = range(MAX_REPLAYS if has_chance else 1)
         state = stored[0]
@@ -506,6 +514,8 @@ class _JudgedLasso:
         self.loop = behaviour.loop
         self.states = behaviour.states
         self._behaviour = behaviour
+        # The last of `states` closes the cycle, and is no position of its own. A behaviour that
+        # ends in stuttering gets its last state again for that.
         if self.loop == len(behaviour.steps):
             self.states.append(behaviour.last)
         self.length = len(self.states) - 1
@@ -519,6 +529,7 @@ class _JudgedLasso:
 
         steps = self._behaviour.steps
         is_cycle = self.states[-1] == self.states[self.loop]  # with a VIEW it may not be
+        # The cycle is unrolled, since the prefix may end only in a later round.
         if is_cycle:
             steps += steps[self.loop :] * measure_nesting(formula)
 

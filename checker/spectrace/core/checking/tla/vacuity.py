@@ -154,6 +154,9 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
         report = VacuityReport(evaluator, conclusion.result, branches, is_used[branches])
         conclusion.untaken = report.list_untaken()
         for name, parts in premises.items():
+            # A property is reported for its most telling defect: an unused premise, else that it
+            # claims nothing, else an unchanging subscript. Spellings follow if it has no unintended
+            # entry.
             entries = list(report.list_vacuous(name, parts, is_used[parts]))
             if not entries and is_placeholder(parts.root):
                 entries = [describe_constant(name, properties[name][0].location.place)]
@@ -172,6 +175,7 @@ def _examine(
     wait, so that they can share one pass over all states.
     """
     is_used: dict[Part, bool] = {}
+    # The parts to examine so far, each with the formula that it belongs to.
     owners = {part: parts for parts in formulas for part in parts.list_outermost([parts.root])}
     waiting: set[Part] = set()
     while pending := [part for part in owners if part not in is_used]:
@@ -201,6 +205,8 @@ class _Predicates:
         self._evaluator = evaluator
         self._model = model = evaluator.model
         self._conditions = Conditions(evaluator)
+        # The counts are by name, so they show that an action was taken only if no other has its
+        # name. Under a SYMMETRY, an asymmetric action may be taken in states that were not stored.
         names = Counter(action.name for action in model.actions)
         self._taken = {x.term for x in model.actions if fired[x.name] and names[x.name] == 1}
         self._untaken = {
@@ -210,6 +216,11 @@ class _Predicates:
         }
 
     def make(self, part: Part, parts: Parts) -> Term:
+        """Returns the part's predicate, or TRUE or FALSE if no sweep is needed to decide it.
+
+        `part.uses` are the terms for which the part's text stands, one for each use of its
+        definition.
+        """
         route = part.route
         if isinstance(parts, Branches):
             uses = [set(list_actions(term)) for term in part.uses]
@@ -220,6 +231,7 @@ class _Predicates:
         elif isinstance(parts, Premises) and part in parts.initial:
             return TRUE if self._may_hold_initially(route) else FALSE
         elif route.level is Level.ACTION and self._model.next:
+            # A route of a property that is an action must be true of a step of `Next`.
             route = make(Kind.AND, self._model.next, route)
         return self._conditions.make_predicate(route)
 

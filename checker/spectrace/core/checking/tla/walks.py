@@ -97,6 +97,7 @@ def _walk_plainly(inspector: Inspector, options: WalkOptions, end: float | None)
     from spectrace.core.checking.tla.native_walks import PlainWalks
     from spectrace.core.engines.native.tla.heap import NotCompilable
 
+    # The clock always changes, but files count as volatile only if the model writes some.
     volatile = VOLATILE_EFFECTS if inspector.writes_files() else VOLATILE_EFFECTS[:1]
     if effect := inspector.name_effect(volatile):
         raise NotCompilable(f"{effect} may have another value when a walk is repeated")
@@ -106,6 +107,7 @@ def _walk_plainly(inspector: Inspector, options: WalkOptions, end: float | None)
     conclusion = TlaConclusion(walks.result)
     with conclusion.catch_limits(), _catch_failure(machine, conclusion):
         walks.run()
+    # A warning means that the walks had too many states or steps to list, as shortening would.
     if conclusion.failure and _is_pure(inspector) and not walks.result.warnings:
         conclusion.failure = _shorten(inspector, conclusion.failure, options, end)
     if liveness:
@@ -138,6 +140,8 @@ def _shorten(
     end = min(end or math.inf, perf_counter() + SHORTENING_SECONDS)
     swarm = ModelSwarm(inspector.model, inspector.evaluator, options, Pace(options.threads, end))
     with suppress(*STOPS, WorkLimitExceeded, NotCompilable), rehearse(inspector.evaluator):
+        # Is the last step at fault, or does it leave the constraints? The two lists of steps are
+        # only a probe: too much work raises WorkLimitExceeded.
         in_step = failure.formula in inspector.model.action_properties
         with suppress(EvaluationError), Meter(MAX_WORK).running():
             in_step |= not inspector.allows_step(states[-2], states[-1], len(states) - 1)
