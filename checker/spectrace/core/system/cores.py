@@ -70,6 +70,7 @@ def measure_process_age() -> float | None:
     """The seconds since this process started, if Linux knows them."""
     with suppress(OSError, ValueError, IndexError, AttributeError):
         fields_after_name = Path("/proc/self/stat").read_bytes().rsplit(b")", 1)[1].split()
+        # Field 22 of that file is the start of the process, in clock ticks since the boot.
         start_time = int(fields_after_name[19]) / os.sysconf("SC_CLK_TCK")
         return time.clock_gettime(time.CLOCK_BOOTTIME) - start_time
     return None

@@ -25,6 +25,7 @@ else:
 
     read_at, write_at = os.pread, os.pwrite
 
+# The seconds that `move` waits after each failed attempt.
 MOVE_PAUSES = (0.01, 0.05, 0.25) if sys.platform == "win32" else ()
 
 

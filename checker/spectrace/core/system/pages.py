@@ -94,7 +94,7 @@ def map_sparse_file(descriptor: int, size: int) -> Area:
     """
     os.ftruncate(descriptor, size)
     area = mmap.mmap(descriptor, size)
-    area.madvise(mmap.MADV_REMOVE)
+    area.madvise(mmap.MADV_REMOVE)  # fails if the file system cannot make holes
     area.madvise(mmap.MADV_RANDOM)  # reading ahead would push out what is needed
     return area
 

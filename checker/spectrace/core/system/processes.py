@@ -34,6 +34,7 @@ class ProcessTree(subprocess.Popen[bytes]):
                 )
                 cleanup.callback(windows.call, "CloseHandle", windows.start_job(self.pid))
             else:
+                # The group 0 means a new one, which the child leads.
                 group = cleanup.enter_context(_start_guardian()).pid if is_guarded else 0
                 super().__init__(command, process_group=group, **options)
                 cleanup.callback(signal_group, group or self.pid, signal.SIGKILL)

@@ -9,8 +9,7 @@ from contextlib import suppress
 
 
 def join_words(words: Iterable[str]) -> str:
-    """Quotes words as a command line to show. The single quotes of POSIX mean nothing to
-    cmd.exe."""
+    """Quotes words as a command line to show. cmd.exe does not know POSIX's single quotes."""
     if sys.platform == "win32":
         return " ".join(f'"{word}"' if set(word) & set(" <>|&^(),;") else word for word in words)
     import shlex
@@ -32,7 +31,10 @@ def read_arguments() -> list[str]:
 
 
 def exit_at_once(code: int) -> None:
-    """Exits without freeing each object. Returns if a thread, profiler or debugger is at work."""
+    """Exits without freeing each object, to save time.
+
+    It returns instead if another thread, a profiler or a debugger is at work.
+    """
     if threading.active_count() > 1 or sys.getprofile() or sys.gettrace():
         return
     atexit._run_exitfuncs()

@@ -72,7 +72,7 @@ def before_termination(clean_up: Callable[[], None]) -> Iterator[None]:
     owner = os.getpid()
 
     def terminate(number: int, _: object) -> None:
-        if os.getpid() == owner:
+        if os.getpid() == owner:  # a fork inherits the handler, but must not clean up
             clean_up()
         restore_default(number)
         signal.raise_signal(number)
@@ -124,8 +124,7 @@ def reporting_signals(pipe: int) -> Iterator[None]:
 
 
 def wake_main_thread() -> None:
-    """Sends WAKE_UP to the main thread. On Windows that ends a sleep, but no other blocking
-    call."""
+    """Sends WAKE_UP to the main thread. On Windows it ends a sleep, but no other blocking call."""
     if sys.platform == "win32":
         windows.signal_main_thread(WAKE_UP)
     else:
@@ -185,6 +184,7 @@ def end_on_signal() -> Iterator[None]:
             raise KeyboardInterrupt
 
     with ExitStack() as handlers:
+        # SIGINT is included only if it has Python's default handler.
         for number in (SIGTERM, HANG_UP, *[SIGINT] * raises_at_interrupt()):
             handlers.enter_context(handle_signal(number, end))
         with suppress(KeyboardInterrupt):

@@ -85,6 +85,7 @@ class KnownFacts:
             self.facts.append((reads(plain), new))
 
     def define(self, name: str, value: Expr) -> None:
+        """Notes the value of a local. One whose value is too large remains an opaque term."""
         with suppress(ProofTooLong):
             self.names[name] = substitute_names(value, self.names)
 
@@ -167,6 +168,7 @@ class Prover:
             raise ProofTooLong
         match e:
             case Const():
+                # Even the wrong constant is proved in a branch that cannot be reached.
                 return e.value is truth or self.terms.contradict(facts.rows)
             case Apply(op="not", args=(x,)):
                 return self.prove(x, not truth, facts)
@@ -182,11 +184,16 @@ class Prover:
                 return self.prove(e.body, False, facts | self.element(e, facts))
         if facts.atoms and not _has_more_nodes(e, MAX_ATOM) and (e, truth) in facts.atoms:
             return True
+        # Otherwise refute each way in which the condition could have the other value.
         cases = self.terms.counter_cases(e, truth)
         return cases is not None and all(self.terms.contradict(facts.rows | rows) for rows in cases)
 
     def element(self, q: Quant, facts: Facts) -> Facts:
-        """The facts about a quantifier's variable that follow from the filters of its domain."""
+        """Returns what is known of a quantifier's variable if its domain is `{x for x in S if P}`.
+
+        That is P, and the filters of S in turn. Lowering expands `indices(q)` and `a..b` to this
+        form.
+        """
         d = q.domain
         if not (isinstance(d, SetOf) and d.body == Local(d.body.type, d.name)):
             return Facts()
@@ -240,9 +247,11 @@ class LinearTerms:
 
     def __init__(self) -> None:
         self.numbers: dict[Expr, int] = {}
+        # by the number of a term: the two inequalities that its type gives, if it is a range
         self.ranges: list[tuple[Row, ...]] = []
 
     def number(self, e: Expr) -> int:
+        """Returns the number of a term, and registers the term if it is new."""
         if e not in self.numbers:
             n = self.numbers[e] = len(self.ranges)
             match e.type:
@@ -275,7 +284,11 @@ class LinearTerms:
         return (less, more), (more, less)
 
     def inequalities(self, e: Expr, truth: bool) -> set[Row]:
-        """The inequalities that a condition with a truth value states."""
+        """Returns the inequalities that a condition with a truth value states.
+
+        Lowering has expanded the other comparisons into "lt", "eq" and "not". "fits" tests whether
+        a value is of the type in `attr`.
+        """
         match e:
             case Apply(op="lt", args=(a, b)) if _are_integers(a, b):
                 return {self.less(a, b, 1) if truth else self.less(b, a, 0)}
@@ -288,7 +301,10 @@ class LinearTerms:
         return set()
 
     def counter_cases(self, e: Expr, truth: bool) -> list[frozenset[Row]] | None:
-        """The cases in which a condition lacks the truth value; None if it is not linear."""
+        """Returns the cases in which a condition lacks the truth value; None if it is not linear.
+
+        Each case is a set of inequalities. For `a == b` to be false, they are `a < b` and `b < a`.
+        """
         match e:
             case Apply(op="eq", args=(a, b)) if truth and a == b:
                 return []
@@ -354,7 +370,7 @@ def _cheapest_term(system: set[Row]) -> int:
 
 
 def _eliminate(t: int, system: set[Row]) -> set[Row]:
-    """The system after the elimination of term t."""
+    """Returns the system without term t: each upper bound on t is added to each lower bound."""
     coefficients = {r: dict(r[0]).get(t, 0) for r in system}
     out = {r for r, k in coefficients.items() if k == 0}
     above = [(r, k) for r, k in coefficients.items() if k > 0]

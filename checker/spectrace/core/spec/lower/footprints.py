@@ -124,8 +124,10 @@ def _ranks(t: Type, x: Expr) -> set[int]:
         case (Const(value=v), _) | (Fit(value=Const(value=v)), _):
             return {rank(t, v)} if is_member(v, t) else set()
         case Fit(), Option(e) if x.value.type == e:
+            # `none` has the rank 0.
             return {1 + i for i in _ranks(e, x.value)}
         case Apply(op="record"), Record(_, fields) if x.type == t:
+            # The rank of a record is a mixed-radix number of those of its fields (packing.py).
             ranks = {0}
             stride = 1
             for (_, f), arg in zip(fields, x.args, strict=True):

@@ -98,7 +98,7 @@ class Layout:
     """"scalar", "mask", "product", "array" (maps), or "counted" (sequences, bags, and sets that are
     not masks)."""
     bits: int
-    """The exact width of a narrow value."""
+    """The exact width of a narrow value. That of a wide one is above WORD."""
     words: int
     """The size of a wide value."""
     parts: tuple[Slot, ...] = ()
@@ -128,6 +128,7 @@ def layout(t: Type) -> Layout:
         case Option() if is_number(t):
             return _scalar_layout(card(t))
         case Option(e):
+            # A number among the parts is a field of so many bits: here the flag.
             return _product_layout([1, e])
         case Record(_, fs):
             return _product_layout([f for _, f in fs])
@@ -161,7 +162,10 @@ class _UnionPayload(Type):
 
 @memoized_in_tree
 def is_mask(t: Type) -> bool:
-    """Is this set stored as one bit for each possible element?"""
+    """Is this set stored as one bit for each possible element? Raises TooWide.
+
+    A set with a capacity is stored that way only if a list would not be smaller.
+    """
     assert isinstance(t, Set)
     n = card(t.elem)
     if n > MASK_BITS and t.cap is None:
@@ -184,6 +188,7 @@ def is_number(t: Option) -> bool:
 def is_rankable(t: Type) -> bool:
     """Can its values be numbered from 0 without gaps, to index a mask or a map?"""
     match t:
+        # The rank of such a set is its mask.
         case Set(e, None) if card(e) <= WORD and is_rankable(e):
             return True
         case Set() | BagOf():
@@ -272,7 +277,7 @@ def arrange_parts(
             at += b
         return at, 1, tuple(slots)
     placed: dict[int, Slot] = {}
-    used: list[int] = []
+    used: list[int] = []  # the bits that are taken in each word
     for i in sorted(range(len(parts)), key=lambda i: (i in last, -sizes[i][0])):
         bits, words = sizes[i]
         if bits > WORD:
@@ -296,9 +301,11 @@ def _product_layout(parts: list[Type | int]) -> Layout:
 
 
 def _array(e: Type, n: int, slot: Slot = Slot(0, 0)) -> Array:
+    """Returns the array of n elements of type e that begins at `slot`."""
     bits, words = packed_size(e)
     if bits > WORD:
         return Array(slot, n, e, bits, words, 0)
+    # Either all elements share the first word, or each word takes as many as fit.
     narrow = slot.shift + bits * n <= WORD
     per = max(1, n) if narrow or bits == 0 else WORD // bits
     return Array(slot, n, e, bits, 1, per)

@@ -53,7 +53,7 @@ __all__ = ["Lowering", "Program", "ProgramAction", "lower"]
 
 
 class Lowering(TotalExpressions):
-    """Lowers the statements and actions of one instance."""
+    """Lowers the statements and actions of one instance. See TotalExpressions for the options."""
 
     def __init__(self, instance: Instance, expand: bool = True, certain: bool = True) -> None:
         super().__init__(instance, expand, certain)
@@ -104,8 +104,7 @@ class Lowering(TotalExpressions):
                 known.forget(self._written(s))
 
     def stmt(self, s: ir.Stmt) -> Iterator[ir.Stmt]:
-        """Yields the checks of a statement and its lowered form. Inner blocks are left to
-        `block`."""
+        """Yields the checks of a statement and its lowered form. `block` lowers inner blocks."""
         match s:
             case ir.Require():
                 yield from self.checks(s.cond)
@@ -143,8 +142,10 @@ class Lowering(TotalExpressions):
             yield from self._lower_assignment(s)
 
     def _lower_assignment(self, s: ir.Assign) -> Iterator[ir.Stmt]:
+        """Yields the checks of the value and of each index of the target, then the assignment."""
         yield from self.checks(s.value)
         t: Type = self.instance.vars[s.var].type
+        # The part of the variable that the path has selected so far.
         at: ir.Expr = ir.Read(t, s.var)
         path: list[ir.Expr | str] = []
         for p in s.path:
@@ -162,6 +163,8 @@ class Lowering(TotalExpressions):
 
     def _send(self, s: ir.Send) -> Iterator[ir.Stmt]:
         m = self.instance.messages[s.message]
+        # `m.to` and `m.sender` are the types of the addresses, or None if messages of this type do
+        # not store them. `m.full` is the record of the fields and the stored addresses.
         if m.to is not None and s.to is None:
             yield from self._broadcast(s, m)
             return
@@ -186,6 +189,7 @@ class Lowering(TotalExpressions):
         )
 
     def _add_to_network(self, s: ir.Send, m: MessageType, message: ir.Expr) -> Iterator[ir.Stmt]:
+        """Yields the check that the network has room for a message, and the assignment."""
         net = self.read(m.var)
         t: Type = net.type
         path: tuple[ir.Expr | str, ...] = ()
@@ -211,7 +215,8 @@ class Lowering(TotalExpressions):
 
     def action(self, a: Transition) -> ProgramAction:
         """Lowers an action, and adds choices for its parameters and its message."""
-        # Parameters that range over quorums are already the first choices of the body.
+        # Parameters that range over quorums are already the first `a.drawn` choices of the body.
+        # `given` lists the locals by which fairness tells the instances of the action apart.
         drawn = [s for s in a.body if isinstance(s, ir.Choose)][: a.drawn]
         given = [ir.Local(t, n) for n, t in a.params] + [ir.Local(s.type, s.name) for s in drawn]
         if a.receive:
@@ -262,10 +267,12 @@ class Lowering(TotalExpressions):
     def _receive_from_fifo(
         self, a: Transition, m: MessageType, net: ir.Read
     ) -> tuple[list[ir.Stmt], ir.Local]:
+        """Like `_receive`: chooses a sender, and takes the first message of its channel."""
         assert isinstance(net.type, MapOf) and isinstance(net.type.val, MapOf)
         sender = ir.Local(net.type.key, fresh_name("from"))
         me: ir.Expr = ir.Local(net.type.val.key, "self")
         out: list[ir.Stmt] = [_choose_any(n, t) for n, t in a.params]
+        # A single process has no parameter for its identity.
         if "self" not in dict(a.params):
             me = ir.Const(net.type.val.key, m.receiver)
         out.append(_choose_any(sender.name, sender.type))
@@ -275,6 +282,7 @@ class Lowering(TotalExpressions):
         out.append(ir.Require(apply("is", first, attr=m.name)))
         message = ir.Local(m.full, fresh_name(m.name))
         out.append(ir.LetStmt(message.name, apply("project", first, attr=m.name)))
+        # The parameters were chosen above, since they select the channel.
         out += self._bind_fields(replace(a, params=()), m, message)
         rest = ir.Apply(queue.type, "slice", (queue, number(1), apply("len", queue)))
         return [*out, ir.Assign(m.var, (sender, me), rest, span=a.span)], sender
@@ -331,9 +339,10 @@ def _definedness(lowering: Lowering, e: ir.Expr) -> tuple[ir.Expr, ErrorSite | N
 
 
 def _predicates(lowering: Lowering, instance: Instance) -> Iterator[StateCheck]:
-    """The predicates to evaluate in every state.
+    """Yields the conditions that the search evaluates in every state, and reports if true.
 
-    The predicate for the errors of a property comes before the property itself.
+    A property that can have an evaluation error first gets a "fault" condition for that. The bound,
+    `terminal` and temporal properties get no other, as their being false is no violation.
     """
     for p, index in instance.asked():
         kind = "reachable" if p.kind == "reachable" else "invariant"

@@ -47,7 +47,8 @@ def _is_trivially_true(cond: ir.Expr) -> bool:
 class TotalExpressions:
     """Lowers the expressions of one instance.
 
-    expand: replace derived operators by primitive ones; false for exports that people read.
+    expand: replace derived operators by primitive ones. It is false for exports that people read,
+    and for instantiate/cuts.py, whose results are lowered again.
     certain: leave out checks that provably cannot fail.
     """
 
@@ -143,6 +144,8 @@ class TotalExpressions:
         checker has guessed (capacities.py), whose overflow is not an error in the spec; exports do
         not need it.
         """
+        # By the type to test against. The first has the value's own sizes in place of the guessed
+        # ones, so that only declared sizes can fail it.
         errors = {
             with_capacities_of(e.type, e.value.type): ("the value does not fit", e.error_kind)
         }
@@ -185,8 +188,7 @@ class TotalExpressions:
     def _forall(
         self, name: str, domain: ir.Expr, where: ir.Expr, inner: list[ir.Check]
     ) -> list[ir.Check]:
-        """Returns the checks `inner`, required for each element of `domain` that satisfies
-        `where`."""
+        """Returns the checks `inner`, for each element of `domain` that satisfies `where`."""
 
         def cond(c: ir.Check) -> ir.Expr:
             return c.cond if where == TRUE else ir.If(BOOL, where, c.cond, TRUE)
@@ -214,7 +216,10 @@ class TotalExpressions:
         return self._by_search(m, net, wanted)
 
     def _patterns(self, e: ir.Sent) -> list[ir.Expr | None]:
-        """The expected fields, receiver and sender; None matches anything."""
+        """Returns what `sent` expects in each field of `m.full`; None matches anything.
+
+        That record has the declared fields, then the receiver and the sender if they are stored.
+        """
         m = self.instance.messages[e.message]
         return [*e.args, *([e.to] if m.to else []), *([e.sender] if m.sender else [])]
 
@@ -231,6 +236,8 @@ class TotalExpressions:
                 binders.append((fresh_name(name), t))
                 fields.append(ir.Local(t, binders[-1][0]))
             else:
+                # A value outside the field's type matches no message. Test that first, because the
+                # conversion below is not checked.
                 if not is_subtype(pattern.type, t):
                     guards.append(ir.Apply(BOOL, "fits", (pattern,), t))
                 fields.append(ir.Fit(t, pattern) if pattern.type != t else pattern)

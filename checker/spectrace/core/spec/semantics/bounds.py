@@ -68,6 +68,7 @@ def restore_oversized(state: State) -> State:
     if not state.get(BEYOND):
         return state
     shown = dict(state)
+    # In a state of the engines, an OVERSIZED variable is empty or has that one value.
     for variable, (oversized,) in _overflows(state):
         shown[variable] = oversized
         shown[OVERSIZED + variable] = oversized, state[variable]  # for `undo_restore`
@@ -84,8 +85,7 @@ def undo_restore(shown: State) -> State:
 
 
 def _overflows(state: State) -> list[tuple[str, Value]]:
-    """Returns each variable that a value did not fit, with the content of its OVERSIZED
-    variable."""
+    """Returns each variable that a value did not fit, with the content of its OVERSIZED twin."""
     return [
         (name.removeprefix(OVERSIZED), content)
         for name, content in state.items()

@@ -118,6 +118,7 @@ def is_fair_cycle(instance: Instance, cycle: Sequence[State]) -> bool:
                 enabled[position] |= conditions
                 if outcome.state == cycle[(position + 1) % len(cycle)]:
                     taken |= conditions
+    # A step is due for each condition that is always enabled, and each strong one that ever is.
     due = set.intersection(*enabled) | {c for c in set.union(*enabled) if c.strong}
     return due <= taken
 
@@ -200,6 +201,8 @@ class _ReferenceProduct:
         return {pair % self.count for pair in self.pairs if pair // self.count in nodes}
 
     def stems(self, nodes: list[int], goals: set[int]) -> Iterator[list[int]]:
+        """Yields a shortest path to each pair of one of the `nodes` and one of the `goals`."""
+
         def is_end(pair: int) -> bool:
             return pair % self.count in goals and pair // self.count in nodes
 

@@ -219,7 +219,10 @@ def _is_sent(e: ir.Sent, env: Env, scope: EvaluationScope) -> bool:
 
 
 def _add_message(s: ir.Send, scope: EvaluationScope, m: MessageType, message: Rec) -> State:
-    """The state with one more message in the network."""
+    """Returns the state with one more message in the network. Raises EvaluationError if it is full.
+
+    In a fifo network, every message ends with its receiver and its sender.
+    """
     assert scope.instance is not None
     kind = scope.instance.network
     content = scope.state[m.var]
@@ -244,7 +247,7 @@ def _add_message(s: ir.Send, scope: EvaluationScope, m: MessageType, message: Re
 
 
 def capacity_node(s: ir.Stmt) -> ir.Fit:
-    """The node for the error that the network is full."""
+    """Returns a dummy node that gives the error of a full network its kind and its location."""
     return ir.Fit(types.BOOL, ir.Const(types.BOOL, True), ir.NETWORK_CAPACITY, span=s.span)
 
 
@@ -315,6 +318,7 @@ def deliverable_messages(scope: EvaluationScope, m: MessageType, receiver: Value
         queues = [row[to] for row in scope.state[m.var].values()]
         return [queue[0] for queue in queues if queue and queue[0].name == m.name]
     messages = messages_in_network(scope, m.name)
+    # The receiver follows the declared fields.
     to_index = len(m.payload.fields)
     if messages and m.to and receiver is not None:
         messages = [x for x in messages if x.values[to_index] == receiver]

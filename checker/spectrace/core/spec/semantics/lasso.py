@@ -9,7 +9,8 @@ each strong one that is enabled in some.
 The property gives three sets of states: a violation starts in a state of `begins`, remains in
 `stays` from there on, and passes through `visits` infinitely often. For `P leads_to Q`, it begins
 where P is true and Q false, and stays where Q is false. The state of `begins` is usually on the
-stem. After an early stem, it is on the cycle.
+stem. But a lasso may be shorter if its stem reaches the cycle first, and the state of `begins` is
+on the cycle. Such a stem is called early.
 
 Finding a shortest fair cycle is NP-hard. So a greedy search gives a first lasso, and an exhaustive
 one then looks for a shorter one. That is a breadth-first search over pairs of a state and what the
@@ -118,6 +119,7 @@ def find_stems(
 
     for path in shortest_paths((2 * n for n in initial), phases, is_end):
         states = [node // 2 for node in path]
+        # The move from node 2n to 2n + 1 is no step, so drop the repeated state.
         yield [n for i, n in enumerate(states) if i == 0 or n != states[i - 1]]
 
 
@@ -142,6 +144,7 @@ def find_shortest_lasso(
     early = ((stem, begins) for stem in early_stems)
     steps_left = MAX_EXHAUSTIVE_STEPS
     for stem, required in heapq.merge(begun, early, key=lambda pair: len(pair[0])):
+        # The longest cycle with which this stem gives a lasso shorter than the best.
         max_cycle_length = best.length - len(stem)
         if max_cycle_length < 0 or steps_left <= 0:
             break
@@ -165,6 +168,7 @@ def keep_shorter(
 def _find_greedy_lasso(
     stems: Iterable[list[int]], cycle: Callable[[int], CycleSearch]
 ) -> Lasso | None:
+    """Returns the shortest of the lassos that the greedy search finds for the first stems."""
     best: Lasso | None = None
     steps_examined = 0
     for stem in islice(stems, MAX_GREEDY_STEMS):
@@ -263,8 +267,7 @@ class CycleSearch:
     def _advance(
         self, here: CycleProgress, begins: Callable[[int], bool] | None
     ) -> Iterator[tuple[CycleProgress, Conditions]]:
-        """Yields the progress after each step that stays inside, with the conditions that it
-        meets."""
+        """Yields the progress after each step that stays inside, and the conditions it meets."""
         for target, conditions in self.steps(here.state):
             self.steps_examined += 1
             if target is None or not self.inside(target):
@@ -273,6 +276,8 @@ class CycleSearch:
                 self.steps_examined += sum(1 for _ in self.steps(target))
             enabled = self._possible(target)
             taken = here.taken | {p for p in conditions if p.strong}
+            # A weak condition is no longer owed once it is met or disabled. A strong one is owed
+            # from the first state that enables it, unless a step meets it.
             owed = {p for p in here.owed - conditions if p.strong or p in enabled}
             owed |= {p for p in enabled if p.strong and p not in taken}
             lacks_visit = here.lacks_visit and not self.visits(target)
@@ -282,6 +287,7 @@ class CycleSearch:
 
     def find_greedily(self) -> None:
         """Sets `path` to a fair cycle that always goes to the nearest step that it still needs."""
+        # The way back to the start may enable further strong conditions, so test again after it.
         while missing := self._missing():
             self._extend(missing)
             if not self._missing():
@@ -371,7 +377,7 @@ class CycleSearch:
                 yield target
 
     def fair(self) -> dict[FairnessCondition, tuple[str, int]]:
-        """Why each fairness condition holds, see Lasso."""
+        """Returns why `path` satisfies each fairness condition, as in `Lasso.fair`."""
         states = self.states
         reasons: dict[FairnessCondition, tuple[str, int]] = {}
         for p in sorted(frozenset().union(*map(self._possible, states)), key=lambda p: p.order):

@@ -183,9 +183,10 @@ SHAPES = {
 
 
 def fair_components(nodes: set[int], graph: ReferenceGraph, visits: set[int]) -> Iterator[set[int]]:
-    """The sets of states within `nodes` that a fair behaviour can visit infinitely often.
+    """Yields the sets of states within `nodes` that a fair behaviour can visit infinitely often.
 
-    Each contains a state of `visits`.
+    Each contains a state of `visits`. A single state needs no step to itself, since a behaviour may
+    stutter: it is fair to stay there if no fair action is enabled.
     """
     todo = [nodes]
     while todo:

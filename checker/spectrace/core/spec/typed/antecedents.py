@@ -50,8 +50,8 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
     formulas |= {prop.name: _as_formula(prop) for prop in instance.temporal}
     # A lemma is written for a proof, and its parts may be needed only at larger sizes.
     lemmas = {prop.name for prop in instance.properties if prop.kind == "lemma"}
-    # An antecedent that does not read the state is examined only in these properties. Only there
-    # can it be traced to the parameter that switches it off.
+    # An antecedent that does not read the state is examined only in the properties of states and
+    # steps that do. Only there can it be traced to the parameter that switches it off.
     safety = {prop.name for prop in instance.properties if reads(prop.expr)}
     for name, formula in (*formulas.items(), *_reverse_steps(instance)):
         # An inlined definition need not say something for each of its callers. So the antecedents
@@ -61,6 +61,7 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
             uses.setdefault((found.operator, found.span), []).append(found)
         for same in uses.values():
             conditions = [each.condition for each in same]
+            # A condition has no free locals, so `free_names` is empty unless it reads the state.
             is_examined = name in safety or all(map(free_names, conditions))
             if is_examined and (same[0].is_whole or name not in lemmas):
                 either = reduce(lambda left, right: If(BOOL, left, TRUE, right), conditions)
@@ -68,7 +69,10 @@ def list_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
 
 
 def _reverse_steps(instance: Instance) -> list[tuple[str, Expr]]:
-    """The step properties with their two states exchanged, if every next state is stored."""
+    """Returns the step properties with their two states exchanged.
+
+    With a bound or a view there are none, since the state after a step may then not be stored.
+    """
     if instance.bound is not None or instance.view:
         return []
     steps = [prop for prop in instance.properties if prop.kind == "step"]
@@ -108,6 +112,7 @@ def _extract(e: TemporalExpr) -> Iterator[Antecedent]:
                 if e.name not in free_names(each.condition):
                     yield each
                 elif _is_primed(e.value):
+                    # The condition cannot be evaluated in one state, so it is weakened to `true`.
                     yield each._replace(condition=TRUE)
                 else:
                     yield each._replace(condition=Let(BOOL, e.name, e.value, each.condition))
@@ -119,6 +124,8 @@ def _extract(e: TemporalExpr) -> Iterator[Antecedent]:
         case If() if e.then == TRUE:
             yield from _extract_from_each(e.cond, e.orelse)
         case TemporalOp(op="implies" | "leads_to", operands=(Expr() as trigger, goal)):
+            # The antecedents within the goal are about later states, so the trigger is not added to
+            # them. Only the operator's own, which has no `outer` yet, gets it.
             for each in _enter(e.op, e.span, goal):  # the goal is about other states
                 yield each if each.outer else each._replace(condition=trigger)
         case TemporalOp(op="always" | "eventually" | "implies" | "leads_to"):

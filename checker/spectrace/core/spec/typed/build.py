@@ -126,10 +126,12 @@ def _build_element_op(op: str, args: tuple[ir.Expr, ...], span: Span | None) -> 
         return ir.Apply(types.BOOL, "fits", (x,), collection.attr, span=span)
     element_type = elem(collection)
     if_absent = FALSE if is_membership else number(0)
+    # The collection is a literal such as `{}`, so it is empty.
     if isinstance(element_type, types.Unknown):
         if op == "bag_remove":  # fails, as the bag is empty
             return build(op, (fit(collection, types.BagOf(x.type, 1)), x), None, span)
         return keep_errors(if_absent, *args)
+    # These operators accept a number of any range.
     if isinstance(x.type, types.Int) and isinstance(element_type, types.Int):
         return apply_to(x)
     if is_subtype(x.type, element_type):

@@ -2,7 +2,7 @@
 
 An instance is a spec that is bound to finite sizes. Its key is derived from the texts of the specs,
 the requested sizes, and the code that binds and compiles the instance (`code_version`). The key is
-computed elsewhere, and attached to the instance here.
+computed in language/model_cache.py, and attached to the instance here.
 
 Invariant: an instance that differs in any way from the one that was bound has no key. Otherwise it
 would get the machine code of the original. So the key is stored beside a snapshot of the fields,

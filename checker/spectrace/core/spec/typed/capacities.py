@@ -10,7 +10,8 @@ A name is usually the place of the type in the text, such as "raft.spec:12:10". 
 capacities, whose names have the prefixes "least " and "most ".
 
 Invariant: a search without an overflow has the same result with any larger capacities. So nothing
-else may depend on a Capacity, and types that contain one are never enumerated.
+else may depend on a Capacity, and types that contain one are never enumerated. The exception is a
+search with a view (view.py), whose result may depend on them.
 """
 
 from __future__ import annotations
@@ -84,6 +85,7 @@ def get_capacity(capacities: Mapping[str, int], name: str) -> Capacity:
         return Capacity(capacities[name], name)
     if name.startswith(DEPTH):
         return Capacity(capacities.get(DEFAULT_KEY, FIRST_DEPTH), name)
+    # A default is set only by UNLIMITED_CAPACITIES.
     magnitude = MAX_MAGNITUDE if DEFAULT_KEY in capacities else FIRST_MAGNITUDE
     if name.startswith(LOWER_PREFIX):
         return Capacity(-magnitude, name)
@@ -153,9 +155,10 @@ def _enlarge(name: str, need: int, times: float) -> int:
 
 
 def with_capacities_of(t: types.Type, a: types.Type) -> types.Type:
-    """Type t with its capacities replaced by the sizes of type a.
+    """Returns type t with its capacities replaced by the sizes of type a.
 
-    If a value of a does not fit the result, that is an error in the spec and not an overflow.
+    Only the sizes that the spec declares remain as limits. So if a value of a does not fit the
+    result, that is an error in the spec and not an overflow.
     """
     match t, a:
         case types.Option(x), types.Option(y):

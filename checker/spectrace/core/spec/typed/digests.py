@@ -70,6 +70,8 @@ def _describe_exactly(x: Any) -> str:
     if isinstance(x, Type):
         return _digest_type(x)
     if x is None or isinstance(x, int | str | Enum):
+        # A guessed size is marked, since exceeding it is another kind of error than exceeding a
+        # declared one.
         return f"{x!r}?" if type(x) is Capacity else repr(x)
     if isinstance(x, tuple):
         parts = list(map(_describe_exactly, x))

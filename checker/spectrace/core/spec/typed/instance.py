@@ -51,6 +51,7 @@ class Var(ir.Node):
     """Is it a map with one cell for each process? Then `init` is for one cell."""
     process: str | None = None
     durable: bool = True
+    """Does it survive a crash of its process?"""
     ghost: bool = False
     hidden: str = ""
     """Empty if the spec declares it, else its purpose: "network", "fault", "bound" or
@@ -165,8 +166,8 @@ class Transition(ir.Node):
     process: str | None = None
     receive: Receive | None = None
     kind: str = "action"
-    """"action", "handler", "crash", "stop", "byzantine", "loss" or "duplication"; in a local
-    instance also "start" or "restart"."""
+    """"action", "handler", "crash", "stop", "byzantine", "loss" or "duplication"; in the instance
+    that a node of a real cluster runs, also "start" or "restart"."""
     fair: tuple[Fairness, ...] = ()
     drawn: int = 0
     """The number of quorum parameters. They are the first choices of the body."""

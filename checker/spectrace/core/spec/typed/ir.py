@@ -1,6 +1,7 @@
 """The intermediate representation: about 25 kinds of immutable nodes. All expressions are typed.
 
-There are three levels, each with fewer kinds of nodes than the one before:
+It is the typed form of a spec's expressions and statements, from the type checker to the engines.
+There are three levels, each without some kinds of nodes of the one before:
 
 - Model: made by the front end. It has parameters, symbolic bounds, and calls of definitions.
 - Instance: parameters are constants, types are finite, numbers have exact intervals, and calls are
@@ -49,7 +50,10 @@ class Node(Tree):
     span: Span | None = field(default=None, compare=False, repr=False)
 
     def __reduce_ex__(self, protocol: object) -> tuple[Any, ...]:
-        """The default would create `__dict__`, which is slow and slows down every later access."""
+        """Pickles the node as a call of its constructor.
+
+        The default would create `__dict__`, which is slow and slows down every later access.
+        """
         cls: type = type(self)
         return _rebuild, _rebuild_arguments(cls)(self)
 

@@ -266,7 +266,7 @@ class InstanceDecl(Node):
     view: tuple[Expr, ...] = ()
     """If not empty, `check` identifies states by these expressions."""
     intended: tuple[str, ...] = ()
-    """The patterns of its `not_checked` items."""
+    """The patterns of its `not_checked` items: what the verdict need not cover."""
 
     @property
     def bound_span(self) -> Span | None:
@@ -456,7 +456,7 @@ class Model:
 
     @property
     def limited(self) -> bool:
-        """Does a set network have a capacity?"""
+        """Does the spec declare a capacity for its network, or for a type of message?"""
         if self.network.capacity is not None:
             return True
         return any(message.cap is not None for message in self.messages.values())

@@ -40,7 +40,9 @@ def find_code(text: str) -> dict[int, str]:
     lines = dict(enumerate(text.split("\n"), 1))
     matches = ((number, CODE.match(line)) for number, line in lines.items())
     code = {n: kept for n, match in matches if match and (kept := match[0].rstrip(" "))}
-    # A tab is an error even in a comment, and only the very first line may be indented.
+    # In two cases comments and blank lines decide whether a text is valid, so all lines count. A
+    # tab is an error even in a comment. Indented code at the start is an error unless it is in the
+    # very first line.
     return lines if "\t" in text or next(iter(code.values()), "").startswith(" ") else code
 
 
@@ -63,6 +65,7 @@ def pickle_movable(value: object, model: Model) -> bytes:
     """Pickles something that was built from a model. Raises RecursionError."""
 
     def reduce_source(source: Source) -> tuple[Any, ...]:
+        # The spec's own text is left out, as the unpickler puts in the new one.
         text = None if source == model.source else source.text
         return Source, (source.name, text, source.imported)
 
@@ -82,7 +85,10 @@ def pickle_movable(value: object, model: Model) -> bytes:
 
 
 def unpickle_moved(data: bytes, source: Source) -> Any:
-    """The pickled value as if it were built from this text; None if it must be built again."""
+    """Returns the pickled value as if it were built from this text; None if it must be built again.
+
+    The text must have the same code as the old one, which the cache key ensures.
+    """
     text, name_count, pickled = pickle.loads(data)
     old = Source(source.name, text)
     lines = dict(zip(find_code(text), find_code(source.text), strict=True))
@@ -135,6 +141,8 @@ class _Unpickler(pickle.Unpickler):
         return Source(name, own.text if text is None else text, imported)
 
     def _make_span(self, line: int, column: int, end_line: int, end_column: int) -> Span:
+        # Two kinds of span stay: NOWHERE, which stands for no place, and those in imported modules,
+        # whose lines are numbered from LINES_PER_MODULE on.
         is_nowhere = end_line == end_column == 1
         if self._is_moving and line < LINES_PER_MODULE and not is_nowhere:
             return Span(self._lines[line], column, self._lines[end_line], end_column)

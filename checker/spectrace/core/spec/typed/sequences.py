@@ -30,7 +30,7 @@ _RECORDS_LOCK = threading.Lock()  # for writers
 
 def record_prefix(new: Items, old: Items, keep: int) -> None:
     """Records that the first `keep` items of a new sequence are those of an old one."""
-    # A sequence that is not a plain tuple tracks its own prefix.
+    # A subclass of tuple (SharedSequence in logs/compiled/shared.py) tracks its own prefix.
     if type(new) is tuple and len(new) >= MIN_TRACKED_LENGTH:
         with _RECORDS_LOCK:
             while len(PREFIX_RECORDS) >= min(MAX_RECORDS, MAX_ITEMS // len(new) + 1):
@@ -58,6 +58,7 @@ def common_prefix_length(a: Items, b: Items) -> int:
 def _known_prefix(old: Items, new: Items) -> int:
     """A lower bound for the common prefix, from the records of the last steps."""
     length = min(len(old), len(new))
+    # Follow the records back from `new` for a few steps, in the hope of reaching `old`.
     for _ in range(4):
         if new is old:
             return length

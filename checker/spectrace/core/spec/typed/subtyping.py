@@ -84,6 +84,7 @@ def join(a: types.Type, b: types.Type) -> types.Type:
         case types.Union() | types.Record(), types.Union() | types.Record():
             own = {r.name: r for r in variants(a)}
             other = {r.name: r for r in variants(b)}
+            # If one union includes the other, the result keeps its order of variants.
             if own.keys() < other.keys():
                 own, other = other, own
             new = (r for n, r in other.items() if n not in own)
@@ -106,9 +107,10 @@ def union_shapes(t: types.Type) -> frozenset[frozenset[str]]:
 
 
 def comparison_type(a: types.Type, b: types.Type) -> types.Type:
-    """The common type of two values that are compared.
+    """Returns the common type of two values that are compared. Raises TypeMismatch.
 
-    Raises TypeMismatch, also for two records of different names.
+    Two records of different names have a join, `A or B`, but comparing them is a mistake. So the
+    join may contain no union that neither type has.
     """
     t = join(a, b)
     if union_shapes(t) - union_shapes(a) - union_shapes(b):
@@ -165,6 +167,7 @@ def fits(a: types.Type, b: types.Type) -> bool:
         case types.Record(), types.Record():
             return same_declaration(a, b) and all(map(fits, types.children(a), types.children(b)))
         case (types.Union(), types.Union() | types.Record()) | (types.Record(), types.Union()):
+            # One common variant is enough. Like a range, the variant is checked when it is stored.
             pairs = _common_variants(a, b)
             return bool(pairs) and all(fits(x, y) for x, y in pairs)
     return same_declaration(a, b)
@@ -218,7 +221,11 @@ def result_set_type(elem: types.Type, cap: Any) -> types.Set:
 
 
 def with_sizes_from(a: types.Type, t: types.Type) -> types.Type:
-    """Type t, with missing bounds and capacities taken from type a."""
+    """Returns type t, with missing bounds and capacities taken from type a.
+
+    For example, a value of `0..3` that is converted to an optional number of any range gets the
+    type `(0..3)?`, which is finite.
+    """
     if isinstance(t, (types.Sort, types.Bool, types.Enum, types.Record, types.Union)):
         return t
     if type(t) is types.Int and t.lo is not None and t.hi is not None:

@@ -162,6 +162,7 @@ def _substitute(env: Env, e: ir.Expr) -> ir.Expr:
     if not isinstance(e, BINDERS) or e.name not in env:
         return map_parts(e, change)
     rest = {name: value for name, value in env.items() if name != e.name}
+    # The binder hides the name in its `where` and `body`, but not in its `value` or `domain`.
     outside = [name for name in ("value", "domain") if hasattr(e, name)]
     inside = [name for name in ("where", "body") if hasattr(e, name)]
     return _map_fields(_map_fields(e, change, *outside), partial(_substitute, rest), *inside)

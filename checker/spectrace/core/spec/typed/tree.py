@@ -1,4 +1,8 @@
-"""The base of types and of IR nodes: immutable trees that are often dictionary keys."""
+"""The base of types and of IR nodes: immutable trees that are often dictionary keys.
+
+They cache their hashes and other derived results in their own attributes. That works although they
+are `frozen`, which for these dataclasses only the type checker enforces (base/fast_dataclass.py).
+"""
 
 from __future__ import annotations
 
@@ -13,8 +17,7 @@ from spectrace.core.base.fast_dataclass import content
 class Tree:
     """Base of frozen dataclasses that cache their hash.
 
-    Derived results are cached in attributes that start with `_`. These are not compared, copied or
-    pickled.
+    The attributes for cached results start with `_`. They are not compared, copied or pickled.
     """
 
     _hash: int | None = None

@@ -48,7 +48,8 @@ class Int(Type):
     lo: Bound = None
     hi: Bound = None
     name: str | None = None  # the declared name, for messages
-    # In an instance, equal ranges are one type. Only a binding asks which one was declared.
+    # In an instance, equal ranges are one type, so the declared name is kept here, where it is not
+    # compared. Only the reader of a log's values needs it (logs/spec/values.py).
     declared: str | None = field(default=None, compare=False, repr=False)
 
 

@@ -119,8 +119,7 @@ class Map(dict[Value, Value]):
     clear = pop = popitem = setdefault = update = _refuse_change  # type: ignore[assignment]
 
     def new(self, old: Map) -> list[tuple[Value, Value]]:
-        """Returns the items whose values are not the same objects as in `old`, which has these
-        keys."""
+        """Returns the items whose values are not the same objects as in `old`, an earlier map."""
         if (key := self._changed_key(old)) is not None:
             return [(key, self[key])] if self[key] is not old[key] else []
         return [pair for pair in self.items() if pair[1] is not old[pair[0]]]
@@ -152,6 +151,7 @@ class Map(dict[Value, Value]):
         """The only key at which this map can differ from `old`; None if that is unknown."""
         ancestors: tuple[tuple[ref[Map], Value], ...] = getattr(self, "_made", ())
         for ancestor, key in ancestors:
+            # Since this ancestor, two different keys were changed.
             if key != ancestors[0][1]:
                 return None
             if ancestor() is old:

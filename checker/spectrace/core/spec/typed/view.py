@@ -2,7 +2,7 @@
 
 An instance declares them by an item such as `view x, y % 2`. A spec cannot name its network or its
 fault counters, so every view includes them. It also includes the parameters that are identities
-(`param root: Node`), which symmetry must not permute.
+(`param root: Node`), or symmetry reduction would take such an identity for any other.
 """
 
 from __future__ import annotations

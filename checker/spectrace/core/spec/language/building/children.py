@@ -47,6 +47,7 @@ def span_over(c: list[Any]) -> Span:
 
 def head_span(c: list[Any]) -> Span:
     """The span of a declaration or statement, without its line end and block."""
+    # The tokens of layout have names that begin with `_`, and a block is a list.
     for last in reversed(c):
         if not (last.type.startswith("_") if isinstance(last, Token) else isinstance(last, list)):
             break

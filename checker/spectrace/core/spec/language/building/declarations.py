@@ -44,7 +44,7 @@ class Endpoint(s.Node):
 
 
 class Declarations(Children):
-    """Declarations, instances, scenarios, statements."""
+    """The callbacks for declarations, instances, scenarios and statements."""
 
     # ── declarations ──
 
@@ -109,6 +109,7 @@ class Declarations(Children):
         )
 
     def define(self, c: list[Any]) -> s.Decl:
+        """`def` with a block (a list of statements), or with `= expr` and the line end."""
         params = c[2] if isinstance(c[2], s.Listed) else None
         if isinstance(c[-1], list):
             return s.ProcedureDecl(span_over(c[:2]), self.ident(c[1]), params, c[-1])
@@ -128,7 +129,13 @@ class Declarations(Children):
         durable = c[0] == "durable"
         params = c[-2] if isinstance(c[-2], list) else None
         return s.StepsDecl(
-            span_over(c[: 2 + durable]), self.ident(c[1 + durable]), params, c[-1], durable, fair
+            # The word `durable` shifts the other children by one.
+            span_over(c[: 2 + durable]),
+            self.ident(c[1 + durable]),
+            params,
+            c[-1],
+            durable,
+            fair,
         )
 
     def stages(self, c: list[Any]) -> list[s.Stage]:
@@ -244,6 +251,7 @@ class Declarations(Children):
         return s.NetworkItem(span_over(c), self.ident_of_any_word(c[1]))
 
     def fair(self, c: list[Any]) -> s.Item:
+        """`fair A`, `unfair A` or `fair on M` in an instance. A third child is the `on`."""
         how = c[0] if isinstance(c[0], s.Fairness) else None
         return s.FairItem(span_over(c), how, len(c) > 2, self.ident_of_any_word(c[-1]))
 
@@ -312,6 +320,7 @@ class Declarations(Children):
         return s.Who(span_over(c), self.ident(c[0]), int(number) if number else None)
 
     def target(self, c: list[Any]) -> Endpoint:
+        """`to P`, or as `source`, `from P`. A third child is the word `Byzantine`."""
         return Endpoint(span_over(c), str(c[0]), c[-1], len(c) > 2)
 
     source = target

@@ -44,7 +44,7 @@ def reserved_word_hint(word: str) -> str | None:
 
 
 class ExpressionRules(Children):
-    """Types and expressions."""
+    """The callbacks for types and expressions."""
 
     # ── types ──
 
@@ -58,6 +58,7 @@ class ExpressionRules(Children):
         return s.Range(span_over(c), c[0], c[2])
 
     def tuple_type(self, c: list[Any]) -> s.TypeExpr:
+        """`(A, B)` is a tuple type, and `(A)` is just A."""
         if len(c) > 3:
             return s.TupleType(span_over(c), nodes(c))
         inner: s.TypeExpr = c[1]
@@ -149,8 +150,7 @@ class ExpressionRules(Children):
         )
 
     def invoked(self, c: list[Any]) -> s.Expr:
-        """A call of a dotted name, such as `queue.put(x)` for a definition of an imported
-        module."""
+        """A call of a dotted name, such as `queue.put(x)` into an imported module."""
         member, (args, generators, end) = c
         name = ".".join(s.chain(member))
         if not name:
@@ -173,10 +173,12 @@ class ExpressionRules(Children):
         )
 
     def keyword(self, c: list[Any]) -> s.Expr:
+        """`name = value`. After `choosing` in a scenario, the name may have dots: `queue.x`."""
         name = self.ident(c[0]) if len(c) == 3 else s.Ident(span_of(c[-3]), "".join(c[:-2]))
         return s.Keyword(span_over(c), name, c[-1])
 
     def paren(self, c: list[Any]) -> s.Expr:
+        """`(a)` is the node of a with a wider span, and `(a, b)` is a tuple."""
         if len(c) > 3:
             return s.TupleOf(span_over(c), nodes(c))
         inner: s.Expr = c[1]
@@ -291,6 +293,7 @@ class _PrecedenceClimber:
         while (op := self.operator())[0] and (level := s.PRECEDENCE[op[0]]) >= min_precedence:
             at = span_over(self.items[self.at : self.at + op[1]])
             self.at += op[1]
+            # Only `implies` associates to the right, so only it may recur in its right operand.
             right = self.expression(level if op[0] == "implies" else level + 1)
             span = Span(*start_of(left), *end_of(right))
             if chained := op[0] in s.COMPARISONS and compared is not None:

@@ -105,7 +105,8 @@ class Imports:
     def qualify(self, e: Node) -> Node:
         """Rewrites `queue.items` to one name in a tree that was parsed apart from the spec.
 
-        The lemma file is such a tree, and so are the expressions of a binding.
+        The lemma file is such a tree. So are the expressions of a binding, the file that relates
+        the events of a log to the spec.
         """
         return self._own.copy(e) if self._own else e
 
@@ -127,6 +128,7 @@ class Imports:
                 uses.refer(line.name.span, ExternalDecl(d.written, line.name.name))
 
     def _expand(self, tree: s.File, file: str, above: tuple[Path, ...]) -> s.File:
+        """Expands the imports of one file: the spec itself, or a module that imports others."""
         imports = [d for d in with_members(tree.decls) if isinstance(d, s.ImportDecl)]
         if not imports:
             return tree
@@ -188,6 +190,8 @@ class Imports:
                 self.report.error("E703", text, d.spec.span, expected)
                 return None
         shared = find_shared_names(d, inner, tree)
+        # Warn of a parameter that keeps its default although the importer declares its name, for
+        # example inside a process: the author may think that this sets it.
         ignored = set(declared_names(with_members(tree.decls)))
         ignored -= {*shared, *(line.name.name for line in d.items)}
         for x in inner.decls:
@@ -245,6 +249,7 @@ class _Qualified(Copy):
         if not isinstance(x, s.Member):
             return self.copy_fields(x)
         names = s.chain(x)
+        # `queue.x` becomes one name even if it is not declared, so that it is reported as such.
         if names and names[0] in self.aliases:
             name = ".".join(names)
             if len(names) == 2 or name in self.known:

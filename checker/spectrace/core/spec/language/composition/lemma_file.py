@@ -210,6 +210,7 @@ def _merge(own: list[s.Decl], added: list[s.Decl], report: Report) -> list[s.Dec
         if process.name.name not in names:
             report.unknown(CODE, "process", process.name, names, "a process of the spec")
     for step in extender.unused:
+        # A process may restart even if the spec has no `on restart` block for it.
         if isinstance(step, s.Restart):
             merged.append(step)
         else:

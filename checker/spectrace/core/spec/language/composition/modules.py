@@ -56,7 +56,11 @@ def find_shared_names(d: s.ImportDecl, module: s.File, importer: s.File) -> list
 
 
 def _imported_declarations(module: s.File, report: Report) -> list[s.Decl]:
-    """The declarations, without the definitions that need an action or a program counter."""
+    """Returns the declarations that an import takes from a module.
+
+    Its actions and `steps` are not imported. So the definitions that use `enabled` or the program
+    counter of a `steps` block are left out too, and so are those that use such a definition.
+    """
     decls = [d for d in module.decls if not isinstance(d, NOT_IMPORTED)]
     missing = {d.name.name for d in each(module, s.StepsDecl)}
     if "enabled" not in declared_names(module.decls):
@@ -69,6 +73,7 @@ def _imported_declarations(module: s.File, report: Report) -> list[s.Decl]:
 
 
 def _is_definition_with(d: s.Decl, names: set[str]) -> bool:
+    """Is `d` a definition whose body uses one of these names, or the keyword `enabled`?"""
     if not isinstance(d, s.DefDecl | s.ProcedureDecl):
         return False
     return any(
@@ -101,6 +106,7 @@ class _ModuleResolver(Copy):
         given = {name: s.Name(at, name) for name in shared} | self._read_lines()
         decls: list[s.Decl] = []
         for name in self.sorts:
+            # A missing sort is reported below. Until then, `bool` stands in for it.
             decls += self._bind_sort(name, given.get(name, s.Name(at, "bool")))
         self.values = {name: given[name] for name in self.params if name in given}
         needed = [*self.sorts, *(name for name, x in self.params.items() if x.default is None)]
@@ -123,6 +129,7 @@ class _ModuleResolver(Copy):
         return values
 
     def _bind_sort(self, name: str, value: s.Expr) -> list[s.Decl]:
+        """Notes the importer's type for a sort. A range gets a type declaration of its own."""
         at = value.span
         if isinstance(value, s.Binary) and value.op == "..":
             self.types[name] = self._prefix(name)

@@ -70,7 +70,7 @@ def explain(source: Source, error: UnexpectedInput | BadIndent) -> Diagnostic:
 
 
 def expected_terminals(e: UnexpectedInput) -> frozenset[str]:
-    """The terminals that the parser expected."""
+    """Returns the terminals that the parser would have accepted at an error."""
     parser: Any = e.interactive_parser
     return frozenset(parser.accepts()) - {"ALWAYS", "EVENTUALLY"}  # they are also names
 
@@ -99,6 +99,7 @@ def _explain_character(source: Source, e: UnexpectedCharacters) -> Problem:
 
 
 def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
+    """Returns the error for an unexpected token. The most specific explanation that fits wins."""
     token: Token = e.token
     accepts = expected_terminals(e)
     line = token.line or 1
@@ -108,6 +109,7 @@ def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
         return _explain_missing_block(
             source, _code_line_above(source, line if is_first else line + 1) or 1
         )
+    # The first word of a line, outside brackets.
     if is_first and token.type not in ("_NL", "$END") and not open_before(source, line):
         at = Span(line, column, line, token.end_column or column + 1)
         misplaced = _explain_layout(source, token, at, accepts)

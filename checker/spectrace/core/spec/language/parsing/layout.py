@@ -75,9 +75,11 @@ def apply_layout(stream: Iterator[Token]) -> Iterator[Token]:
             # The token of a line break includes the spaces that begin the next line.
             indent = len(token) - token.rindex("\n") - 1
             opens = first in BLOCK_HEADS or (first == "DEF" and not valued)
+            # Any other line break is dropped, as the next line continues this one.
             if indent <= levels[-1] or opens or not first:
                 inner = "STEPS" if heads[-1] == "STEPS" and first in CONTROL_HEADS else first
                 yield from _line_end(token, indent, levels)
+                # `_line_end` has opened or closed blocks in `levels`; make `heads` match.
                 heads[len(levels) :] = []
                 heads += [inner] * (len(levels) - len(heads))
                 first = ""

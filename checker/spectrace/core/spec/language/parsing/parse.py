@@ -63,7 +63,7 @@ def make_warnings(notes: list[Note], source: Source) -> tuple[Diagnostic, ...]:
 def parse_all(
     source: Source, attempt: Callable[[str], CleanParse | None] = parse_cleanly
 ) -> Parsed:
-    """Reads a text, or as much of it as can be read."""
+    """Parses a text, or as much of it as possible. `attempt` is the parser for valid texts."""
     cleaned, tab_errors = without_tabs(normalize(source))
     if clean := attempt(cleaned.text):
         tree, notes = clean
@@ -80,8 +80,9 @@ _cached_parse = lru_cache(maxsize=128)(parse_cleanly)
 def read_once(source: Source) -> Parsed:
     """Like `parse_all`, but cached by text, so the tree must not be changed.
 
-    The same text is often read again: for the expressions of a binding, as a module or an abstract
-    spec, and under another file name in each record.
+    The same text is often read again: to type the expressions that relate a log to the spec, as an
+    imported module or the abstract spec of a refinement, and under another file name in each record
+    of a run.
     """
     return parse_all(source, _cached_parse)
 

@@ -142,6 +142,8 @@ class Chunk:
                 tree, builder = run(self._text())
             except (UnexpectedInput, BadIndent) as e:
                 # Brackets come first: an unclosed one makes the parser fail in a later line.
+                # Otherwise an error that the builder had found before the parser failed is
+                # reported, as it is the earlier one.
                 if attempt or not self._repair_brackets():
                     self._report_and_repair(
                         self._next_builder_problem()
@@ -165,6 +167,7 @@ class Chunk:
         return Diagnostic(code, text, span, self.source, expected, hint)
 
     def _text(self) -> str:
+        """The chunk's present text, after blank lines that give it its real line numbers."""
         return "\n" * (self.start - 1) + "\n".join(self.lines) + "\n"
 
     # ── brackets ──

@@ -64,9 +64,12 @@ class Tables(dict[int, State]):
 
     def __missing__(self, number: int) -> State:
         actions, reductions = self._data["states"][number]
+        # The JSON has each rule and each set of lookahead terminals once, and states refer to them
+        # by index.
         for rule, lookahead in reductions:
             terminals = self._data["lookaheads"][lookahead]
             actions |= dict.fromkeys(terminals, Rule(*self._data["rules"][rule]))
+        # A line break may come anywhere, since layout.py drops those within a logical line.
         wanted = {*actions, *self.ignored, "_NL"}
         self[number] = State(actions, [pair for pair in self._patterns if pair[0] in wanted])
         return self[number]

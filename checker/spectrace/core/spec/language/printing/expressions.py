@@ -23,12 +23,13 @@ from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.printing.pretty import Break, Doc, Group, Nest, Text
 
-# Values of `open_ended`:
+# The values of `open_ended`. A greater one allows more forms without brackets.
 NOTHING = 0  # an operator follows
 NO_WITH = 1  # a comma follows, which would continue a `with`
 ANYTHING = 2  # nothing follows that could continue the expression
 
-# Precedence levels below and above those of `s.PRECEDENCE`:
+# Precedence levels below and above those of `s.PRECEDENCE`, which are 1 to 10. SENT is that of
+# `sent` and `enabled`, and POSTFIX that of `.f`, `[i]` and primes.
 TERNARY = 0
 SENT = 11
 POSTFIX = 12
@@ -123,6 +124,8 @@ def _last_line(docs: Sequence[Doc], span: Span) -> int:
 
 
 def _format_binary(e: s.Binary, open_ended: int) -> list[Doc]:
+    """Formats a comparison or a range without a break, and any other run of operators of one level
+    as a group that may break before each operator."""
     level = s.PRECEDENCE[e.op]
     if level == s.PRECEDENCE["=="]:
         left = format_expr(e.left, level + 1, NOTHING)
@@ -146,6 +149,7 @@ def _format_binary(e: s.Binary, open_ended: int) -> list[Doc]:
 
 
 def _format_operand(operand: s.Expr, ops: set[str], level: int, open_ended: int) -> list[Doc]:
+    """Formats an operand of a run of operators. `ops` are the operators on either side of it."""
     if isinstance(operand, s.Binary):
         kept = operand.inside and {operand.op, *ops} <= BOOLEAN
         if kept or (

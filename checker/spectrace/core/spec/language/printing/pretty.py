@@ -98,7 +98,11 @@ class _Layout:
         self.lines = lines
 
     def write(self, docs: Sequence[Doc], indent: int, broken: bool, after: int) -> None:
-        """Writes documents. `after` is the width of the text that must follow on the same line."""
+        """Appends documents to the lines.
+
+        broken: whether the innermost group around them takes its breaks.
+        after: the width of the text that must follow on the same line.
+        """
         for i, d in enumerate(docs):
             line = self.lines[-1]
             match d:

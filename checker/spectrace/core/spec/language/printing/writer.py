@@ -118,6 +118,7 @@ class LineWriter:
         above = []
         while self._comments and self._comments[0].line < line:
             above.append(self._comments.pop(0))
+        # The first line of the unbroken run of comments directly above `line`.
         run_start = line
         for comment in reversed(above):
             if comment.line != run_start - 1:

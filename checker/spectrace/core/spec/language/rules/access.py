@@ -46,6 +46,7 @@ def may_read(checker: TypeChecker, v: Variable, at: Span, via: str = "") -> bool
         own
         and v.process is not own
         and not v.ghost
+        # A parameter such as `param root: Node` is stored as a variable, but everyone knows it.
         and v.decl.kind != "param"
         and where in ("process", "def")
     ):
@@ -147,6 +148,7 @@ def check_byzantine_use(checker: TypeChecker, at: Span, what: str) -> None:
 
 
 def check_enabled_use(checker: TypeChecker, at: Span) -> None:
+    """Reports `enabled` outside properties. In a global definition, its calls are checked."""
     in_global_definition = checker.scope.where == "def" and not checker.scope.process
     if checker.scope.where not in ("property", "step") and not in_global_definition:
         hint = "repeat the condition in the action, or share it through a `def`"

@@ -169,8 +169,9 @@ class TypeChecker(ABC):
             self.scope.locals[name.name] = LocalName(value, what, name.span)
 
     def _check_shadowing(self, name: s.Ident, what: str) -> None:
-        # A lemma file may shadow the spec, but a `let` at the end of a step must not capture the
-        # label that `steps` assigns after it.
+        # A lemma file may shadow the names of the spec, with one exception. Its statements are
+        # appended to a step, and a `steps` block then assigns the next label, an enum member, to
+        # its program counter. A `let` (whose `what` is "the name") must not capture that label.
         is_label = what == "the name" and name.name in self.names.members
         if self.report.source.lemma_file_of(name.span.line) and not is_label:
             return
@@ -225,6 +226,7 @@ class TypeChecker(ABC):
         attr: the operator's static argument, such as the name of a field.
         label: the operator as the message names it.
         """
+        # A literal such as `{}` takes its type from the other operand (coercion.py).
         if len(args) == 2:
             left, right = args
             right_type = left.type
@@ -234,6 +236,8 @@ class TypeChecker(ABC):
         if any(map(is_placeholder, args)):
             return self.placeholder(e.span)
         arg_types = tuple(a.type for a in args)
+        # After an error, an unknown type may stem from it. Without one it is that of an element of
+        # `{}` or `[]`, which the type rule must examine.
         if self.report.errors and any(isinstance(t, Unknown) for t in arg_types):
             return self.placeholder(e.span)
         try:

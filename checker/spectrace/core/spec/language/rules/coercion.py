@@ -85,9 +85,9 @@ def _retype_parts(e: ir.Expr, t: Type) -> ir.Expr:
 
 
 def as_member(e: ir.Expr, t: Enum) -> ir.Expr | None:
-    """An enum member as the member of t with the same name, or None.
+    """Returns an enum member as the member of t with the same name, or None if t has none.
 
-    The enums generated for `steps` can share member names.
+    The enums that are generated for the labels of `steps` blocks can share member names.
     """
     if e.type == t:
         return e
@@ -128,10 +128,11 @@ def _has_unknown_elements(t: Type) -> bool:
 
 
 def expected_types(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
-    """Pushes the expected type t into `e`.
+    """Pushes the expected type t into the syntax `e` of a value in a scenario (../scenarios.py).
 
-    Yields id(node) and type for each record constructor and map literal, and for each innermost
-    expression that forms part of the value.
+    Such a value is written as traces print it, and a map `{k: v, …}` does not show its type. Yields
+    id(node) and type for each record constructor and map literal, and for each innermost expression
+    that forms part of the value.
     """
     match e, t:
         case _, Option(inner):

@@ -119,6 +119,8 @@ def fold_generators(
 ) -> ir.Expr:
     """`sum(body for …)`, and likewise `min` and `max`."""
     g, *rest = generators
+    # Nested folds would fail if one inner loop is empty, as `min` of nothing is an error. So all
+    # values are collected first.
     if rest and kind != "sum":
         values = collect_set(checker, generators, body, at)
         _check_operand(checker, kind, ir.Local(element(values.type), "_"), body)
@@ -186,6 +188,7 @@ def _make_loop(
         domain.op in RANGES or (domain.op == "all" and isinstance(domain.attr, types.Int))
     )
     x = ir.Local(element(domain.type), checker.names.fresh(first.name), span=first.span)
+    # The domain has an error of its own, so do not report a missing order too.
     ordered = ordered or isinstance(domain.type, types.Unknown)
     return ComprehensionLoop(x.name, domain, ordered), x
 
@@ -224,7 +227,10 @@ def _component_types(checker: TypeChecker, g: s.Generator, t: types.Type) -> tup
 
 
 def check_map_comprehension(checker: TypeChecker, e: s.Mapping) -> ir.Expr:
-    """`{k: body for k in K}`, or `{(a, b): body for a in A for b in B}`"""
+    """Types `{k: body for k in K}`, or `{(a, b): body for a in A for b in B}`.
+
+    The IR binds one name, the key. Several names stand for the components of that tuple.
+    """
     parts = list[types.Type]()
     total = True
     names = [n for g in e.generators for n in g.names]

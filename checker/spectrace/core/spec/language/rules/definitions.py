@@ -32,6 +32,7 @@ def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: 
     d.used = True
     at = e.name.span if isinstance(e, s.Call | s.Member) else e.place
     checker.names.uses.refer(at, d.decl.name.span)
+    # The caller is the definition whose body is being typed, if there is one.
     d.callers += checker.names.busy[-1:]
     check_definition(checker, d)
     inside = checker.scope.process is d.process

@@ -278,6 +278,7 @@ def report_missing_field(checker: TypeChecker, t: Type, name: s.Ident, text: str
 
 
 def is_process_member(checker: TypeChecker, e: s.Expr) -> bool:
+    """Is `e` of the form `P.x`, where P is a process and not a bound name?"""
     return (
         isinstance(e, s.Member)
         and isinstance(e.base, s.Name)

@@ -92,6 +92,8 @@ def check_enabled(checker: TypeChecker, e: s.Expr, action: s.Expr) -> ir.Expr:
         return checker.placeholder(e.span)
     process, decl = match
     name = _action_name(decl)
+    # The arguments are the identity of the process, if it has one, and then the parameters of the
+    # action or the fields of the message. None stands for `_`.
     params = [("self", process.ident)] if process and process.ident is not None else []
     quorum_positions = []
     if isinstance(decl, s.ActionDecl):

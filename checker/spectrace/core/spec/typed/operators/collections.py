@@ -204,8 +204,7 @@ def _sorted_type(args: Args, _: Any) -> types.Type:
 
 
 def _sorted_expand(n: Apply) -> Expr:
-    """Expands `sorted`. Expressions cannot swap items, so each position selects its item by
-    rank."""
+    """Expands `sorted`. Expressions cannot swap items, so each position finds its item by rank."""
     c = n.args[0]
     if isinstance(n.type.elem, types.Unknown):  # type: ignore[attr-defined]
         return Const(n.type, ())
@@ -213,6 +212,7 @@ def _sorted_expand(n: Apply) -> Expr:
         return _sorted_items(n, c)
     assert isinstance(c.type, types.Set)
     of = c.type.elem
+    # A "concat" fold takes a set of numbers in ascending order by itself.
     if isinstance(of, types.Int) and c.type.cap is None:
         return _build_sequence(n.type, c, lambda x: x)
 

@@ -70,6 +70,7 @@ def _quotients(a: int, b: int, c: int, d: int) -> tuple[int, int]:
 
 
 def _remainders(a: int, b: int, c: int, d: int) -> tuple[int, int]:
+    """Returns an interval of x % y for x in a..b and y in c..d. A remainder has the sign of y."""
     if a >= 0 and b < c:  # smaller than any divisor
         return a, b
     return (c + 1 if c < 0 else 0), (d - 1 if d > 0 else 0)
@@ -104,6 +105,7 @@ def _neg(args: Args, attr: Any) -> Type:
 
 
 def _abs(args: Args, attr: Any) -> Type:
+    """The type rule of `abs`. The operand is passed twice, as `_arith` expects two."""
     return _arith(lambda a, b, *_: (max(a, -b, 0), max(-a, b)))((*args, *args), attr)
 
 

@@ -7,7 +7,8 @@ operators. A partial one has `defined`, which builds the condition under which i
 
 The functions before ROWS are these parts. `attr` is an operator's static argument: a field name, a
 position or a type. "shape_field" is `x.f` where x has a union type, `A or B`, whose variants need
-not all have that field.
+not all have that field. "endless" stands for a recursive call that would never end
+(instantiate/recursion.py), so it is never defined.
 """
 
 from __future__ import annotations

@@ -48,7 +48,9 @@ from spectrace.core.spec.typed.subtyping import (
 )
 from spectrace.core.spec.typed.tree import memoized_in_tree
 
-MANY_VALUES = 100_000  # listing more would keep the audit of a verdict busy far beyond its budget
+# Listing more values than this would take far longer than is allowed for optional work, such as the
+# audit in which the interpreter tries to refute a verdict.
+MANY_VALUES = 100_000
 
 
 @memoized_in_tree
@@ -254,12 +256,12 @@ def _in_sets(kind: str) -> Any:
 
 
 def _some_set(node: Apply) -> Expr:
+    """Builds the condition that a set of sets is not empty."""
     return Quant(types.BOOL, "exists", fresh_name("s"), node.args[0], TRUE)
 
 
 def _range_meaning(_: Apply, a: int, b: int) -> frozenset[int]:
-    """Returns {a, …, b - 1}. A long range uses a generator, so that a time limit can interrupt
-    it."""
+    """Returns {a, …, b - 1}. A long range uses a generator, which a time limit can interrupt."""
     return frozenset(range(a, b) if b - a <= 1024 else (x for x in range(a, b)))
 
 
@@ -274,6 +276,7 @@ def _has_one_element(node: Apply) -> Expr:
 
 
 def _span(args: Args, attr: Any) -> types.Type:
+    """The type rule of `a..b`, which is `range(a, b + 1)`."""
     first, last = args
     if isinstance(last, types.Int) and isinstance(last.hi, int):
         last = types.Int(last.lo, last.hi + 1)
