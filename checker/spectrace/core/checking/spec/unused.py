@@ -2,7 +2,8 @@
 
 Variables and message fields are judged statically: they are needed if a guard or property depends
 on them, so a counter that only feeds itself is unused. Actions and enum members are judged by
-exploring the instances, so the report names the instances that were explored only in part.
+exploring the instances, so the report names those that were skipped or hit a limit. A search also
+ends at its first violation, and what happens only after that counts as unused.
 
 A line `discard EXPR` in a message handler says that the message can never be of use again, so that
 it can leave the network. It is reported if it discards nothing, or if the analysis behind
