@@ -44,6 +44,7 @@ def list_omissions(opened: OpenModel, bridge: Bridge, theorem: Theorem) -> list[
     model = opened.model
     entries = [*_list_unloaded(opened, bridge), *_list_unstated(opened, bridge, theorem)]
     account = Account()
+    # `supply` enters each formula of the configuration, and `use` strikes out the proved ones.
     for formula in (*model.properties, model.periodic):
         is_property = formula not in (*model.postconditions, model.periodic)
         if formula:  # a POSTCONDITION may have the name of an invariant
@@ -96,6 +97,7 @@ def _locate_assumption(symbol: syntax.Symbol) -> str:
 def _list_unstated(opened: OpenModel, bridge: Bridge, theorem: Theorem) -> Iterator[NotChecked]:
     """Yields the effective assignments under CONSTANT that the theorem neither has nor covers."""
     constants = bridge.constants
+    # An entry such as `Nil = Nil` only declares a model value, and the theorem omits it.
     own_names = [x for x, value in constants.values.items() if str(value) == x]
     stated = {*theorem.arbitrary, *theorem.fixed, *own_names}
     for entry in opened.module.assignments:
@@ -131,6 +133,7 @@ def list_audit_gaps(
     if not audit.states:
         return
     reached = {name for name in audit.actions if encoded is None or name in encoded}
+    # `list_untaken` reads the result of a search, so make one in which these actions were taken.
     result = Result(Verdict.UNKNOWN, fired=dict.fromkeys(reached, 1))
     untaken = list_untaken(opened.model, opened.evaluator, result, walked=True)
     yield from _give_reason(untaken, shared.NOT_AUDITED, shared.RAISE_AUDIT)

@@ -110,6 +110,7 @@ from spectrace.proofs.tla.witnesses import Witnesses
 Prover = Callable[..., object]  # `prove_and_audit`, with a default for its budget
 PROVER_SHARE = 0.85  # of a time limit; the rest is for the audit, or for a search at other sizes
 NOT_CONFIRMED = "the TLA+ evaluator does not confirm the prover's counterexample"
+# A quantifier that TLC cannot evaluate. A found lemma with one is not stored.
 OVER_INFINITE_SET = re.compile(r"\\[AE] \w+ \\in \(?(SUBSET )?(Int\b|Seq\()")
 
 
@@ -119,8 +120,11 @@ class Request:
 
     opened: OpenModel
     module: LoadedSpec
+    """The module of `opened`, extended by its file of stored lemmas."""
     lemmas: list[str]
+    """The names of those lemmas."""
     invariants: Sequence[str]
+    """The expressions given with `--invariant`."""
     options: ProveArguments
     progress: Callable[[Progress], None] | None = None
 
@@ -157,6 +161,9 @@ class Attempt:
 
     guess_ranges: let a type invariant suggest the ranges of numbers.
     abstract_bags: in a proof for any size, take bags as sets where that is sound.
+
+    `model` is what the prover gets, and `theorem` says what its `holds` means for the module.
+    `bridge` bundles the constants and the translation for the code that maps results back.
     """
 
     def __init__(
@@ -188,7 +195,8 @@ class Attempt:
         model = self.translation.load([x.condition for x in self.guesses if x.condition])
         known = [*self.intersections, *(guess.pair for guess in self.guesses)]
         self.model = with_intersections(model, self.translation, known)
-        # More candidates for a CHOOSE could hide a deadlock.
+        # A proof for any size does not look for deadlocks. And a translation that lets a CHOOSE
+        # take any candidate (`loosened`) could hide one.
         is_exact = not (request.options.unbounded or self.translation.loosened)
         self.bridge = Bridge(
             constants, self.translation, request.opened.model.check_deadlock and is_exact
@@ -243,6 +251,7 @@ class Attempt:
         Returns a result that shows it, or None if there is none.
         """
         options = replace(self.request.options, spec=self.model, deadlock=False)
+        # An empty proof, without queries, carries the result.
         plan = ProofPlan((), (), (), (), (), deadlock=False)
         proof = Proof(bind(self.model, "configured", {}), Settings(), plan, [], [], scope=())
         proof.seconds = dict.fromkeys(("encode", "solve", "explain"), 0.0)
@@ -326,6 +335,7 @@ class Attempt:
                 return bool(self._confirm_step(result, instance, cti.trace))
             return False
 
+        # The search replaces `proof.cti` only by one that the evaluator accepts.
         rejected = proof.cti
         is_symmetric = has_only_majorities(self.bridge)
         if not is_symmetric:
@@ -340,6 +350,7 @@ class Attempt:
             proof.settle()
             self._replay(result)
             add_suspects(proof)
+            # The search for a path to the CTI relies on the symmetry of the quorums.
             if is_symmetric:
                 run_stage(proof, "explain", partial(examine_counterexample, proof))
             else:
@@ -362,6 +373,7 @@ class Attempt:
                 "the prover evaluates quantifiers completely, "
                 "and a CHOOSE in a property must be unique"
             )
+        # The lemma search names its lemmas Found1, Found2 and so on.
         if re.fullmatch(r"Found\d+", failure.property or ""):
             return "the lemmas that were found so far are not inductive"
         if translation.bags:
@@ -399,6 +411,8 @@ class Attempt:
                 result.doubt = (
                     f"the configuration has no initial state{where}, so nothing is proved"
                 )
+        # A proof or a bounded check claims that there is no violation, so its translation is
+        # audited. After a failed proof for any size, a real violation is sought instead.
         is_claim = translated.verdict is Verdict.HOLDS or isinstance(translated, Bounded)
         if result.counterexample or result.exit == Exit.INTERRUPTED:
             return
@@ -467,6 +481,7 @@ class Attempt:
         """Returns the guesses that the proof needs, by repeating it without each in turn."""
         needed = list(self.guesses)
         end = self.request.options.end
+        # Other guesses are built into the translation, and so always count as needed.
         for guess in [guess for guess in needed if guess.pair or guess.condition]:
             rest = [other for other in needed if other != guess]
             pairs = [*self.intersections, *(other.pair for other in rest)]
@@ -523,6 +538,7 @@ class Attempt:
                 usable[name] = formula
         if not (self.request.options.write and search.are_proved):
             return
+        # The lemmas have completed the proof. Their text in TLA+ must do so too.
         if search.proof:
             try:
                 if result.exit == Exit.INTERRUPTED:
@@ -610,8 +626,9 @@ class Attempt:
 def translate(request: Request) -> Attempt:
     """Returns the first attempt that has a translation. Raises Untranslatable.
 
-    It tries with bags as sets, then with their counts, and then with the configured values for the
-    arbitrary constants that are not just sizes.
+    It tries with bags as sets, then with their counts, and then with fewer arbitrary constants. In
+    a proof for any size, the intervals and frozen constants (constants.py) then keep their
+    configured values, and otherwise all constants do.
     """
     unbounded = request.options.unbounded
     claims = [*request.invariants, *request.lemmas]
@@ -669,7 +686,7 @@ def _prove_with_guesses(attempt: Attempt, prover: Prover) -> tuple[Attempt, TlaP
 
 
 def _is_silent(result: TlaProof) -> bool:
-    """Has a limit ended the proof, and nothing is known about the configured size?"""
+    """Did a limit end the proof before it had shown anything, even for the configured size?"""
     if result.verdict is not Verdict.UNKNOWN or isinstance(result.translated, Bounded):
         return False
     proof = result.translated.proof
@@ -681,6 +698,7 @@ def _may_overflow(result: TlaProof) -> bool:
     if result.counterexample or result.cti or isinstance(result.translated, Bounded):
         return bool(result.doubt)
     proof = result.translated.proof
+    # A value that does not fit is an evaluation error: in an action (FAULT), or initially (START).
     kinds = {answer.query.kind for answer in proof.obligations if answer.status != "proved"}
     return not proof.interrupted and bool(kinds & {FAULT, START} or proof.unencoded)
 

@@ -37,8 +37,8 @@ class Guess(NamedTuple):
     text: str
     pair: Pair = ()
     condition: str = ""
-    """For a hypothesis, its text in the typed language. Without this or a pair, the translation
-    itself depends on the guess."""
+    """For an order, its text in the prover's language. A guess with neither this nor a pair is of
+    the first kind."""
 
 
 def read_intersection(clause: Term, families: Mapping[str, str]) -> Pair:
@@ -98,9 +98,12 @@ def _list_ordered_bounds(
     """Yields pairs of constant expressions whose order may matter, in their configured order.
 
     They are the ends of a range, or two constants that one variable is compared with or set to.
+    `numbers` are the names of the arbitrary integer constants.
     """
     sizes = translation.problem.sizes
 
+    # Returns the linear expressions in `numbers` that a term is, stores in a function, or has as
+    # the ends of a range.
     def read(term: Term) -> list[Linear]:
         if term.kind in (Kind.FUNCTION, Kind.EXCEPT):
             return read(term.operands[-1])
@@ -110,6 +113,7 @@ def _list_ordered_bounds(
         names = dict(bound.factors) if bound else {}
         return [bound] if bound and names and names.keys() <= set(numbers) else []
 
+    # For each variable, the constant expressions that it is compared with or set to.
     limits: dict[object, list[Linear]] = defaultdict(list)
     for term in walk(translation.rewritten):
         sign = forms.operator(term)

@@ -93,7 +93,7 @@ class TranslationAudit:
 
 
 class RealFailure(Exception):
-    """The evaluator has found a failure that is no part of the claim: an evaluation error."""
+    """The module itself has an evaluation error in a reachable state: a counterexample."""
 
     def __init__(self, counterexample: Counterexample) -> None:
         self.counterexample = counterexample
@@ -112,6 +112,7 @@ def audit_translation(
         meter = Meter(units * FIRST_STATE_FACTOR)
         comparison = _Comparison(Decoder(bridge, instance), load, meter, is_configured)
         limit = enforce_deadline(deadline(meter.limit, end))
+        # The work up to the first compared state. The budget proper counts from there.
         first = inf
         with suppress(WorkLimitExceeded, TimeLimitExceeded), limit, meter.running():
             for _ in comparison.run():
@@ -127,7 +128,9 @@ def audit_translation(
 
     unbounded = bridge.constants.unbounded
     given, *others = usual = _list_instances(bridge, model)
-    if bridge.constants.dropped:  # then `check` explores another spec, as the verdict says
+    # If the proof drops an override such as `Nat <- Few`, then `check` explores another spec, as
+    # the verdict says, and only the theorem can be compared.
+    if bridge.constants.dropped:
         audit.includes_configured = audit.includes_theorem = compare(given, witnesses.load_stated)
     elif compare(given, witnesses.load_configured, is_configured=True):
         audit.includes_configured = True
@@ -188,6 +191,7 @@ class _Comparison:
         self.actions: set[str] = set()
         values = decoder.bridge.constants.values
         frozen = self.translation.frozen
+        # The configured value of each frozen constant, by the variable that holds it.
         self.configured = {frozen[symbol(x)]: values[x] for x in self.translation.problem.frozen}
 
     def run(self) -> Iterator[None]:
@@ -210,6 +214,7 @@ class _Comparison:
             self.states += 1
             yield
             visited.append(path[-1])
+            # Compare a mixed state too. It need not be reachable, so an error in it means nothing.
             with suppress(EvaluationError):
                 self._compare({name: self.random.choice(visited)[name] for name in path[-1]})
 
@@ -240,6 +245,8 @@ class _Comparison:
         The list is empty if nothing can be compared at this size.
         """
         translation = self.translation
+        # The module needs values for the frozen constants, which an initial state of the
+        # translation supplies. With TOP, even the configured values may occur in none.
         example = None
         if translation.problem.frozen and (TOP in translation.sizes or not self.is_configured):
             example = self._find_initial(self.configured if self.is_configured else {})
@@ -253,9 +260,12 @@ class _Comparison:
             if "lemma ASSUME" in translation.text:  # they are part of its initial condition
                 return []
         evaluator = self.tla.evaluator
+        # The values that the evaluator gives to the frozen constants, and to each constant CHOOSE.
         frozen: dict[Term, Value] = {}
         for term, variable in translation.frozen.items():
             frozen[variable] = evaluator.evaluate(self.tla.fill_in(term), bound=frozen)
+        # Each initial state of the module must be one of the translation. For the converse, which
+        # is tested below, a random one of the translation is added each time.
         starts: dict[State, TypedState] = {}
         for state in map(
             self.tla.forget_counts, islice(evaluator.initial_states(), INITIAL_STATES)
@@ -304,6 +314,7 @@ class _Comparison:
             real_steps = inspector.list_steps(state, 1)
             expected = {self.tla.forget_counts(step.state): step.action for step in real_steps}
             self.actions.update(str(step.action) for step in real_steps)
+        # The translation must have each step, and may mark it as rejected only if the module does.
         for successor, action in expected.items():
             if successor not in successors or (
                 successors[successor].get(cut_off) and inspector.allows_step(state, successor, 1)
@@ -325,6 +336,8 @@ class _Comparison:
         )
 
     def _compare_properties(self, before: TypedState | None, typed: TypedState) -> None:
+        """Compares the invariants in a state, or, given the state `before`, the properties of that
+        step. One that cannot be evaluated is skipped."""
         model = self.tla.model
         formulas = model.invariants if before is None else model.action_properties
         for name in dict.fromkeys(formula.name for formula in formulas):

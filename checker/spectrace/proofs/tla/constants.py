@@ -70,6 +70,10 @@ class Constants:
 
     invariants: expressions to prove besides those of the configuration.
     fixed: constants that must keep their values.
+
+    `values` has the configured value of each constant. `_open_all_but` sets `sorts`, `families`,
+    `intervals` and `frozen`, which list the arbitrary ones by kind, and `model`, the module with
+    symbols for these.
     """
 
     def __init__(
@@ -86,6 +90,8 @@ class Constants:
         """The entries of the configuration that make an infinite set finite."""
         if unbounded:
             self.dropped = self._find_finite_stand_ins()
+        # With symbols for the constants, the `Def` of an entry `C <- Def` shows whether it reads
+        # one.
         atoms = {name for name, value in self.values.items() if _is_atom(value)}
         symbolic = self.load({name: symbol(name) for name in self.values.keys() - atoms})
         self.defined = [
@@ -173,6 +179,7 @@ class Constants:
         entries = [x for x in module.assignments if not self.name_constant(x)]
         library = [x for x in entries if _is_infinite_set(module.find_replaced(x))]
 
+        # Does the entry replace an infinite set, as defined without it, by what may be a subset?
         def is_part(entry: Assignment) -> bool:
             namesakes = [x for x in entries if x.name.text == entry.name.text]
             others = [x for x in module.assignments if x not in (*library, *namesakes)]
@@ -190,6 +197,8 @@ class Constants:
         Returns the sorts of which that module names an element. They have to be fixed too.
         """
         values = {name: value for name, value in self.values.items() if name not in kept}
+        # The constants that an ASSUME draws from another one, such as `Faulty \subseteq Node`. They
+        # are no sorts or intervals, and are frozen if no other kind fits.
         dependent = [x for x in self._domains if x in values and find_symbols([self._domains[x]])]
         sets = {name: x for name, x in values.items() if isinstance(x, frozenset) and x}
         basic = {name: value for name, value in sets.items() if name not in dependent}
@@ -265,6 +274,7 @@ class Constants:
     def make_problem(self, lemmas: Collection[str]) -> Problem:
         """Returns the input of the translation, without the constants that nothing depends on."""
         clauses = _list_clauses(self.model.assumptions) if self.unbounded else []
+        # An ASSUME that names an element of a sort is left out, which only claims more.
         clauses = [x for x in clauses if not self._find_named_sorts([x.term])]
         used = find_symbols(self._list_roots())
         # A constant is also used if an assumption links it to a used one. One round for each
@@ -320,6 +330,7 @@ def list_claims(module: LoadedSpec) -> tuple[list[Formula], list[Formula]]:
     """
     model = module.model
     partial = {x.name for x in (*model.initial_properties, *model.temporal_properties)}
+    # `model.invariants` has those of INVARIANT first, and then the parts `[]P` of the properties.
     count = len(module.config.names("INVARIANT"))
     parts = [x for x in model.invariants[count:] if x.name not in partial]
     on_steps = [x for x in model.action_properties if x.name not in partial]
@@ -345,6 +356,7 @@ def _find_meaning(module: LoadedSpec, entry: Assignment) -> Term:
         return forms.UNDEFINED
 
     def select(each: syntax.Module) -> list[syntax.Symbol]:
+        # For an entry with `[Module]`, look for an instance of the module that has the name.
         is_here = each.symbols.get(target.name) is target or not entry.module
         return [target] if is_here else []
 
@@ -385,6 +397,7 @@ def _list_written_conjuncts(term: Term, location: Location) -> Iterable[tuple[Te
 
 
 def _find_memberships(clauses: Iterable[Formula]) -> dict[str, Term]:
+    r"""Returns, for each constant C, the first clause `C \in S` or `C \subseteq S`."""
     found: dict[str, Term] = {}
     for clause in clauses:
         if clause.term.kind in (Kind.IN, Kind.SUBSETEQ):

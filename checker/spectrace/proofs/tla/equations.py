@@ -64,17 +64,19 @@ def remove_determined(formula: s.Quantified, names: list[str], type_of: TypeOf) 
 def range_over_items(
     formula: s.Quantified, names: list[str], type_of: TypeOf, meanings: Mapping[str, Any]
 ) -> s.Expr | None:
-    """Returns an equivalent formula over the items of a sequence that has one of `names` as a
-    field.
+    """Returns an equivalent formula that ranges over the items of a sequence, if a condition such
+    as `Put(i, v) in q` makes one of the variables `names` a field of an item. Otherwise returns
+    None.
 
-    Returns None if there is no such sequence. `meanings` says what the names of the translation
-    stand for.
+    `meanings` says what the names of the translation stand for; a record's name stands for a
+    `Variant`.
     """
     conditions = list(list_conditions(formula.body, formula.kind == "exists"))
     typed = [name.name for x in formula.binders if x.type for name in x.names]
     item = s.Name(s.NOWHERE, f"m_{len(formula.binders)}_{formula.span.column}")
     for test in (x for x in conditions if isinstance(x, s.Binary) and x.op == "in"):
         parts = list(_match(test.left, item, meanings))
+        # A variable can be replaced only if it ranges over a type, and no set depends on it.
         free = set(typed).difference(list_names([test.right, formula.binders]))
         values = {x.name: field for x, field in parts if isinstance(x, s.Name) and x.name in free}
         sequence = t.only_case(type_of(test.right)) if values.keys() & names else None
@@ -85,6 +87,7 @@ def range_over_items(
             if not isinstance(test.left, s.Call):
                 continue
             items = s.Binary(s.NOWHERE, "&", items, s.Name(s.NOWHERE, test.left.name.name))
+        # The other parts of the pattern become equations, in the place of the membership test.
         rest: list[s.Expr] = [
             s.Binary(s.NOWHERE, "==", field, x)
             for x, field in parts
@@ -127,7 +130,7 @@ def list_conditions(formula: s.Expr, truth: bool) -> Iterator[s.Expr]:
 
 
 def _solve(name: str, left: s.Expr, right: s.Expr) -> s.Expr | None:
-    """The value of a variable for which `left == right`, if `left` only adds an offset to it."""
+    """Solves `left == right` for a variable, if `left` only adds offsets to it. Else gives None."""
     match left:
         case s.Binary(op="+" | "-"):
             inverse = "-" if left.op == "+" else "+"
@@ -136,7 +139,8 @@ def _solve(name: str, left: s.Expr, right: s.Expr) -> s.Expr | None:
 
 
 def _rebuild(formula: s.Quantified, removed: list[str], conditions: list[s.Expr]) -> s.Expr:
-    """The quantifier without some names. The conditions describe a witness or a counterexample."""
+    """Returns the quantifier without the variables `removed`, and with a body that is built from
+    `conditions`, which describe a witness or a counterexample."""
     conjoin = partial(s.Binary, s.NOWHERE, "and")
     conditions = conditions or [s.Literal(s.NOWHERE, "true")]
     *premises, last = conditions

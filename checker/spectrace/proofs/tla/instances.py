@@ -72,6 +72,7 @@ SEARCH_UNITS = 200_000  # of work, for a search that confirms what cannot be rep
 SIZES_SECONDS = 15.0  # at most, for the searches at other sizes
 SIZES_STATES = 100_000  # in each of them
 FEW_SIZES = 4
+# The operators that `may_depend_on_top` accepts. "" stands for a term that is no library call.
 WITHOUT_ARITHMETIC = ("", "..", "Nat", "Int", "Len", "Head", "Tail", *forms.COMPARISONS)
 DEPENDS_ON_TOP = (
     "which may depend on where the numbers end; "
@@ -90,9 +91,10 @@ class Bridge:
 
 
 def with_configured_families(bridge: Bridge, model: TypedModel) -> TypedModel:
-    """The translation with the configured sets of sets, for which it otherwise has majorities.
+    """Returns the translation with the configured families in place of the majorities.
 
-    They need not be symmetric, so the compiled search must not explore it."""
+    These need not be symmetric, so the compiled search must not explore it.
+    """
     rename = bridge.translation.declared.constant
     definitions = dict(model.defs)
     for family, sort in bridge.translation.problem.families.items():
@@ -104,7 +106,7 @@ def with_configured_families(bridge: Bridge, model: TypedModel) -> TypedModel:
 
 
 def has_only_majorities(bridge: Bridge) -> bool:
-    """Are the smallest sets of each configured set of sets the smallest majorities?"""
+    """Are the smallest sets of each configured family exactly the smallest majorities?"""
     for family, sort in bridge.translation.problem.families.items():
         total = len(bridge.constants.sorts[sort])
         least = total // 2 + 1
@@ -127,7 +129,7 @@ class Decoder:
         self.members = {sort: self._name_members(sort) for sort in translation.problem.sorts}
 
     def _name_members(self, sort: str) -> list[Value]:
-        """The configured ones, and then new ones such as `Node4`."""
+        """Returns the elements of a sort: the configured ones, then new ones such as `Node4`."""
         constants = self.bridge.constants
         known = constants.sorts[sort]
         model = constants.module.model
@@ -136,6 +138,7 @@ class Decoder:
         return list(islice(chain(known, new), self.sizes[sort]))
 
     def value(self, value: Any, term: Term) -> Value:
+        """Returns the TLA+ value of a variable or symbol `term`, given its typed value."""
         translation = self.translation
         decoded = translation.declared.decode(value, translation.types.type_of(term), self.members)
         return to_bag(decoded) if term in translation.bags else decoded
@@ -184,6 +187,7 @@ class TlaInstance:
         quoting = Evaluator(constants.module.model)
         self._terms = {forms.symbol(x): quote_value(v, quoting, None) for x, v in symbols.items()}
         terms = {name: self.fill_in(term) for name, term in constants.terms.items()}
+        # A constant whose symbol has no value here keeps its configured one.
         terms = {name: term for name, term in terms.items() if not forms.find_symbols([term])}
         if load:
             self.unlimited = load(terms)
@@ -204,6 +208,8 @@ class TlaInstance:
         return limit_numbers(term, number(self.symbols[TOP]), self.has_exact_ranges, target)
 
     def _restrict(self, model: Model, bridge: Bridge) -> Model:
+        """Returns the model with finite ranges, and only the constraints that the proof used."""
+
         def limit_all(formulas: Sequence[Formula]) -> tuple[Formula, ...]:
             return tuple(replace(formula, term=self.limit(formula.term)) for formula in formulas)
 
@@ -242,6 +248,7 @@ class TlaInstance:
                 if failure := self._check(behaviour):
                     return failure
                 steps = self.evaluator.successors(behaviour.last)
+                # The trace has only the elements of a bag that is taken as a set, not their counts.
                 steps = [step for step in steps if self.forget_counts(step.state) == state]
                 if not steps:
                     return None
@@ -250,6 +257,7 @@ class TlaInstance:
         return None
 
     def _check(self, behaviour: Behaviour) -> Failure | None:
+        """Returns the failure at the end of a behaviour, unless it is a limit of the evaluator."""
         failure = self.inspector.check_last(behaviour)
         is_limit = failure and isinstance(failure.error, EVALUATOR_LIMITS)
         return None if is_limit else failure
@@ -327,7 +335,7 @@ def confirm(
 
 
 def _describe_undefined(tla: TlaInstance, state: State) -> str:
-    """The invariant that has no value in a first state, if that is the reason to reject it."""
+    """Names the invariant that cannot be evaluated in the first state of a CTI, or returns ""."""
     failure = tla.inspector.check("invariant", tla.model.invariants, state)
     if failure and failure.formula and failure.error:
         return (
@@ -355,6 +363,8 @@ def search_sizes(
         for instance in islice(
             vary_sizes(given), None if is_thorough else len(given.sizes) + FEW_SIZES
         ):
+            # `confirm` searches from the start if there is nothing to replay. One initial state is
+            # passed only to give the frozen constants their values.
             starts = islice(initial_states(instance), bool(bridge.translation.problem.frozen))
             with suppress(Unconfirmed):
                 return confirm(bridge, instance, list(starts), True)
@@ -387,6 +397,7 @@ def may_depend_on_top(
     claims = [x for x in (*model.invariants, *model.action_properties) if x.name == name]
     hypotheses = [model.init] if is_from_start else [x.term for x in model.invariants]
     taken = {step.action for step in failure.behaviour.steps}
+    # A failure without a claim, such as a deadlock, may depend on any action.
     actions = [x.term for x in model.actions if x.name in taken or not claims]
     # The failure needs these facts to be true, and the claims to be false.
     facts = [clause for term in hypotheses for clause in forms.split_clauses(term)]

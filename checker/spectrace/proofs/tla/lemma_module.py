@@ -42,6 +42,7 @@ def with_lemmas(module: LoadedSpec) -> tuple[LoadedSpec, list[str]]:
     """
     path = find_path(module)
     root = module.root
+    # The user may also give the module of lemmas itself.
     if path.stem == root.name or not spec_files.probe_input(path):
         return module, []
     added = module.find_module(path.stem)

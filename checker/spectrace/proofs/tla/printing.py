@@ -43,7 +43,8 @@ from spectrace.proofs.tla.translation.forms import operator, symbol_name
 from spectrace.proofs.tla.translation.sets import Family
 from spectrace.proofs.tla.translation.types import BOOL, INT, NOTHING, Type
 
-# Operators from the loosest to the tightest. Different ones of a level need parentheses.
+# Operators from the loosest to the tightest; those that are not listed come last. Different ones of
+# a level need parentheses.
 LEVELS = ("IF \\A \\E", "=>", "/\\ \\/", "= # < <= > >= \\in \\notin \\subseteq ~")
 ASSOCIATIVE = ("/\\", "\\/", "+")
 SIGNS = {"implies": "=>", "and": "/\\", "or": "\\/", "==": "=", "!=": "#", "//": "\\div"}
@@ -61,6 +62,7 @@ FUNCTIONS = {  # the typed language's functions in TLA+: a and b are arguments, 
     "min": "CHOOSE {x} \\in {a} : \\A {y} \\in {a} : {x} <= {y}",
     "starts_with": "Len({b}) <= Len({a}) /\\ \\A {x} \\in DOMAIN {b} : {a}[{x}] = {b}[{x}]",
 }
+# The sum of `body` for x in `domain`, as a recursive operator f on the set s.
 SUM = (
     "LET RECURSIVE {f}(_) {f}({s}) == IF {s} = {{}} THEN 0 "
     "ELSE LET {x} == CHOOSE {y} \\in {s} : TRUE "
@@ -117,6 +119,8 @@ def print_type(bridge: Bridge, type: Type) -> str:
 
 
 class _Printer:
+    """Writes one lemma or type. Its methods raise Unprintable."""
+
     def __init__(self, bridge: Bridge) -> None:
         self.constants = bridge.constants
         self.translation = bridge.translation
@@ -177,6 +181,7 @@ class _Printer:
         return self._print_structure(e, expected)
 
     def _print_structure(self, e: s.Expr, expected: Type) -> Printed:
+        """Writes a field, an index or a slice, or a tuple, set or sequence that is built."""
         match e:
             case s.Member():
                 key, type = self.meanings[e.name.name]
@@ -235,6 +240,8 @@ class _Printer:
         return f"Cardinality({name})" if is_set else name
 
     def _print_name(self, name: str) -> Printed:
+        """Writes a generated name by what it stands for: a member of an enum, a type, a family of
+        quorums that is defined by sizes, a constant or a variable."""
         match meaning := {"int": INT, "bool": BOOL}.get(name) or self.meanings.get(name):
             case Member(_, case):
                 return Printed(self._show(case.value), case.type)
@@ -252,6 +259,7 @@ class _Printer:
             # A negative index marks a variable that the translation has added for a fixed value.
             case Term() if not symbol_name(meaning) and meaning.data.index < 0:
                 return Printed(self._name_frozen(meaning), self.types.type_of(meaning))
+            # The translation has kept only the elements of this bag.
             case Term() if meaning in self.translation.bags:
                 return Printed(f"DOMAIN {meaning}", self.types.type_of(meaning), "DOMAIN")
             case Term() if (text := symbol_name(meaning) or str(meaning)) in self.taken:
@@ -280,7 +288,9 @@ class _Printer:
     def _print_case(self, case: t.Case) -> Printed:
         parts = [self._print_type(part) for part in t.list_parts(case)]
         match case:
-            case t.Range(low, high) if high == GREATEST:  # TLC needs the name that it can replace
+            # The range is `Nat` or `Int`. If the configuration replaces an alias of it by a finite
+            # set, that alias is written, so that TLC can list it.
+            case t.Range(low, high) if high == GREATEST:
                 names = [x.name.text for x in self.constants.dropped if x.name.text != "Seq"]
                 module = self.constants.load({})
                 whole = "Nat" if case == t.NAT else "Int"
@@ -289,6 +299,7 @@ class _Printer:
                 )
                 return Printed(next(aliases, whole))
             case t.Range(low, high) if low and high:
+                # A constant such as `Slot = 1..n` is its own name for the range.
                 if self.constants.intervals.get(high.show()) == low.offset and not low.factors:
                     return Printed(high.show())
                 return Printed(
@@ -332,6 +343,7 @@ class _Printer:
             sign = "\\cup" if sign == "+" else "\\"
         elif sign == "+" and t.name_kinds(left.type) == {"function"}:
             sign = "\\o"
+        # The operators in LEVELS give a Boolean, and the others a value of their operand's type.
         type = t.set_of(INT) if sign == ".." else left.type
         return _infix(sign, left, right, type=type if _level(sign) == len(LEVELS) else BOOL)
 
@@ -348,8 +360,10 @@ class _Printer:
                 )
             else:
                 tests.append(Printed(""))
-        # With A and B for "is not none": `a <= b` is `A => (B /\ a <= b)`, and `a < b` is `B /\ (A
-        # => a < b)`. A `none` that stands for -1 needs no test.
+        # With A and B for "a is not none" and "b is not none":
+        #     a <= b   is   A => (B /\ a <= b)
+        #     a < b    is   B /\ (A => a < b)
+        # A `none` that stands for -1 needs no test.
         steps = list(zip(("=>", "/\\"), tests, strict=True))
         result = _infix(sign, left, right)
         for connective, test in reversed(steps) if "=" in sign else steps:
@@ -377,6 +391,7 @@ class _Printer:
         return Printed(f"{whole.within()}[{self._print_position(index)}]", item)
 
     def _print_elements(self, collection: s.Expr) -> Printed:
+        """Writes a collection as a set. A sequence becomes the set of its items."""
         printed = self.print(collection)
         is_sequence = t.name_kinds(printed.type) == {"function"}
         return self._apply("elems", [printed]) if is_sequence else printed
@@ -384,6 +399,7 @@ class _Printer:
     def _print_quantifier(self, e: s.Quantified) -> Printed:
         sign = "\\A" if e.kind == "forall" else "\\E"
         outer = dict(self.bound)
+        # A binder has a set (`domain`) or else a type. `types` has the set of each such type.
         pairs = [(name.name, binder) for binder in e.binders for name in binder.names]
         types = {name: self._print_domain(x.type) for name, x in pairs if not x.domain}
         infinite = [name for name, domain in types.items() if not t.is_finite(domain.type)]
@@ -400,6 +416,7 @@ class _Printer:
             separator = f" : {sign} " if is_dependent else ", "
             text += separator if text else f"{sign} "
             match binder.domain:
+                # The new name counts from 1, so the old one is 1 less. `log[i]` cancels that.
                 case s.Call(name=s.Ident(name="indices"), args=[sequence]):
                     text += self._bind(name, Printed(f"DOMAIN {self.print(sequence).within()}"))
                     self.bound[name] = Printed(f"{self.bound[name].text} - 1", INT, "-")
@@ -521,7 +538,9 @@ class _Printer:
         return self._apply(name, [self.print(argument) for argument in e.args])
 
     def _apply(self, name: str, arguments: list[Printed]) -> Printed:
+        """Writes a call of a built-in function of the typed language."""
         first = arguments[0]
+        # `the(x)` is the value of an option, which in TLA+ is x itself.
         if name == "the":
             return Printed(first.text, first.type - {layout_of(first.type).none}, first.sign)
         if name == "len":
@@ -534,6 +553,7 @@ class _Printer:
         item = self.types.items_of(first.type)
         sets = {"indices": INT, "range": INT, "elems": item, "values": item, "subsets": first.type}
         type = t.set_of(sets[name]) if name in sets else BOOL if name == "starts_with" else item
+        # "IF" is the loosest operator, so such a text gets parentheses wherever it is an operand.
         return Printed(text, type, "" if text.startswith("{") else "IF")
 
 
@@ -542,6 +562,8 @@ def _compare_partial(left: Printed, right: Printed) -> Printed:
     tests = [Printed(side.is_present, sign="\\in") for side in (left, right) if side.is_present]
     if not tests:
         raise Unprintable
+    # `f[k] == none` says that the key is absent. Otherwise both keys are absent, or both are
+    # present with equal values.
     if t.ABSENT.type in (left.type, right.type):
         return _negate(tests[0])
     same = _infix("/\\", *tests, _infix("=", left, right))

@@ -175,6 +175,7 @@ class TlaProof(CommandResult):
         return list(self._list_unproved("refuted")) or ([shown] if shown else [])
 
     def _format_claim(self) -> str:
+        """Returns the text after the verdict: what was proved or violated, or why neither."""
         options = self.translated.options
         if report := self.counterexample:
             steps = format_count(len(self.trace or ()), "step")
@@ -365,6 +366,7 @@ class TlaProof(CommandResult):
         is_step = self.cti.failure and self.cti.failure.kind == "action_property"
         explored = {"states": 0, "depth": 0, "symmetry": False, "cut": False}
         kind = STEP if is_step else PRESERVED
+        # The prover has no data about a CTI that the evaluator alone has found (splicing.py).
         spliced = {"kind": kind, "minimal": False, "reachable": None, "explored": explored}
         own = {key: replayed[key] for key in ("property", "sizes", "trace", "reason")}
         return {**(self.translated.data()["cti"] or spliced), **own}

@@ -38,7 +38,7 @@ MAX_STATES = 200_000  # that TLC tests for the invariant
 MAX_PART = 300  # values of a part of a variable
 MAX_ELEMENTS = 8  # of a set all of whose subsets are taken
 MAX_KEYS = 4  # likewise for the domains of a function
-MAX_NUMBERS = 8
+MAX_NUMBERS = 8  # that stand for `Int`
 MAX_VISITED = 24  # reachable states near which TLC starts
 SMALL_NUMBERS = (0, 1, 2)
 
@@ -110,6 +110,7 @@ def visit_states(tla: TlaInstance, wanted: Mapping[str, Term]) -> tuple[list[Sta
     it keeps only those that enable a new branch, such as one that flushes a full buffer."""
     states: list[State] = []
     primed = tuple(tla.evaluator.primed)
+    # For each branch that no visited state enables yet, the formula `ENABLED branch`.
     missing = {
         place: make(Kind.ENABLED, tla.limit(action, Kind.NEXT), data=primed)
         for place, action in wanted.items()
@@ -181,6 +182,7 @@ class Sampler:
         return values
 
     def _limit(self, sample: Sample, limit: int) -> Sample:
+        """Returns a sample of at most `limit` values, which TLC draws at random if need be."""
         if sample.size <= limit:
             return sample
         self.is_complete = False
@@ -189,6 +191,7 @@ class Sampler:
     def _sample(self, type: Type, depth: int) -> Sample:
         """Samples a type that is nested `depth` levels deep in the type of a variable."""
         if t.is_finite(type) and all(isinstance(x, t.Literal | t.Sort | t.Boolean) for x in type):
+            # A type of atoms is taken whole. BOOLEAN is one case, but has two values.
             sizes = [self.sizes[x.name] if isinstance(x, t.Sort) else 1 for x in type]
             return Sample(f"({print_type(self.bridge, type)})", sum(sizes) + (type >= t.BOOL))
         parts = [self._sample_case(case, depth) for case in t.list_cases(type)]
@@ -216,6 +219,7 @@ class Sampler:
                 most = parts[0].size if parts[0].size <= MAX_KEYS else 2
                 return self._list_functions(self._list_subsets(parts[0], MAX_KEYS), parts[1], most)
             case t.Function(key):
+                # A total function needs its whole domain, so this is not limited like a part.
                 domain = self._sample(key, 0)
                 return Sample(f"[{domain.text} -> {parts[1].text}]", parts[1].size ** domain.size)
             case t.Product(keys):
@@ -226,6 +230,7 @@ class Sampler:
         return self._sample(case.type, depth)
 
     def _list_subsets(self, elements: Sample, most: int = MAX_ELEMENTS) -> Sample:
+        """Samples all subsets of a set of at most `most` elements, or else those with up to two."""
         if elements.size <= most:
             return Sample(f"(SUBSET {elements.text})", 2**elements.size)
         self.is_complete = False

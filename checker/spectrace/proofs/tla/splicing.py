@@ -69,6 +69,7 @@ def find_spliced_cti(bridge: Bridge, tla: TlaInstance) -> SplicedCti | None:
             sample.append(state)
             if len(sample) < LEAST_SAMPLE:
                 continue
+            # A variable that no step changes is like a constant, and keeps its value.
             candidate = tuple(
                 one if str(x) in bridge.translation.unchanged else _splice(one, other, random)
                 for x, one, other in zip(variables, state, random.choice(sample), strict=True)
@@ -144,6 +145,7 @@ def _explain(found: Counterexample, names: list[str], sample: Sequence[State]) -
         return names[index] in read or not all(_find_bad_step(tla, x) for x in others)
 
     relevant = list(filter(matters, range(len(names))))
+    # The suspects are the fewest variables whose values no sampled state has together.
     for count in (*range(1, MAX_SUSPECTS + 1), len(relevant)):
         for chosen in combinations(relevant, count):
             if not any(all(state[n] == first[n] for n in chosen) for state in sample):

@@ -111,6 +111,7 @@ def state_theorem(
 
 
 def _describe_arbitrary(bridge: Bridge) -> Iterator[tuple[str, str]]:
+    """Yields each arbitrary constant with the words for its kind (constants.py)."""
     problem = bridge.translation.problem
     for name in bridge.constants.terms:
         least = bridge.translation.bounds.least.get(name)

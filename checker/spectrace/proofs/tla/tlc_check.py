@@ -72,6 +72,7 @@ def write_check(
     writer = _CheckWriter(bridge, theorem)
     files = writer.build(model, found, has_lemmas)
     first = next(iter(files))
+    # An earlier run may have written more configurations than this one.
     stale = [first.with_name(f"{first.stem}_{n}.cfg") for n in range(1, OTHER_SIZES + 1)]
     for path in (*files, *stale):
         if path.is_file() and MARK not in lemma_module.read_text(path, ""):
@@ -84,6 +85,13 @@ def write_check(
 
 
 class _CheckWriter:
+    """Builds the text of the files.
+
+    `taken` has the names in use, and `atoms` the model values that the text may mention.
+    `definitions` collects the text of the module, and `enabled` the branches of `Next` that some
+    starting state is known to enable.
+    """
+
     def __init__(self, bridge: Bridge, theorem: Theorem) -> None:
         self.bridge = bridge
         self.theorem = theorem
@@ -116,8 +124,8 @@ class _CheckWriter:
         parts = self._list_parts(found)
         invariant = self._define("Inductive", *(f"/\\ {name}" for name in parts))
         init = " /\\ ".join(self._name_conjuncts(self.model.init))
-        # Older versions of TLC have no CHECK_DEADLOCK.
         unchanged = f"UNCHANGED <<{', '.join(map(str, self.bridge.translation.variables))}>>"
+        # Older versions of TLC have no CHECK_DEADLOCK, so a stuttering step prevents deadlocks.
         stutter = f" \\/ {unchanged}" * (not self.bridge.deadlock)
         step = self._define("Step", self._name(self.model.next) + stutter)
         stop = self._define(
@@ -139,6 +147,7 @@ class _CheckWriter:
             start = self._define("Start", " \\/ ".join([f"({init})", arbitrary, *near]))
             scope = "every state" if sampler.is_complete else "a sample of the states"
             lines = [MARK, f"\\* TLC takes one step from {scope} in which {invariant} holds."]
+            # A comment tells `spectrace check` which gaps of this configuration are intended.
             intended = [*self.model.intended, f"property {invariant}"]  # a lemma may be vacuous
             intended += ["action"] * bool(index)  # some need larger sizes
             intended += ["states RandomSubset"] * (not sampler.is_complete)
@@ -159,6 +168,7 @@ class _CheckWriter:
         head += [f"{random} == INSTANCE Randomization"] * (f"{random}!" in body)
         own = "".join(f"\nCONSTANT {name} = {name}" for name in (*early, *late))
         module = "\n".join([*head, "", body, "====\n"])
+        # Each configuration gives the added constants their own names as values.
         return {name: f"{text}{own}\n" for name, text in files.items()} | {path: module}
 
     def _find_atoms(self, text: str) -> list[str]:
@@ -174,6 +184,7 @@ class _CheckWriter:
         Random states hardly ever satisfy all parts of the invariant.
         """
         states = [f"<<{', '.join(map(show, state))}>>" for state in reached]
+        # A function is shown with `:>`, which the module must have or be able to import.
         can_show = ":>" in self.module.names or lemma_module.list_imports(self.module, [" :> "])
         if not (states and can_show):
             return []

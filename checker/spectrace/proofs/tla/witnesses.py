@@ -50,6 +50,7 @@ class Witnesses:
         """
         theorem = self.theorem
         model = self.module.model
+        # An arbitrary constant has its configured value unless `terms` gives another.
         unused = {name: show(self.constants.values[name]) for name in theorem.arbitrary}
         texts = unused | theorem.fixed
         values = {name: _read_value(text, model.model_values) for name, text in texts.items()}
@@ -62,6 +63,7 @@ class Witnesses:
         words = {entry.name.text: entry.name for entry in entries}
         entries += [Assignment(words[name], None, value) for name, value in values.items()]
         module = self.module.reconfigure(entries)
+        # The proof has loaded the stored lemmas too.
         if self.constants.module is not self.module:
             module, _ = with_lemmas(module)
         return self.constants.select_claims(module, self.constants.invariants)

@@ -15,6 +15,9 @@ dropped, since its failure would be lost.
 
 To find other uses, the domain gets a temporary name while the terms are rewritten. If the variable
 itself still occurs afterwards, the abstraction is given up.
+
+In a `Term`, the kind NEXT is a primed variable, and `free` has the variables and bound names that
+it reads.
 """
 
 from __future__ import annotations
@@ -56,6 +59,7 @@ def abstract_bag(model: Model, variable: Term) -> Model | None:
         terms = [init, action, *(bag.read_keys(formula.term) for formula in formulas)]
         if is_positive and not all(map(bag.has_positive_counts, bag.values)):
             continue
+        # It must look like a bag and start as one. No failure may be lost, and no count remain.
         is_bag = any(map(_counts_copies, walk(bag.values))) and all(map(_is_new_bag, starts))
         if not is_bag or any(map(_is_assertion, walk(bag.dropped))) or any(map(bag.is_in, terms)):
             return None
@@ -108,9 +112,11 @@ class _Bag:
             return term
         if term.kind in (Kind.AND, Kind.OR, Kind.ACTION):
             return with_operands(term, [self.loosen(operand, target) for operand in operands])
+        # Move the filter of `\E m \in {x \in S : P(x)}` into the body, where P may test a count.
         if term.kind is Kind.EXISTS and operands[0].kind is Kind.FILTER:
             body = make(Kind.AND, forms.body_at(operands[0], term.data), operands[1])
             return self.loosen(with_operands(term, [operands[0].operands[0], body]), target)
+        # The choices made for this term are bound just around it. `first` has the enclosing ones.
         first, self._choices = self._choices, []
         if term.kind in (Kind.EXISTS, Kind.IF, Kind.IMPLIES):
             rest = [self.loosen(operand, target) for operand in operands[1:]]
@@ -138,12 +144,15 @@ class _Bag:
 
         def guess(term: Term) -> Term:
             is_test = term.kind is Kind.EQUAL or operator(term) in (*forms.COMPARISONS, "BagIn")
+            # A formula with a primed variable may assign it. And a test of a name that is bound
+            # within `whole` would need one choice for each of its values.
             may_assign = any(name.kind is Kind.NEXT for name in term.free)
             if may_assign or not (is_test and self.is_in(term) and term.free <= whole.free):
                 return term
             self.dropped.append(term)
             return self._choose()
 
+        # Within ENABLED or `\cdot`, a test may be evaluated in other states than this one.
         is_exact = not any(part.kind in (Kind.ENABLED, Kind.COMPOSE) for part in walk([whole]))
         return forms.rewrite(whole, guess) if is_exact else whole
 
@@ -191,7 +200,8 @@ class _Bag:
         return forms.domain(bag)
 
     def _push(self, term: Term) -> Term:
-        """Applies `_list_keys` to the domains in a condition or a set, outside of binders."""
+        """Replaces each domain of a bag expression within a condition or set by its `_list_keys`.
+        It does not look under binders."""
         if term.kind is Kind.DOMAIN or operator(term) == "BagToSet":
             return self._list_keys(term.operands[0])
         is_plain = term.kind in (Kind.IN, Kind.NOT, Kind.CUP, Kind.DIFFERENCE)

@@ -46,7 +46,11 @@ class NoValue(Exception):
 
 
 class Accessor(ABC):
-    """The base of the writers of expressions. All their methods raise Untranslatable."""
+    """Resolves terms to leaves and conditionals, and keeps track of the known conditions.
+
+    All methods that write text may raise Untranslatable. `types` gives the types of terms, and
+    `declared` the names of the typed language.
+    """
 
     def __init__(self, types: Inference, declared: Declarations) -> None:
         self.types = types
@@ -112,6 +116,8 @@ class Accessor(ABC):
         """Does evaluating the text certainly fail unless the condition holds?"""
         if self.is_known(condition):
             return True
+        # It does if it contains an expression that checks the condition, and nothing else in it
+        # could skip that expression.
         patterns = (rf"(?<![\w.]){re.escape(part)}(?!\w)" for part in self._checked_by[condition])
         rests = (re.sub(pattern, "", text) for pattern in patterns)
         return any(rest != text and not LAZY_WORD.search(rest) for rest in rests)
@@ -146,6 +152,7 @@ class Accessor(ABC):
             case Kind.APPLY | Kind.DOMAIN | Kind.EXCEPT:
                 return self._resolve_access(term)
             case Kind.CHOOSE:  # TLA+ does not say which candidate it takes
+                # `only` fails unless there is exactly one, so no choice is assumed.
                 return self._pick("only", make(Kind.FILTER, *operands, data=term.data))
             case Kind.BUILTIN if forms.operator(term) in ("Max", "Min"):
                 return self._pick(forms.operator(term).lower(), operands[0])
@@ -176,6 +183,8 @@ class Accessor(ABC):
         branches = []
         for case in filter(kept, t.list_cases(type)):
             test, text = self.declared.project(self.leaves[term], case, type)
+            # `the(m)` or the field of a wrapper fails for another case. But a record in a union is
+            # read as it is, so its text does not check `m in Record`.
             if text and not (t.is_record(case) and " in " in test):
                 self._checked_by[test].add(text)
             branches.append((self.leaf(test), self.leaf(text, case.type)))
@@ -185,9 +194,11 @@ class Accessor(ABC):
         """Resolves `f[x]`, `DOMAIN f`, `Len(f)` or an EXCEPT, by the form and the type of f."""
         first, *rest = term.operands
         whole = self.split(first, lambda case: t.name_kinds(case.type) == {"function"})
+        # Move the access into the branches.
         if whole.kind is Kind.IF:
             test, *branches = whole.operands
             return conditional(test, *(with_operands(term, [x, *rest]) for x in branches))
+        # `[x \in S |-> e][k]` is e at k, if k is in S.
         if whole.kind is Kind.FUNCTION and term.kind is Kind.APPLY:
             is_key = forms.is_in(rest[0], whole.operands[0])
             return self.resolve(conditional(is_key, forms.body_at(whole, rest[0])))
@@ -196,6 +207,7 @@ class Accessor(ABC):
             return UNDEFINED
         if whole.kind in (Kind.TUPLE, Kind.RECORD) or isinstance(case, t.Product):
             return self.resolve(self._access_product(term, self._list_fields(whole)))
+        # An update of a map or sequence stays a constructor, which values.py builds.
         if term.kind is Kind.EXCEPT:
             return with_operands(term, [whole, *rest])
         if whole.kind is Kind.EXCEPT:
@@ -215,11 +227,16 @@ class Accessor(ABC):
         return {k: self.leaf(text + self.selector(k, x), x) for k, x in case.fields.items()}
 
     def selector(self, key: int | str, type: Type) -> str:
+        """Writes the suffix that reads a part of a tuple or record, such as `[0]` or `.to_10`."""
         return (
             f"[{key - 1}]" if isinstance(key, int) else f".{self.declared.field(Field(key, type))}"
         )
 
     def _access_product(self, term: Term, fields: dict[int | str, Term]) -> Term:
+        """Applies an access to the fields of a tuple or record. The kind BUILTIN is `Len` here.
+
+        The key need not be constant, so it is compared with that of each field.
+        """
         is_record = any(isinstance(key, str) for key in fields)
         if term.kind is Kind.DOMAIN:
             return make(Kind.SET, *map(literal, fields))
@@ -251,6 +268,10 @@ class Accessor(ABC):
         return self.value(call("-", index, number(1)), INT)
 
     def _access_map(self, term: Term, whole: Term, case: t.Function) -> Term:
+        """Resolves `f[x]`, `DOMAIN f` or `Len(f)` for a function that is a map or a table.
+
+        The value ABSENT marks a key that is not in the domain of a partial function.
+        """
         text = self.text_of(whole)
         if term.kind is Kind.DOMAIN:
             return forms.domain(self.leaf(text, case.type))
@@ -262,6 +283,7 @@ class Accessor(ABC):
                 )
             return self.types.bounds.to_term(keys.high)
         key = self.resolve(term.operands[1])
+        # Move the condition under which the key is defined out of the index.
         if key.kind is Kind.IF and self.resolve(key.operands[2]) is UNDEFINED:
             return conditional(key.operands[0], apply(whole, key.operands[1]))
         if t.is_table(case):
@@ -289,6 +311,7 @@ class Accessor(ABC):
         return name, code.infix("==", f"{name}[0]", key)
 
     def _access_table(self, table: str, key: str, case: t.Function, is_key: str) -> Term:
+        """Returns `table[key]`, which is defined under the condition `is_key`."""
         item = case.item - {t.ABSENT}
         if entry := self.entries.get((table, key)):
             cell = f"{entry}[1]"

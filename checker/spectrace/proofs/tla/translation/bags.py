@@ -70,6 +70,7 @@ def find_count_fact(model: Model, variable: Term) -> Term | None:
         is_made = forms.operator(value) in BAG_MAKERS or forms.is_same(value, make(Kind.TUPLE))
         return value is variable or (is_made and not depth)
 
+    # Builds `\A k \in DOMAIN place : ...` for each level, down to the counts.
     def are_positive(place: Term, depth: int) -> Term:
         if depth < 0:
             return forms.call(">", place, number(0))

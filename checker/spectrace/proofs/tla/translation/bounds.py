@@ -69,6 +69,7 @@ class Bounds:
     def __init__(self, sizes: Mapping[str, int], sorts: Collection[str]) -> None:
         self.sizes = sizes
         self.sorts = sorts
+        # The least value of each constant for which one is known. A set is never empty.
         self.least = dict.fromkeys(sorts, 1) | {TOP: 0}
         self.below_top: list[Linear] = []
         """What TOP is assumed to reach. That is sound, since only its large values matter."""
@@ -85,6 +86,7 @@ class Bounds:
             return Linear(0, ((name, 1),))
         if operator(term) not in ("+", "-", "-.", "*"):
             return None
+        # "-." is the unary minus, which is read as `0 - x`.
         left, right = [ZERO, *map(self.read, term.operands)][-2:]
         if left is None or right is None:
             return None
@@ -146,7 +148,7 @@ class Bounds:
         return True
 
     def learn_all(self, assumptions: Sequence[Term], naturals: Iterable[str]) -> list[str]:
-        """Learns least values from the assumptions, and returns the constants it takes to be
+        """Learns least values from the assumptions. Returns the constants that it takes to be
         natural.
 
         `naturals` are configured with numbers that are not negative. Each gets the least value 0,
@@ -202,6 +204,8 @@ class Bounds:
             if low is None or high is None or low.factors or self.is_ordered(low, high):
                 continue
             match high.factors:
+                # The range is not empty from N = low - offset on. That is assumed if it excludes
+                # neither N = 1 nor the configured value.
                 case ((name, 1),) if low.offset - high.offset <= min(1, self.sizes[name]):
                     self.least[name] = low.offset - high.offset
                     assumed[name] = f"{low.show()}..{high.show()}"

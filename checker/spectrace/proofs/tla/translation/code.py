@@ -97,6 +97,7 @@ def choose(condition: str, then: str, otherwise: str) -> str:
 
 
 def choose_formula(condition: str, then: str, otherwise: str) -> str:
+    """Writes a conditional formula, with `and`, `or` or `implies` if a branch is constant."""
     if otherwise == FALSE:
         return all_of([condition, then])
     if otherwise == TRUE:

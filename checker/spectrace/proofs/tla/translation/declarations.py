@@ -78,7 +78,7 @@ def layout_of(type: Type) -> Layout:
 
 
 class Declarations:
-    """Declares names when they are first needed."""
+    """Declares names when they are first needed. `lines` collects the text of the declarations."""
 
     def __init__(self, bounds: Bounds) -> None:
         self.bounds = bounds
@@ -106,12 +106,15 @@ class Declarations:
         return self.name(symbol(name), name)
 
     def bound(self, bound: Linear) -> str:
+        """Writes a bound of a range. In it, the name of an arbitrary set stands for its size."""
+
         def write_size(name: str) -> str:
             return (
                 f"len({self.constant(name)})" if name in self.bounds.sorts else self.constant(name)
             )
 
         text = bound.show(write_size)
+        # Marking the text as a sum gives it parentheses where it is an operand.
         return code.Operation(text, "+") if " " in text or "-" in text else text
 
     def field(self, field: Field) -> str:
@@ -125,6 +128,7 @@ class Declarations:
         return self.name(Variant(type), "Record", declare)
 
     def type(self, type: Type) -> str:
+        """Returns the name of a type, which it declares on first use."""
         case = t.only_case(type)
         if type in (t.BOOL, t.INT):
             return "bool" if type == t.BOOL else "int"
@@ -140,6 +144,7 @@ class Declarations:
         return self.name(type, stem, lambda name: f"type {name} = {self._define(type)}")
 
     def _define(self, type: Type) -> str:
+        """Writes the right side of a `type` declaration."""
         match case := t.only_case(type):
             case t.Range(Linear() as low, Linear() as high):
                 return f"{self.bound(low)}..{self.bound(high)}"
@@ -218,6 +223,7 @@ class Declarations:
                     return make_function({k: v for k, v in pairs if v is not t.ABSENT.value})
             return value
 
+        # The key None marks a wrapper. A record gets its tags back.
         def decode_variant(values: Sequence[Any], variant: Variant) -> Value:
             pairs = zip(variant.fields, values, strict=True)
             stored = {field.key: decode(value, field.type) for field, value in pairs}

@@ -3,6 +3,7 @@
 A `Term` (core/tla/semantics/terms.py) has a `kind`, `operands` and `data`. For a quantifier or
 another binder, `data` is the bound name, and the operands are the set and the body. Equal terms are
 one object, but the source location is part of a term, so `is_same` is the test that ignores it.
+`free` has the variables and bound names that a term reads.
 
 A *symbol* is the placeholder for a constant that a proof leaves arbitrary. It is a model value with
 a marked name, such as `$Node`, so that the ordinary loader can put it in the constant's place.
@@ -46,7 +47,7 @@ MODULES = {
 
 
 class Untranslatable(Exception):
-    """A construct has no translation. `location`: the innermost expression that has one."""
+    """A construct has no translation. `location` is the innermost place that is known."""
 
     def __init__(self, reason: str, location: Location | None = None) -> None:
         super().__init__(reason)
@@ -84,6 +85,7 @@ def operator(term: Term) -> str:
 
 
 def call(name: str, *operands: Term) -> Term:
+    """Applies an operator of a standard module, such as "+" or "Len". "-." is the unary minus."""
     module = next((module for module, names in MODULES.items() if name in names), "Naturals")
     return make(Kind.BUILTIN, *operands, data=f"{module}!{name}")
 

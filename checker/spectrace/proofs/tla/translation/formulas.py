@@ -17,6 +17,10 @@ does not say that `k` is a key. So `_is_defined` keeps the evaluation of a term 
 not matter.
 
 `Writer` is the last of a chain of classes: access.py, values.py, sets.py and this.
+
+`t` is types.py. The marker ABSENT among the values of a function means that it is partial, and a
+*table* is a function that is stored as a set of (key, value) pairs. A term without `free` names is
+constant.
 """
 
 from __future__ import annotations
@@ -61,6 +65,7 @@ class Writer(SetWriter):
                     then = decide(term.operands[1], *resolved[index + 1 :])
                 with self.assuming(code.negate(condition)):
                     otherwise = decide(term.operands[2], *resolved[index + 1 :])
+                # The condition need not be written if `then` fails by itself where it is false.
                 if otherwise == ERROR and (then == ERROR or self.is_checked(condition, then)):
                     return then
                 return code.choose_formula(condition, then, otherwise)
@@ -103,6 +108,7 @@ class Writer(SetWriter):
                 return code.negate(self.formula(operands[0]))
             case Kind.AND:
                 return all_of(x for x in self.write_steps(operands) if isinstance(x, str))
+            # Each disjunct is written on the assumption that the earlier ones are false.
             case Kind.OR:
                 negations = self.write_steps(map(forms.negation, operands))
                 return any_of(code.negate(x) for x in negations if isinstance(x, str))
@@ -145,6 +151,7 @@ class Writer(SetWriter):
         low, high = map(self.types.numbers_of, types)
         if low is None or high is None:
             return ERROR
+        # A value that may be no number, such as Nil, is compared only in its numeric cases.
         if any(len(type - {t.MINUS_ONE}) > 1 for type in types):
             numbers = [self.split(x, lambda case: self.types.numbers_of(case.type)) for x in terms]
             return self.compare(numbers[0], sign, numbers[1])
@@ -152,6 +159,7 @@ class Writer(SetWriter):
         if is_true or self.types.bounds.is_ordered(high.high, low.low, sign == "<="):
             return all_of([*map(self._is_defined, terms), code.truth(is_true)])
         if BALLOTS in types and all(self.types.includes(BALLOTS, type) for type in types):
+            # `0 <= b` and `-1 < b` only say that b is not -1.
             if (left, sign) in ((number(0), "<="), (number(-1), "<")):
                 return code.infix("!=", self.text_of(right), "none")
             return code.infix(sign, *(self.value(term, BALLOTS) for term in terms))  # none is least
@@ -171,9 +179,12 @@ class Writer(SetWriter):
         if left is right:
             return self._is_defined(left)
         joined = self.types.join(first, second)
+        # The sides are of one kind, or one of them can only be a model value.
         are_comparable = len(t.name_kinds(joined)) <= 1 or not all(
             map(t.name_kinds, (first, second))
         )
+        # If one type includes the other, a plain `==` in the wider one will do. Otherwise split a
+        # side that has several cases.
         if len(first) > 1 or len(second) > 1:
             if joined not in (first, second) or not are_comparable:
                 return self._decide_cases(self._equal, *terms[:: 1 if len(first) > 1 else -1])
@@ -191,6 +202,7 @@ class Writer(SetWriter):
                 return all_of(map(self._is_defined, terms))
             case t.Boolean() if right.kind is Kind.BOOLEAN:
                 return self.formula(left if right.data else forms.negation(left))
+            # The bounds may decide one or both inequalities between two constants.
             case t.Range() if not left.free and not right.free:
                 tests = {self.compare(left, "<=", right), self.compare(right, "<=", left)}
                 return all_of(sorted(tests)) if tests & {TRUE, FALSE} else None
@@ -199,6 +211,7 @@ class Writer(SetWriter):
             case t.Set() if forms.is_same(right, forms.EMPTY_SET) and left not in self.leaves:
                 return self.quantify(Kind.FORALL, left, lambda _: FALSE_TERM)
             case t.Set():
+                # A *whole* set has all values of the type of its elements.
                 is_whole = all(map(self.types.is_whole, terms))
                 if is_whole and self.type_of(left) == self.type_of(right):
                     return TRUE
@@ -210,6 +223,11 @@ class Writer(SetWriter):
         return self._decide(self._member, element, collection)
 
     def _member(self, element: Term, collection: Term) -> str:
+        r"""Writes `\in` for resolved terms.
+
+        The sets that are handled here take an element of any type. For the others,
+        `_member_of_form` looks at each case of the element.
+        """
         operands = collection.operands
         if family := self.name_family(collection):
             return self._look_up(element, self.types.element_of(collection), family)
@@ -231,10 +249,12 @@ class Writer(SetWriter):
                 return self.quantify(Kind.EXISTS, operands[0], partial(is_in, element))
             case Kind.DOMAIN:
                 return self._is_key(element, operands[0])
+            # A resolved term of the kind BOUND is a leaf.
             case Kind.BOUND if isinstance(case := t.only_case(self.type_of(collection)), t.Set):
                 return self._look_up(element, case.item, self.leaves[collection])
             case Kind.BOUND if len(self.type_of(collection)) > 1:
                 return self.member(element, self.split(collection))
+        # A ballot is compared as it is, without a case for -1.
         if operator(collection) == ".." and self.type_of(element) == BALLOTS:
             return self._is_between(element, collection)
         return self._decide_cases(self._member_of_form, element, collection)
@@ -263,6 +283,7 @@ class Writer(SetWriter):
 
     def _look_up(self, element: Term, item: Type, collection: str) -> str:
         """Writes membership in a set that is translated already, with elements of type `item`."""
+        # Numbers of different ranges need no conversion.
         if all(isinstance(t.only_case(x), t.Range) for x in (self.type_of(element), item)):
             return code.infix("in", self.text_of(element), collection)
         return self._if_fits(element, item, lambda text: code.infix("in", text, collection))
@@ -300,10 +321,13 @@ class Writer(SetWriter):
         type = self.type_of(element)
         kinds = t.name_kinds(type)
         if collection.kind is Kind.CUP:
+            # A part of another kind than the element comes last. So it is an error only if no other
+            # part has the element, and `"a" \in Nat \cup {"a"}` is true.
             tests = [self.member(element, part) for part in operands]
             return any_of(sorted(tests, key=lambda test: test == ERROR))
         if (sort := forms.symbol_name(collection)) in self.types.bounds.sorts:
             return self.fits(element, t.Sort(sort).type)
+        # The form of the set, and the element's kind, which is "" for a model value.
         match operator(collection) or collection.kind, "".join(kinds):
             case Kind.STRING_SET, "" if isinstance(t.only_case(type), t.Sort):
                 raise forms.Untranslatable("the elements of an arbitrary set may be strings or not")
@@ -341,6 +365,7 @@ class Writer(SetWriter):
         return FALSE if is_set and type and not kinds else ERROR
 
     def _has_keys(self, function: Term, keys: tuple[int | str, ...]) -> str:
+        """Writes the condition that the domain of a function is exactly `keys`."""
         case = t.only_case(self.type_of(function))
         if isinstance(case, t.Product):
             return code.truth(set(case.keys) == set(keys))
@@ -377,6 +402,7 @@ class Writer(SetWriter):
         return self._decide(write, term)
 
     def fits_case(self, term: Term, case: Case) -> str:
+        # Returns the test that a part fits a type, as a term, which is what `quantify` takes.
         def fit(type: Type) -> Callable[[Term], Term]:
             return lambda part: self.leaf(self.fits(part, type))
 
@@ -402,6 +428,7 @@ class Writer(SetWriter):
         assert isinstance(case, t.Function)
         tests = [self.fits(domain(term), t.set_of(case.key)), self._all_items(term, fit(case.item))]
         if t.ABSENT not in case.item:
+            # A total function must also have every key.
             all_keys = self.leaf(self.declared.type(case.key), t.set_of(case.key))
             tests.append(self._is_subset(all_keys, domain(term)))
         return all_of(tests)

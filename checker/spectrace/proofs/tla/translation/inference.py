@@ -13,6 +13,9 @@ if that fails.
 
 Invariant: if the free names of a term have values of their types, then so has the term, unless it
 has no value. Samples of states play no part, since they would miss a value that comes late.
+
+`t` is types.py. A term of the kind NEXT is a primed variable, and one without `free` names is
+constant.
 """
 
 from __future__ import annotations
@@ -57,6 +60,7 @@ class Inference(t.Lattice):
         """The current type of each variable and bound name."""
         self.has_guessed = False
         """Has a variable a range that only a type invariant suggests?"""
+        # The cache of `type_of`, by a term and the current types of its free names.
         self._known: dict[tuple[object, ...], Type] = {}
 
     def infer_variables(self, paths: Sequence[Path], type_invariants: Iterable[Term]) -> None:
@@ -86,6 +90,7 @@ class Inference(t.Lattice):
             self.names[make(Kind.NEXT, data=target.data)] = joined
 
     def _read_guesses(self, conditions: Iterable[Term]) -> dict[Term, Type]:
+        r"""Returns the type that a condition `x \in S` or `x \subseteq S` suggests for each x."""
         guesses = {}
         for condition in conditions:
             if condition.kind in (Kind.IN, Kind.SUBSETEQ) and not condition.operands[1].free:
@@ -106,6 +111,7 @@ class Inference(t.Lattice):
             return replace(case, item=self._narrow(case.item, self.items_of(guess)))
         for other in guess:
             match case, other:
+                # `Int` so far, and the guess has bounds.
                 case t.Range(None), t.Range(low) if low:
                     self.has_guessed = True
                     return other
@@ -124,6 +130,7 @@ class Inference(t.Lattice):
         return self.items_of(case for case in self.type_of(collection) if isinstance(case, t.Set))
 
     def _type_of_body(self, binder: Term) -> Type:
+        """Returns the type of a binder's body, with its name ranging over the binder's set."""
         outer = self.names.get(binder.data, NOTHING)
         self.names[binder.data] = element = self.element_of(binder.operands[0])
         body = self.type_of(binder.operands[1]) if element else NOTHING
@@ -177,6 +184,7 @@ class Inference(t.Lattice):
                 return self.join(*map(self.type_of, operands))
             case Kind.CUP:
                 return self.join(*map(self.element_of, operands))
+            # `S \ {Nil}` loses the case Nil. Other differences keep the type of S.
             case Kind.DIFFERENCE if operands[1].kind is Kind.SET:
                 removed = [t.only_case(self.type_of(x)) for x in operands[1].operands]
                 literals = {case for case in removed if isinstance(case, t.Literal)}
@@ -217,16 +225,20 @@ class Inference(t.Lattice):
             case "Seq" | "BoundedSeq":
                 return t.set_of(t.seq_of(self.element_of(operands[0])))
             case "\\o" | "Tail" | "SubSeq" | "SelectSeq":
+                # The items come from the first operand, and for `\o` from both.
                 cases = [case for x in operands[: 1 + (name == "\\o")] for case in self.type_of(x)]
                 return t.seq_of(self.items_of(cases)) if cases else NOTHING
         raise Untranslatable(f"the operator `{name}` is not supported")
 
     def _numbers_between(self, interval: Term) -> Type:
+        """Returns the type of the elements of `a..b`."""
         (first, is_above), (last, _) = self.list_limits(interval)
         low, high = (self.numbers_of(self.type_of(limit)) for limit in (first, last))
         if low is None or high is None:
             return NOTHING
         numbers = self.range(low.low, high.high)
+        # For a ballot a in `Nat \cup {-1}`, the range `(a + 1)..b` lacks -1, which is a case of its
+        # own.
         return numbers - {t.MINUS_ONE} if is_above else numbers
 
     def list_limits(self, interval: Term) -> list[tuple[Term, bool]]:
@@ -256,6 +268,7 @@ class Inference(t.Lattice):
         return t.Function(key, item | {ABSENT}).type
 
     def _is_positions(self, keys: Term) -> bool:
+        """Is a set `1..n`, or the domain of a sequence?"""
         if keys.kind is Kind.DOMAIN:
             return all(map(t.is_sequence, self.type_of(keys.operands[0])))
         return operator(keys) == ".." and keys.operands[0] is number(1)
@@ -271,8 +284,10 @@ class Inference(t.Lattice):
         if isinstance(case, t.Seq | t.Function):
             return replace(case, item=self.join(case.item, new)).type
         if not isinstance(case, t.Product):
+            # An EXCEPT leaves `<<>>` as it is, and has no value for what is no function.
             return case.type & {t.NO_ITEMS}
         fields = case.fields
+        # A key that is not written out may be that of any field.
         for name in case.keys:
             if key.kind not in (Kind.STRING, Kind.NUMBER) or key.data == name:
                 fields[name] = self.join(fields[name], new)
@@ -290,6 +305,7 @@ class Inference(t.Lattice):
             return all(map(self.is_whole, operands))
         if symbol_name(collection):
             return symbol_name(collection) not in self.families
+        # Each case must be listed. The numbers may also be pieced together, as in `{0} \cup 1..N`.
         covered = self._list_covered(collection)
         ranges = [case for case in covered if isinstance(case, t.Range)]
         missing = element.difference(covered)

@@ -73,9 +73,10 @@ def can_be_exact(hypotheses: Iterable[Term]) -> bool:
 
 
 def _find_guarding_set(quantifier: Term) -> Term | None:
-    """The variable, or part of one, that is S in `\\A n \\in Nat : n \\in S => …`."""
+    r"""Returns the variable, or part of one, that is S in `\A n \in Nat : n \in S => …`."""
     if operator(quantifier.operands[0]) not in ("Nat", "Int"):
         return None
+    # Skip further quantifiers. The set must not depend on their names, which the last test checks.
     body = quantifier
     while body.kind is Kind.FORALL:
         body = body.operands[1]
@@ -91,6 +92,7 @@ def _find_guarding_set(quantifier: Term) -> Term | None:
 
 
 def _limit_set(collection: Term, top: Term) -> Term:
+    """Returns a set with `Nat`, `Int` and `Seq` limited by `top`, wherever `GROWING` allows it."""
     if operator(collection) in ("Nat", "Int"):
         low = number(0) if operator(collection) == "Nat" else forms.call("-.", top)
         return forms.call("..", low, top)
@@ -131,6 +133,8 @@ def list_quantifiers(formula: Term, truth: bool) -> list[Quantifier]:
     found = []
 
     @cache
+    # `outer` says whether the nearest such quantifier around the term is universal, if there is
+    # one.
     def visit(term: Term, truth: bool, outer: bool | None) -> None:
         if term.kind in QUANTIFIERS and is_infinite(term.operands[0]):
             is_universal = (term.kind is Kind.FORALL) == truth

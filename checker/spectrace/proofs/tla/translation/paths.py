@@ -12,7 +12,8 @@ value, which is substituted in the later conjuncts. But a conjunct that reads a 
 value *waits* until it has one.
 
 TLA+ does not say which candidate a CHOOSE takes. With `loosen`, it becomes a choice among all
-candidates, which only adds behaviours.
+candidates, which only adds behaviours. The flag is set for Next alone, not for Init or ENABLED. So
+it also turns on the rules for a maximum or minimum, and for `A \cdot B` (the kind COMPOSE).
 
 Errors must not get lost. A failed Assert and a CASE without a matching arm are terms of the kind
 FAIL, as is UNDEFINED. A path that reaches one keeps it as a step, and the prover must show that no
@@ -72,6 +73,7 @@ class Path:
     """Conjuncts that read a variable which has no value yet."""
 
     def then(self, step: Choice | Term) -> Path:
+        """Appends a step, after the pending assertions."""
         return replace(self, steps=(*self.steps, *self.assertions, step), assertions=())
 
     def can_evaluate(self, term: Term) -> bool:
@@ -112,6 +114,12 @@ def split_paths(action: Term, targets: Collection[Term], loosen: bool = False) -
 
 @dataclass
 class _Splitter:
+    """Lists paths depth first. `targets` are the variables that need values.
+
+    The values that a path has assigned are substituted in each conjunct, so a target that still
+    occurs in it has none yet.
+    """
+
     targets: frozenset[Term]
     loosen: bool
 
@@ -123,6 +131,7 @@ class _Splitter:
         term = substitute(pending[0], dict(path.values))
         rest = pending[1:]
         operands = term.operands
+        # An ACTION wraps a formula in its name for traces.
         if term.kind is Kind.ACTION:
             path = replace(path, name=term.data, location=term.location)
             yield from self.split([operands[0], *rest], path)
@@ -147,6 +156,7 @@ class _Splitter:
 
         If a conjunct still waits, the prover must show that no state leads along the path.
         """
+        # A `\A` or a recursive call (CALL) may be what assigns the variable, so it is refused.
         for term in path.waiting:
             if not self.loosen or term.kind in (Kind.FORALL, Kind.CALL):
                 raise Untranslatable("it reads a variable that has no value yet", term.location)
@@ -171,6 +181,7 @@ class _Splitter:
             case Kind.EXISTS if self._is_known(operands[0]):
                 name = new_bound(term.data.data.text)
                 return [([forms.body_at(term, name)], path.then(Choice(name, operands[0])))]
+            # Over a listed set, it is a conjunction.
             case Kind.FORALL if operands[0].kind is Kind.SET:
                 return [([forms.body_at(term, value) for value in operands[0].operands], path)]
             case Kind.COMPOSE if self.loosen and not (path.values or path.waiting):
@@ -199,6 +210,7 @@ class _Splitter:
             raise Untranslatable(
                 "only the left operand of `\\cdot` may use it too", second.location
             )
+        # The state between A and B. It is an error if A leaves a variable without a value.
         middle = {make(Kind.VARIABLE, data=x.data): value for x, value in first.values.items()}
         then = substitute(second, middle) if len(middle) == len(self.targets) else forms.UNDEFINED
         return [then], replace(first.then(TRUE), values={})
@@ -207,11 +219,14 @@ class _Splitter:
         """A CHOOSE that the next step evaluates, and that depends on no name bound inside it."""
         if not self.loosen:
             return None
+        # Only the set of such an `\E` is evaluated next. Other conjuncts that are neither tests nor
+        # assignments are split further first.
         if term.kind is Kind.EXISTS and not self._is_known(term):
             term = term.operands[0]
         elif not (self._is_known(term) or is_assignment(term, self.targets)):
             return None
         for part in walk([term]):
+            # A CHOOSE within a recursive function or `\cdot` cannot be replaced.
             if part.kind in (Kind.CALL, Kind.COMPOSE):
                 break
             if part.kind is Kind.CHOOSE and path.can_evaluate(part):
@@ -227,6 +242,7 @@ class _Splitter:
     def _find_extreme(self, term: Term, path: Path) -> Term | None:
         """A maximum or minimum that an assignment evaluates under no condition."""
         parts = [term] if self.loosen and is_assignment(term, self.targets) else []
+        # `parts` grows during the loop. The body of a binder is skipped unless its set is constant.
         for part in (part for part in parts if part.kind is not Kind.COMPOSE):
             is_extreme = forms.operator(part) in ("Max", "Min")
             if is_extreme and part.operands[0].kind is not Kind.SET and path.can_evaluate(part):
@@ -271,6 +287,7 @@ def _extract_assertions(value: Term) -> Term:
     if not _may_fail([value]) or value.kind is Kind.LAMBDA:
         return TRUE
     if value.kind in (*forms.QUANTIFIERS, Kind.AND, Kind.OR, Kind.IMPLIES):
+        # This evaluates the formula just as the value does, and is true if that succeeds.
         return make(Kind.OR, value, TRUE)
     first, *others = parts = list(map(_extract_assertions, value.operands))
     if value.kind is Kind.IF:

@@ -22,7 +22,10 @@ NO_ITEMS = make(Kind.TUPLE)
 
 
 def read_fold(term: Term) -> Term | None:
-    """Returns the value of a call as a term without recursion, or None if it is no fold."""
+    """Returns the value of a call as a term without recursion, or None if it is no fold.
+
+    The `data` of the call is the recursive function. Each parameter is tried as the collection.
+    """
     function = term.data
     for collection in function.parameters if function.body.kind is Kind.IF else ():
         if value := _read_fold_over(collection, term):
@@ -53,7 +56,8 @@ def _read_fold_over(collection: Term, term: Term) -> Term | None:
     passed = [rest if name is collection else name for name in function.parameters]
     step = replace_part(step, make(Kind.CALL, *passed, data=function), total)
 
-    # `F[S \in SUBSET D]` tests each argument, and the first includes the others.
+    # The recursive function `F[S \in SUBSET D]` tests each argument for membership. Later arguments
+    # are subsets of the first, so only the test of that one is kept.
     tests = []
     for part in walk([step]):
         if part.kind is Kind.IF and part.operands[0].kind is Kind.IN and part.operands[1] is total:
@@ -63,6 +67,7 @@ def _read_fold_over(collection: Term, term: Term) -> Term | None:
                 tests.append(forms.is_in(collection, domain))
                 step = replace_part(step, part, total)
 
+    # It is no fold if another recursive call remains, or another use of the shrinking collection.
     is_recursive = any(part.data is function for part in walk([base, step, *tests]))
     if is_recursive or collection in base.free | step.free:
         return None
@@ -78,6 +83,8 @@ def combine(step: Term, total: Term, base: Term, keys: Term, key: Term) -> Term 
     Returns None unless `step` adds to `total`, unites with it, or takes the greater or the lesser
     of it and an item.
     """
+    # The operands of `+` or `\cup`, or the branches of an IF. One must be `total`, and the other,
+    # `item`, must not depend on it.
     pair = step.operands[-2:]
     if [part for part in pair if total in part.free] != [total] or len(pair) < 2:
         return None
@@ -90,6 +97,7 @@ def combine(step: Term, total: Term, base: Term, keys: Term, key: Term) -> Term 
         return make(Kind.UNION, items)
     test = step.operands[0]
     if step.kind is Kind.IF and operator(test) in forms.COMPARISONS:
+        # `IF a > b THEN a ELSE b` is a maximum, and so is `IF b < a THEN a ELSE b`.
         for sign, compared in ((">", pair), ("<", pair[::-1])):
             if all(map(is_same, test.operands, compared)):
                 return call("Max" if sign in operator(test) else "Min", items)

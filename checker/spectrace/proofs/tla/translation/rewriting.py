@@ -138,9 +138,11 @@ class Rewriter:
                 expanded = self._expand(term, FOLDS[name])
                 return term if operator(expanded) == "FoldSet" else expanded
             case Kind.BUILTIN if name == "FoldSet":
+                # `step` is a LAMBDA, whose `data` are its parameters: the element and the total.
                 step, base, keys = operands
                 total = combine(step.operands[0], step.data[1], base, keys, step.data[0])
                 return self.rewrite(total) if total else term
+            # A definition above has called an operator as `a[x]`, or with a tuple as `a[x, y]`.
             case Kind.APPLY if operands[0].kind is Kind.LAMBDA:
                 names = operands[0].data
                 arguments = operands[1].operands if names[1:] else operands[1:]
@@ -154,6 +156,7 @@ class Rewriter:
                 element, collection = operands[0].operands
                 if is_same(collection, make(Kind.POWERSET, element)):
                     return operands[1]
+            # An action is enabled if one of its branches (paths.py) can be taken.
             case Kind.ENABLED:
                 paths = split_paths(operands[0], term.data)
                 return make(Kind.OR, *(x.as_condition() for x in paths), location=term.location)
@@ -175,6 +178,8 @@ class Rewriter:
         return self.rewrite(substitute(body, arguments))
 
     def _rewrite_choose(self, term: Term) -> Term:
+        """Replaces a CHOOSE by its only candidate, by a maximum or minimum, or, if it is constant,
+        by a frozen variable. Any other stays."""
         candidates = self._fold(make(Kind.FILTER, *term.operands, data=term.data))
         if candidates and len(candidates.operands) == 1:
             return candidates.operands[0]
@@ -195,6 +200,8 @@ class Rewriter:
             is_listed = term.kind in (Kind.FILTER, Kind.MAP, Kind.DIFFERENCE, Kind.UNION, Kind.CAP)
             if isinstance(value, LazySet) and not value.is_finite():
                 return None
+            # Other terms, such as `1..N` or `[S -> T]`, keep their form, which says more about
+            # their type than a list of elements. A recursive call has no other translation.
             is_atom = isinstance(value, int | str | Boolean | ModelValue)
             if is_atom or is_listed or any(x.kind is Kind.CALL for x in walk([term])):
                 return forms.rewrite(quote_value(value, self.evaluator, term.location), self._quote)

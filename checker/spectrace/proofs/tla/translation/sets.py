@@ -78,6 +78,7 @@ class SetWriter(ValueWriter):
         if term.kind is not Kind.FILTER or term.free or term.operands[0].kind is not Kind.POWERSET:
             return None
         sort = forms.symbol_name(term.operands[0].operands[0])
+        # In `{q \in SUBSET Node : test}`, the test may read q only through its size.
         size = forms.call("Cardinality", term.data)
         test = forms.replace_part(term.operands[1], size, self.leaf("len(q)", INT))
         if sort not in self.types.bounds.sorts or term.data in test.free:
@@ -118,10 +119,12 @@ class SetWriter(ValueWriter):
                 return [Generator((UNDEFINED,), UNDEFINED)]
 
     def _generate(self, term: Term, stem: str) -> list[Generator]:
+        """Returns the generators of a resolved set by its form. Raises NoValue."""
         if t.name_kinds(self.type_of(term)) != {"set"}:
             raise NoValue
         item = self.types.element_of(term)
         operands = term.operands
+        # The set has all values of its elements' type, so no test of membership is needed.
         if self.types.is_whole(term):
             return self._list_patterns(item, stem)
         match term.kind:
@@ -141,6 +144,7 @@ class SetWriter(ValueWriter):
                 ]
             case Kind.PRODUCT | Kind.RECORD_SET:
                 return _combine([self.generate(part, stem) for part in operands], term.data)
+            # `SUBSET {}` has one element, the empty set.
             case Kind.POWERSET if item == t.NO_ELEMENTS.type:
                 return [Generator((), operands[0])]
             case Kind.DOMAIN if not t.is_finite(item):
@@ -185,6 +189,7 @@ class SetWriter(ValueWriter):
         ]
 
     def _write_domain(self, term: Term, item: Type) -> str:
+        """Writes a set for a loop to range over. Raises Untranslatable if it cannot be listed."""
         if term in self.leaves:
             return self.leaves[term]
         if term.kind is Kind.POWERSET:
@@ -202,7 +207,11 @@ class SetWriter(ValueWriter):
         return Generator((Loop(name, leaf, domain, is_type),), leaf)
 
     def _list_patterns(self, type: Type, stem: str, splits_options: bool = True) -> list[Generator]:
-        """Generates all values of a finite type, with a loop for each field of a record."""
+        """Generates all values of a finite type, with a loop for each field of a record.
+
+        With `splits_options`, each case gets its own generators, unless all are literals. Fields
+        are not split, since the generators of a record are all combinations of theirs.
+        """
         case = t.only_case(type)
         if isinstance(case, t.Literal):
             return [Generator((), forms.literal(case.value))]
@@ -239,6 +248,7 @@ class SetWriter(ValueWriter):
         return combine(self._quantify(kind, steps, body(x)) for steps, x in generators)
 
     def _quantify(self, kind: Kind, steps: tuple[Loop | Term, ...], body: Term) -> str:
+        """Writes the quantifier for one generator, from the body outwards."""
         is_universal = kind is Kind.FORALL
         steps, body = self._eliminate_loops(steps, body, is_universal)
         written = self.write_steps(steps)
@@ -255,6 +265,7 @@ class SetWriter(ValueWriter):
         return text
 
     def _is_over_type(self, loop: Loop) -> bool:
+        """Does a loop range over the whole type of its name, and not over a part of it?"""
         return loop.is_type and loop.domain == self.declared.type(self.type_of(loop.leaf))
 
     def write_steps(self, steps: Iterable[Loop | Term]) -> list[Loop | str]:
@@ -282,10 +293,14 @@ class SetWriter(ValueWriter):
         texts += [loop.domain for loop in loops.values()]
         for name, value in _list_equations(witness, True):
             loop = loops.get(name)
+            # The value must be a plain name from outside these loops, which cannot fail, and the
+            # loop's own name must not occur in text.
             is_outer_name = value not in loops and self.leaves.get(value, "").isidentifier()
             if not (loop and is_outer_name) or any(loop.name in text for text in texts):
                 continue
             type = self.type_of(name)
+            # Only a loop over a whole type can be replaced by the test that the value fits. And the
+            # value must not be another leaf for the name of one of these loops.
             if not self._is_over_type(loop) or any(
                 other.name == self.leaves[value] for other in loops.values()
             ):
@@ -299,6 +314,7 @@ class SetWriter(ValueWriter):
         return steps, body
 
     def set_value(self, term: Term, item: Type) -> str:
+        """Writes a resolved set whose elements are to have the type `item`."""
         operands = term.operands
         if term.kind is Kind.SET:
             return f"{{{', '.join(self.value(element, item) for element in operands)}}}"
@@ -324,6 +340,7 @@ class SetWriter(ValueWriter):
             with self.assuming(*written):
                 element = self.value(generator.element, item)
         except NoValue:
+            # The element has no value, so the set is defined only if the generator gives nothing.
             is_empty = code.negate(self._quantify(Kind.EXISTS, generator.steps, TRUE))
             return self.require(is_empty, "{}")
         before, loops = self._write_loops(written)
@@ -436,7 +453,10 @@ def _combine(parts: list[list[Generator]], fields: object) -> list[Generator]:
 
 
 def _list_equations(formula: Term, truth: bool) -> Iterator[tuple[Term, Term]]:
-    """Pairs of terms that are equal if a formula has this value."""
+    """Yields the pairs of terms that must be equal if a formula has the value `truth`.
+
+    Each comes in both orders. Equal tuples or records give the pairs of their parts too.
+    """
     operands = formula.operands
     if formula.kind is (Kind.AND if truth else Kind.OR):
         for operand in operands:

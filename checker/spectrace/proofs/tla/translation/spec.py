@@ -117,7 +117,17 @@ class Origin:
 
 
 class Translation:
-    """A problem in the typed language. Creating it raises Untranslatable."""
+    """A problem in the typed language. Creating it raises Untranslatable.
+
+    `text` is the result, and `load` parses it. The other attributes say how it differs from the
+    module, for the theorem and for mapping results back:
+
+        frozen      the variable for each frozen constant or CHOOSE
+        loosened    the CHOOSEs that may take any candidate; `loosened_initially` those in Init
+        nonempty    the ranges such as `1..N` that are assumed not to be empty, by their constants
+        unchanged   the names of the variables that no step changes
+        sizes       the configured numbers and sizes of sorts, with TOP only if the text uses it
+    """
 
     def __init__(self, problem: Problem) -> None:
         self.problem = problem
@@ -212,6 +222,7 @@ class Translation:
 
     def _rewrite_optional(self, formulas: Sequence[Formula]) -> dict[Formula, Term]:
         """Rewrites assumptions or constraints, except those that fail or would add a variable."""
+        # Rewriting a constant CHOOSE adds a frozen variable. That is undone here.
         known = len(self.frozen)
         terms = {}
         for formula in formulas:
@@ -290,6 +301,8 @@ class Translation:
             self._add(f"var {self.cut_off}: bool = false")
             guards.append(forms.negation(CUT_OFF))
             is_cut = forms.negation(make(Kind.AND, *on_steps))
+            # Each path records whether it breaks an ACTION_CONSTRAINT. One that leaves a variable
+            # without a value is an error, and must stay incomplete.
             paths = [
                 replace(x, values={**x.values, CUT_OFF: substitute(is_cut, dict(x.values))})
                 if len(x.values) == len(self.variables)
@@ -349,6 +362,7 @@ class Translation:
         declared = self.declared
         problem = self.problem
         self.sizes = dict(problem.sizes)
+        # Type inference has assumed that some bounds are at most TOP.
         self.sizes[TOP] = max(
             [self.sizes[TOP], *(x.evaluate(self.sizes) for x in self.bounds.below_top)]
         )
@@ -364,6 +378,7 @@ class Translation:
         for name, sort in problem.families.items():
             self._add(f"quorum {declared.constant(name)} of {declared.constant(sort)}")
         sizes = ", ".join(f"{declared.constant(name)} = {n}" for name, n in self.sizes.items())
+        # An instance needs some setting, even if there are no constants.
         self._add(f"instance configured: {sizes or 'expect holds'}")
 
     @property

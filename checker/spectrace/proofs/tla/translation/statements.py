@@ -113,6 +113,7 @@ def loosen_choices(condition: Term, variables: Sequence[Term], loosened: list[Te
         loosened.append(choose)
         candidates = make(Kind.FILTER, *choose.operands, data=choose.data)
         replace = partial(forms.replace_part, values, choose)
+        # The values for all candidates together. Without a candidate, the CHOOSE is undefined.
         each = make(Kind.UNION, forms.binder(Kind.MAP, candidates, replace))
         has_one = make(Kind.EXISTS, *choose.operands, data=choose.data)
         return forms.conditional(has_one, loosen(each), loosen(replace(forms.UNDEFINED)))
@@ -159,7 +160,8 @@ def write_variable(writer: Writer, initial: InitialValues) -> str:
     test = code.all_of(map(writer.formula, initial.tests))
     if candidates.kind is Kind.SET and len(candidates.operands) == 1 and test == code.TRUE:
         return f"{head} = {writer.value(candidates.operands[0], type)}"
-    # The solver cannot build a set of sets or maps, but it can test one of them.
+    # The solver cannot build a set of sets or maps, but it can test one of them. So where it is
+    # possible, the variable ranges over a whole type, `where` it is among the candidates.
     whole = next((x for x in (item, type) if _can_filter(writer, item, x, type)), None)
     values = writer.declared.type(whole) if whole and candidates.kind is not Kind.SET else None
     if not whole and writer.is_stored_as(item, type):
@@ -212,6 +214,7 @@ def write_path(writer: Writer, path: Path, variables: int) -> Iterator[tuple[str
             with writer.assuming(*steps):
                 body += _write_assignments(writer, values)
         except NoValue:
+            # The step has an error if it gets this far.
             body += [f"require {code.ERROR}", f"require {code.FALSE}"]
         yield f"({', '.join(parameters)})" if parameters else "", body or ["pass"]
 
@@ -231,6 +234,7 @@ def _expand_choices(
         if isinstance(step, Choice):
             collection = substitute(step.collection, chosen)
             generators = writer.generate(collection, step.name.data.text)
+            # A set without generators is empty, which is a false test.
             for first, element in generators or [Generator((FALSE,), forms.UNDEFINED)]:
                 rest = [*first, *pending[index + 1 :]]
                 yield from _expand_choices(writer, done[:], rest, chosen | {step.name: element})
@@ -261,6 +265,8 @@ def _write_assignments(writer: Writer, values: Mapping[Term, Term]) -> list[str]
         others = [lines for other, lines in pending.items() if other is not variable]
         return any(names[variable] in line for lines in others for line in lines)
 
+    # Take a variable that no pending assignment reads. If there is none, as in a swap, put one new
+    # value in a `let`, and assign it `last`.
     first = []
     last = []
     while pending:

@@ -118,6 +118,7 @@ def seq_of(item: Type) -> Type:
 
 
 def product_of(fields: dict[int | str, Type]) -> Type:
+    """Returns the type of a tuple or record. A tuple of less than two items is a sequence."""
     if not all(fields.values()):
         return NOTHING
     if fields.keys() <= {1}:
@@ -148,6 +149,7 @@ def list_parts(case: Case) -> tuple[Type, ...]:
 
 
 def is_finite(type: Type) -> bool:
+    """Has a type no `Int` and no sequence in it? NAT is finite, since it ends at GREATEST."""
     return all(
         case != Range() and not isinstance(case, Seq) and all(map(is_finite, list_parts(case)))
         for case in type
@@ -214,7 +216,11 @@ class Lattice:
         self.bounds = bounds
 
     def range(self, low: Linear | None, high: Linear | None) -> Type:
-        """A type that has the numbers from `low` to `high`."""
+        """Returns a type that has the numbers from `low` to `high`, and perhaps more.
+
+        It is `Int` if a bound is missing, or if no range is certain to have them and not to be
+        empty. A range from a natural number up to GREATEST is widened to NAT.
+        """
         if low and high and high != GREATEST and not self.bounds.lower(low, high):
             high = self.bounds.upper(low, high)  # `1..N - F` is a part of `1..N`
         if low is None or high is None or (low := self.bounds.lower(low, high)) is None:
@@ -243,6 +249,7 @@ class Lattice:
         return NOTHING.union(*parts)
 
     def _add(self, cases: list[Case], new: Case) -> list[Case]:
+        """Adds a case to disjoint ones. The result of a merge may overlap others, so it repeats."""
         for old in cases:
             if merged := self.merge(old, new):
                 return self._add([case for case in cases if case is not old], merged)
@@ -319,6 +326,7 @@ def _is_total(case: Case) -> bool:
 
 
 def is_sequence(case: Case) -> bool:
+    """Are all values of a case sequences: tuples, `<<>>`, or total functions on some `1..n`?"""
     if isinstance(case, Function):
         key = only_case(case.key)
         return isinstance(key, Range) and key.low == ONE and _is_total(case)

@@ -3,7 +3,8 @@
 TLA+ has one value `<<1, 2>>`, but the typed language has three: the tuple `(1, 2)`, the sequence
 `[1, 2]`, and a map over `1..2`. So a term has no translation by itself, and `value` takes the
 wanted type too. A type is a set of disjoint *cases*, such as a sort and the literal `Nil`
-(types.py).
+(types.py, here `t`). Each wanted type has a layout, such as an option whose `none` stands for `Nil`
+(declarations.py).
 
 1. A *leaf* is a term that is translated already (access.py). If both types are stored alike, its
    text is the result.
@@ -60,7 +61,7 @@ class ValueWriter(Accessor):
             )
 
     def list_overlapping(self, own: Type, type: Type) -> list[Case]:
-        """The cases of a type that may have a value of another."""
+        """Returns the cases of `type` that may share a value with `own`."""
         if own <= type:
             return t.list_cases(own)
         return [
@@ -73,12 +74,15 @@ class ValueWriter(Accessor):
             return True
         none = layout_of(type).none
         own_none = layout_of(own).none
+        # In `Nat \cup {-1}`, -1 is stored as `none`, so only a natural number needs no conversion.
         if none == t.MINUS_ONE:
             return own == t.NAT.type == type - {none}
+        # The language converts a value to an option, unless it may be what `none` stands for.
         if none and own_none in (None, none):
             return self.is_stored_as(own - {none}, type - {none}) and not (
                 own_none is None and self.list_overlapping(own, none.type)
             )
+        # It also converts between ranges, even within a set or sequence, and fails if it cannot.
         match t.only_case(own), t.only_case(type):
             case t.Range(), t.Range():
                 return True
@@ -90,6 +94,7 @@ class ValueWriter(Accessor):
         """The text of an `if`. A branch that has no value becomes a requirement on the other."""
         if condition in (code.TRUE, code.FALSE):
             return then() if condition == code.TRUE else otherwise()
+        # `assuming` is used as a decorator: each branch is written with its condition known.
         then = self.assuming(condition)(then)
         otherwise = self.assuming(code.negate(condition))(otherwise)
         try:
@@ -137,12 +142,14 @@ class ValueWriter(Accessor):
                 return self._build_map(term, case)
             case t.Product():
                 return self._build_product(term, case)
+        # A literal needs no text, as `inject` writes it.
         return ""
 
     def _build_product(self, term: Term, case: t.Product) -> str:
         items = {key: apply(term, literal(key)) for key in case.keys}
         if case.is_tuple:
             return f"({', '.join(map(self.value, items.values(), case.items))})"
+        # The fields that remain in `items` are tags: constant, and so tested but not stored.
         stored = [self.value(items.pop(x.key or ""), x.type) for x in Variant(case.type).fields]
         has_tags = code.all_of(self.fits(tag, case.fields[key]) for key, tag in items.items())
         return self.require(has_tags, f"{self.declared.record(case.type)}({', '.join(stored)})")
@@ -160,15 +167,18 @@ class ValueWriter(Accessor):
         if name == "-.":
             return code.infix("-", "0", *operands)
         text = code.infix(ARITHMETIC[name], *operands)
+        # TLA+ defines these only for a positive divisor.
         if name in ("%", "\\div"):
             return self.require(self.formula(call(">", term.operands[1], number(0))), text)
         return text
 
     def _build_sequence(self, term: Term, item: Type) -> str:
+        """Writes a tuple, a function on `1..n`, or a call of a sequence operator as a sequence."""
         operands = term.operands
         if term.kind is Kind.TUPLE:
             return f"[{', '.join(self.value(operand, item) for operand in operands)}]"
         name = self.new_name("i")
+        # It becomes a comprehension over the positions from 1 to `last`.
         if term.kind is not Kind.BUILTIN:
             positions = self.resolve(domain(term))
             if operator(positions) == "..":
@@ -194,7 +204,10 @@ class ValueWriter(Accessor):
         return code.choose(self.formula(call("<=", *operands[1:])), part, "[]")
 
     def _select_items(self, term: Term, name: str, item: Type) -> str:
-        """The test sees the items in their own type: only those that pass must fit the new one."""
+        """Writes `SelectSeq`.
+
+        The test sees the items in their own type: only those that pass must fit the new one.
+        """
         sequence, test = term.operands
         own = self.types.items_of(self.type_of(sequence)) or item
         source = code.enclose(self.value(sequence, t.seq_of(own)))
@@ -204,6 +217,10 @@ class ValueWriter(Accessor):
         return f"[{kept} for {name} in {source} if {is_kept}]"
 
     def _build_map(self, term: Term, case: t.Function) -> str:
+        """Writes a function as a set of pairs if its keys are unbounded, and otherwise as a map.
+
+        The map has the marker ABSENT outside the domain, which is an error for a total function.
+        """
         item_at = partial(forms.body_at if term.kind is Kind.FUNCTION else apply, term)
         if t.is_table(case):
             pairs = forms.binder(Kind.MAP, domain(term), lambda x: make(Kind.TUPLE, x, item_at(x)))

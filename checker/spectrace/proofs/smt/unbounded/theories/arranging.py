@@ -61,10 +61,13 @@ def filter_sequence(
     rank = family.function("rank")
     source = family.function("source")
     next_rank = rank(i) + z3.If(kept, 1, 0)
+    # From i to j, `rank` grows by 1 if i is kept, and by at most 1 at each later position. The
+    # solver does no induction, so this is stated for any i < j, not only for neighbours.
     family.axiom([i], [i >= 0], rank(i) >= 0, rank(i) <= i)
     family.axiom([i, j], [i >= 0, i < j], next_rank <= rank(j), rank(j) < next_rank + j - i)
     family.axiom([i], [i >= 0, kept], source(rank(i)) == i)
 
+    # Conversely, each of the first rank(j) items comes from a kept position before j.
     origin = source(k)
     family.axiom(
         [j, k],
@@ -101,6 +104,7 @@ def sort_sequence(theory: Theory, sequence: SymbolicSequence) -> SymbolicSequenc
         image = permutation(n, i)
         family.axiom([n, i], [i >= 0, i < n], image >= 0, image < n, inverse(n, image) == i)
     out_of_order = z3.substitute(less, (i, source(n, i)), (j, source(n, j)))
+    # No item of the result is less than an earlier one.
     family.axiom([n, i, j], [j >= 0, j < i, i < n], z3.Not(out_of_order))
 
     def item(k: Any) -> Value:
@@ -111,10 +115,10 @@ def sort_sequence(theory: Theory, sequence: SymbolicSequence) -> SymbolicSequenc
 
 
 def sort_set(theory: Theory, members: Members) -> SymbolicSequence:
-    """A set of numbers as an ascending sequence.
+    """Returns a set of numbers as an ascending sequence.
 
-    An infinite set cannot be sorted, so the axioms apply only if all elements are within the range
-    of their type.
+    `item(k)` is the k-th smallest element, and `rank` is its inverse. An infinite set cannot be
+    sorted, so the axioms apply only if all elements are within the range of their type.
     """
     if not isinstance(members.elem, types.Int) or any(
         end is None for end in theory.bounds(members.elem)

@@ -51,7 +51,7 @@ class Faulty:
 
 
 class ByzantineSets:
-    """The Byzantine processes of one encoding."""
+    """The symbols for the Byzantine processes of a spec, and the axioms about their budgets."""
 
     def __init__(self, theory: Parameters) -> None:
         self.theory = theory
@@ -103,7 +103,7 @@ class ByzantineSets:
 
 
 def is_byzantine(model: Model, process: str, identity: str = "self") -> ir.Expr:
-    """The condition that a process is Byzantine. `identity` is the local name that it has."""
+    """Returns the condition that a process is Byzantine. The local name `identity` says which."""
     ident = model.processes[process].ident
     if ident is None:
         return ir.Byzantine(types.BOOL, process)
@@ -128,8 +128,10 @@ def list_forgeries(model: Model, process: str) -> Iterator[Action]:
 
 
 def _sender(model: Model, process: str) -> tuple[list[tuple[str, types.Type]], ir.Expr, ir.Stmt]:
-    """The parameter for a Byzantine sender if it needs one, its identity, and its guard."""
+    """Returns what a forgery needs for its sender: its parameters (none for a single process), the
+    expression for its identity, and the guard that it is Byzantine."""
     declared = model.processes[process]
+    # No name in a spec has a `#`, so this one hides none of the handler's.
     name = "sender#byzantine"
     guard = ir.Require(is_byzantine(model, process, name))
     if declared.ident is None:
@@ -138,7 +140,7 @@ def _sender(model: Model, process: str) -> tuple[list[tuple[str, types.Type]], i
 
 
 def _send_forged(model: Model, process: str, message: MessageDecl) -> Action:
-    """The forgery for a set network, which keeps the message."""
+    """Returns the forgery for a set network: it sends any such message that is not there yet."""
     params, identity, guard = _sender(model, process)
     fields = tuple(ir.Local(t, f"{name}#byzantine") for name, t in message.payload.fields)
     to = ir.Local(message.to, "to#byzantine") if message.to else None

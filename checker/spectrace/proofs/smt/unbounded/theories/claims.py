@@ -73,6 +73,7 @@ class SizeArithmetic:
                 return self.term(ir.Const(e.type, self.params[name]))
             case ir.Param(types.Int(), name):
                 return z3.Int(names.param(name))
+            # A conversion to another range keeps the number.
             case ir.Fit(types.Int(), value):
                 return self.term(value, other)
             case ir.If():
@@ -84,6 +85,7 @@ class SizeArithmetic:
                     return other(e)
             case ir.Apply(_, "not", (operand,)):
                 return z3.Not(self.term(operand, other))
+            # Z3's division rounds down, like that of a spec, only if the divisor is positive.
             case ir.Apply(_, "div" | "mod" as op, (dividend, ir.Const(_, int(divisor)))) if (
                 divisor > 0
             ):
@@ -119,11 +121,8 @@ class SizeArithmetic:
         return self._proved[key]
 
     def smallest(self, conditions: list[Any], sort: str) -> list[str]:
-        """Returns the sizes, as `name = value`, that satisfy the conditions with the smallest
-        `sort`.
-
-        The list is empty if the solver finds none.
-        """
+        """Returns sizes that satisfy the conditions, as `name = value`, with `sort` as small as
+        possible. The list is empty if the solver finds none."""
         solver = z3.Optimize()
         solver.set("rlimit", RESOURCES)
         solver.add(*self.assumptions, *conditions)

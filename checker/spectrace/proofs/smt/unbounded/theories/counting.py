@@ -87,7 +87,10 @@ def listed_values(theory: Parameters, t: types.Type) -> list[Value] | None:
 
 
 def for_all_sets(sets: list[Any], triggers: list[Any], *facts: Formula) -> Any:
-    """An axiom that the solver uses whenever it has instances of all the triggers."""
+    """Returns the axiom that the facts hold for all values of the variables `sets`.
+
+    The solver instantiates it only for values at which it has met all the terms `triggers`.
+    """
     pattern = z3.MultiPattern(*triggers) if len(triggers) > 1 else triggers[0]
     return z3.ForAll(sets, all_of(facts).pos, patterns=[pattern])
 
@@ -109,6 +112,7 @@ class CountedSets:
         # the size of the first set without the second
         self.outside = z3.Function(f"{name} outside", self.sort, self.sort, z3.IntSort())
         self.is_finite = is_finite(theory, elem)
+        # For an infinite type, the sets that are known to be finite: those that the state stores.
         self.finite = z3.Function(f"{name} finite", self.sort, z3.BoolSort())
         self.total = number_of_values(theory, elem)  # the size of the whole type, or None
         self._axioms: list[Any] = []
@@ -124,15 +128,19 @@ class CountedSets:
         """
         theory = self.theory
         bound = theory.bound_values(self.elem)
-        # One polarity only, so that the axiom is consistent where the set is undefined.
+        # `bound` has variables for an arbitrary element, once for each alternative of the type. One
+        # polarity only, so that the axiom is consistent where the set is undefined.
         conditions = [members.has(value).pos for _, value in bound]
         variables = [x for xs, _ in bound for x in xs]
+        # `family` declares the name, as a function of any enclosing bound variables. The same set
+        # gets the same name again, and its definition only the first time (`is_new`).
         family = theory.definitions.family(self.name, z3.And(conditions), *variables)
         counted = family.function("set", 0, self.sort)()
         size = self.size(counted)
         definitions = []
         if isinstance(self.elem, types.Int) and self.is_finite:
             # A counted set has at most all numbers of the range, but `members` may have others.
+            # Then the premise of the axiom below fails, and `excess` makes the size arbitrary.
             excess = family.function("excess", 0)()
             size += excess
             definitions.append(excess == 0)
@@ -149,7 +157,7 @@ class CountedSets:
         return Term(size)
 
     def _where(self, inside: list[Any], outside: list[Any]) -> Members:
-        """The values that are in all of the first sets, and in none of the others."""
+        """Returns the values that are in all of the sets `inside`, and in none of `outside`."""
 
         def has(x: Value) -> Formula:
             conditions = [self.members(counted).has(x) for counted in inside]
@@ -186,6 +194,8 @@ class CountedSets:
         return axioms
 
     def _size_axioms(self) -> Iterator[Any]:
+        """Yields the axioms that tie the sizes of sets, and of their differences, intersections and
+        complements, to their members."""
         size = self.size
         a, b = (fresh_const(self.sort, name) for name in "ab")
         of_one = [self._is_size(size(a), self.members(a), 2)]
@@ -201,12 +211,15 @@ class CountedSets:
             of_two.append(self._is_size(in_neither, self._where([], [a, b]), 1))
         yield for_all_sets([a], [size(a)], *of_one)
         if not self.is_finite:
+            # Two sets are related only if b is finite and a nearly within it, so that a is finite
+            # too.
             is_near = negation(self.theory.at_least(self._where([a], [b]), 2))
             back = self._is_size(self.outside(b, a), self._where([b], [a]), 2)
             facts = implies(both(lift(self.finite(b)), is_near), all_of([*of_two, back]))
             yield for_all_sets([a, b], [size(a), size(b)], facts)
             return
         yield for_all_sets([a, b], [size(a), size(b)], *of_two)
+        # The Byzantine processes are a counted set too, whose size is within their budget.
         for faulty in self.byzantine.among(self.elem):
             counted = z3.Const(f"{self.name} of Byzantine {faulty.process}", self.sort)
             yield self.theory.equal(self.members(counted), faulty.members).pos
@@ -257,6 +270,7 @@ class CountedSets:
         """Every quorum has a size that its family allows, and every such set is a quorum."""
         quorums = self.quorums
         sort = quorums.sort(family.name)
+        # Quorums have a sort of their own. These functions convert between it and that of sets.
         as_set = z3.Function(f"{self.name} of {family.name}", sort, self.sort)
         as_quorum = z3.Function(f"{self.name} as {family.name}", self.sort, sort)
         quorum = fresh_const(sort, "q")
@@ -272,6 +286,7 @@ class CountedSets:
         in_quorum = quorums.members(family.name, quorum).has(anybody)
         return [
             z3.ForAll([quorum], implies(nonempty, both(has_size, same_members)).pos),
+            # This follows from the first axiom, but is triggered by each member of a quorum.
             for_all_sets(
                 [quorum, anybody.term],
                 [in_quorum.pos],
@@ -282,6 +297,7 @@ class CountedSets:
 
 
 def _as_implications(fact: Formula) -> Formula:
+    """Rewrites an equivalence as two implications. Other facts are unchanged."""
     if not z3.is_eq(fact.pos):
         return fact
     left, right = map(lift, fact.pos.children())
@@ -289,7 +305,7 @@ def _as_implications(fact: Formula) -> Formula:
 
 
 class Counting:
-    """The counted sets of one encoding."""
+    """Gives the sizes of sets, with one `CountedSets` for each type of elements."""
 
     def __init__(self, theory: Parameters, quorums: Quorums, byzantine: ByzantineSets) -> None:
         self.theory = theory
@@ -300,6 +316,7 @@ class Counting:
     def count(self, members: Members) -> Value:
         """The number of elements of a set. Raises NeedsIntegers."""
         theory = self.theory
+        # Only `{}` has no type of elements.
         if isinstance(members.elem, types.Unknown):
             return Numeral(0)
         if not theory.numbers:

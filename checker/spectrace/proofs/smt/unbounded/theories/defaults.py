@@ -30,6 +30,7 @@ def assume_default_thresholds(instance: Instance) -> Instance:
     """Returns the instance with an assumption for each threshold that has its default value."""
     model = instance.model
     binder = Binder(model, instance.sizes)
+    # The defaults that depend on other parameters or on the size of a sort.
     formulas = {
         name: param.default
         for name, param in model.params.items()
@@ -76,7 +77,8 @@ def _thresholds(model: Model) -> set[str]:
 
 
 def _numbers(model: Model, e: ir.Expr, called: tuple[str, ...] = ()) -> list[ir.Expr]:
-    """The operands of the arithmetic in an expression."""
+    """Returns the operands of the arithmetic in an expression: `len(s)`, `f` and 1 for
+    `len(s) + f + 1`. `called` has the definitions being expanded, which ends a recursion."""
     match e:
         case ir.Apply(op="add" | "sub" | "mul" | "div" | "min2" | "max2"):
             parts = e.args

@@ -55,6 +55,7 @@ class Parameters(ValueOperations):
     def __init__(self, model: Model, params: dict[str, Any], numbers: bool) -> None:
         super().__init__(numbers)
         self.model = model
+        # The parameters whose values are known. Pinned numbers need integers.
         self.params = {**_pinned_numbers(model), **params} if numbers else params
         self.definitions = Definitions()
         self.arithmetic = SizeArithmetic(model, params)
@@ -65,6 +66,7 @@ class Parameters(ValueOperations):
         return self._limit(t.lo), self._limit(t.hi)
 
     def is_zero(self, cap: types.Bound) -> bool:
+        """Is a capacity a parameter that is known to be 0, so that the collection is empty?"""
         return isinstance(cap, ir.Param) and self.params.get(cap.name) == 0
 
     def at_most(self, low: types.Bound, high: types.Bound) -> Formula:
@@ -85,6 +87,7 @@ class Parameters(ValueOperations):
         match bound:
             case None | int():
                 return bound
+            # The spec leaves this bound out. Only a finite search gives it a value.
             case OpenSize():
                 return None
             case ir.Const(_, int(n)):
@@ -102,6 +105,7 @@ class Parameters(ValueOperations):
         return self._limits.setdefault(bound, z3.Int(names.limit(len(self._limits))))
 
     def in_range(self, t: types.Type, v: Value) -> Formula:
+        """Returns the formula that v is within the bounds of t. It is `TRUE` if t is no range."""
         if not (self.numbers and isinstance(t, types.Int)):
             return TRUE
         lo, hi = self.bounds(t)

@@ -68,7 +68,7 @@ class Family:
 
 
 class Quorums:
-    """The families of one encoding."""
+    """The families that a spec declares or its conditions imply, and the axioms about them."""
 
     def __init__(self, theory: Parameters, byzantine: ByzantineSets) -> None:
         self.theory = theory
@@ -76,10 +76,13 @@ class Quorums:
         self.arithmetic = theory.arithmetic
         self.families = {name: self._declared(q) for name, q in theory.model.quorums.items()}
         self.used: set[str] = set()  # the families that formulas mention; only they get axioms
-        self._tested: set[str] = set()  # the families of which a set is asked to be a member
-        self._axioms: dict[tuple[int, int], list[Any]] = {}  # by the sizes of these two sets
+        self._tested: set[str] = set()  # the families for which `is_within` was asked
+        # A cache. `used` and `_tested` only grow, so their sizes serve as its key.
+        self._axioms: dict[tuple[int, int], list[Any]] = {}
 
     def _declared(self, quorum: Quorum) -> Family:
+        """Returns the family of a `quorum` declaration. Its `binder` is the name that its predicate
+        has for the set, so `len(binder)` becomes `MEMBERS`."""
         total = z3.Int(names.size(quorum.sort))
 
         def size_of_binder(e: ir.Expr) -> Any:
@@ -193,6 +196,7 @@ class Quorums:
             return False
         sizes = [z3.Int(f"size {index}") for index in range(len(families))]
         allowed = [z3.And(x.has_size(size)) for x, size in zip(families, sizes, strict=True)]
+        # They must meet if together they leave out fewer members than there are.
         left_out = sum(first.total - size for size in sizes)
         return self.arithmetic.proves(allowed, left_out < first.total)
 
@@ -202,6 +206,7 @@ class Quorums:
             (name, other)
             for name, quorum in self.theory.model.quorums.items()
             for other in quorum.meets
+            # That two majorities meet needs no declaration.
             if other != name or not quorum.majority
         ]
 
@@ -223,11 +228,14 @@ class Quorums:
         return self._axioms[key]
 
     def _axioms_of(self, family: Family) -> Iterator[Formula]:
+        """Yields the axioms about one quorum of a family."""
         theory = self.theory
         quorum = fresh_const(self.sort(family.name))
         members = self.members(family.name, quorum)
+        # The relation is over all integers, but members lie in the range.
         if theory.numbers and isinstance(family.member, types.Int):
             yield every([quorum], theory.fits(types.Set(family.member), members))
+        # If the set of all members is a quorum, the solver needs an element that stands for it.
         if family.name in self._tested and self._has_everybody(family):
             yield some([quorum], theory.subset(theory.all_values(family.member), members))
         yield from self._intersection(family, None)
@@ -273,6 +281,8 @@ class Quorums:
 
         A spec needs them if it keeps its faulty nodes in a variable.
         """
+        # Two majorities may share a single member, so only larger quorums leave room for `few`.
+        # `least` stands for the size of a family's smallest quorum.
         large = [family for family in families if not self._has_every_majority(family)]
         least = {family: z3.Int(f"{names.quorum(family.name)} least size") for family in large}
         for family in large:

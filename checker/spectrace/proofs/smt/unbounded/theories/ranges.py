@@ -2,9 +2,9 @@
 
 *Binding* makes an instance of a spec by giving values to its parameters and sizes to its sorts. It
 refuses values with which a declared range is empty, a collection has a negative capacity, or a
-parameter is outside its own range. So a spec with a variable of type `1..n` has no instance with n
-= 0. `prove --unbounded` assumes 1 <= n too, lest it fail on values that cannot occur, and its
-report states each such assumption that does not follow from an `assume`.
+parameter is outside its own range. So a spec with a variable of type `1..n` has no instance in
+which n is 0. `prove --unbounded` assumes 1 <= n too, so as not to fail on values that cannot occur,
+and its report states each such assumption that does not follow from an `assume`.
 """
 
 from __future__ import annotations
@@ -44,6 +44,7 @@ def is_always_valid(model: Model, t: types.Type) -> bool:
     """
     known = ordered_pairs(model)
     return all(
+        # A missing bound, or two plain numbers, put no condition on the parameters.
         pair in known or None in pair or not any(isinstance(bound, ir.Expr) for bound in pair)
         for pair in _pairs_in(t)
     )
@@ -84,6 +85,8 @@ def list_implicit_assumptions(theory: Parameters) -> Iterator[str]:
                 yield f"{name} in {low}..{high}"
                 value = ir.Param(param.type, name)
                 in_range += [theory.at_most(low, value).pos, theory.at_most(value, high).pos]
+    # A range that is encoded as an ordered sort (`theory.ordered`) is assumed not to be empty too,
+    # since no sort of the solver is.
     declared = [*_declared_types(model), *(t for t, _ in theory.ordered.values())]
     for t in dict.fromkeys(part for whole in declared for part in types.walk_type(whole)):
         if isinstance(t, types.Int) and not is_implied(t.lo, t.hi):

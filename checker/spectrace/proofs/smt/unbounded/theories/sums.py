@@ -47,7 +47,8 @@ from spectrace.proofs.smt.unbounded.theories.parameters import Parameters
 
 
 class Summands:
-    """The sums over the elements of one sort of the solver."""
+    """The sort that names the functions from `domain`, a sort of the solver, to the integers, and
+    the axioms about their sums."""
 
     def __init__(self, domain: Any, name: str) -> None:
         self.domain = domain
@@ -134,7 +135,7 @@ def _is_free_of(term: Any, x: Any) -> bool:
 
 
 class Sums:
-    """The sums of one encoding."""
+    """Gives the terms for sums, with one `Summands` for each sort that is summed over."""
 
     def __init__(self, theory: Parameters) -> None:
         self.theory = theory
@@ -180,8 +181,11 @@ class Sums:
         if domain.name() not in self._by_sort:
             self._by_sort[domain.name()] = Summands(domain, names.summands(len(self._by_sort)))
         summands = self._by_sort[domain.name()]
+        # `function` names the summands. It depends on any enclosing bound variables, and its
+        # definition is added to each query that mentions it (../terms/definitions.py).
         family = theory.definitions.family(summands.name, summand, x)
         function = family.function("summands", 0, summands.sort)()
+        # The premise that all summands lie within the finite type, so that there are finitely many.
         fits = z3.ForAll([x], z3.Implies(summand != 0, theory.fits(elem, Term(x)).pos))
         equation = summands.at(function, x) == summand
         # A sequence changes at its ends and cursors, where the solver would not look by itself.

@@ -59,7 +59,7 @@ from spectrace.proofs.smt.unbounded.theories.sums import Sums
 
 
 class Theory(Parameters):
-    """The sorts of a model, its quorums and its parameters."""
+    """Collects the axioms of one model, and says which values fit its types."""
 
     def __init__(self, model: Model, params: dict[str, Any], numbers: bool = False) -> None:
         super().__init__(model, params, numbers)
@@ -71,6 +71,7 @@ class Theory(Parameters):
         self.sums = Sums(self)
         self.multiplies = False  # whether an expression has a product of two unknowns
         self._box_numbers = count()
+        # By type: the sort of its boxes, the function from a box to its value, and their symbols.
         self._boxes: dict[types.Type, tuple[Any, Any, Symbols]] = {}
 
     def declare_faults(self, decl: InstanceDecl) -> None:
@@ -173,6 +174,10 @@ class Theory(Parameters):
         return self.counting.count(collection)
 
     def within_capacity(self, collection: Members, cap: types.Bound) -> Formula:
+        """Returns the formula that a set or bag has at most `cap` elements.
+
+        For a set, the capacities 0 and 1 need no counting.
+        """
         if self._limit(cap) is None:
             return TRUE
         if cap in (0, 1) and not isinstance(collection, Multiset):
@@ -181,6 +186,7 @@ class Theory(Parameters):
         return self.in_range(types.Int(None, cap), size)
 
     def _fits_number(self, t: types.Int, v: Value) -> Formula:
+        # The value is an option that is certainly `none`, so there is no number to test.
         if v is None:
             return TRUE
         if self.numbers:

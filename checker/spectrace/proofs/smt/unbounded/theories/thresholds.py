@@ -81,6 +81,7 @@ def compare_size(here: Evaluator, e: ir.Apply, env: Env) -> Formula | None:
         return None
     if (by_elements := _by_elements(theory, members, condition)) is not None:
         return by_elements
+    # A condition such as `2 * len(s) <= len(Node)` is the negation of one about quorums.
     if (answer := _by_quorums(theory, members, condition, e)) is None:
         if (opposite := _by_quorums(theory, members, z3.Not(condition), e)) is None:
             return None
@@ -143,6 +144,8 @@ def _by_elements(theory: Theory, members: Members, condition: Any) -> Formula | 
         return None
     if not theory.arithmetic.proves([MEMBERS > FEW], condition == answers[FEW]):
         return None
+    # `values[n]` is the answer for n elements, and the last also for more. Nest a test for each
+    # size at which the answer changes.
     values = [TRUE if z3.is_true(answer) else FALSE for answer in answers]
     result = values[FEW]
     for n in reversed(range(FEW)):
@@ -165,7 +168,9 @@ def _by_quorums(theory: Theory, members: Members, condition: Any, node: ir.Node)
     family = Family(names.threshold(len(quorums.families)), member, total, condition, node)
     if not (quorums.is_upward_closed(family) and quorums.share_more_than(family, family, 0)):
         return None
+    # Does only the whole type satisfy the condition? ONE is the set's size, OTHER the type's.
     possible = [ONE >= 0, total >= ONE, total == OTHER]
     if theory.arithmetic.proves(possible, at_size(condition, ONE) == (ONE == OTHER)):
         return theory.subset(theory.all_values(member), members)
+    # `adopt` reuses a known family with the same quorums, so that its axioms apply.
     return quorums.is_within(quorums.adopt(family), members)
