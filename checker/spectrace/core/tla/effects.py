@@ -39,9 +39,11 @@ _ALWAYS_TRUE = frozenset(
 )
 _SETTERS = ("TLC!TLCSet", "TLCExt!TLCGetAndSet")
 _GETTERS = (GET, "TLCExt!TLCGetOrDefault")
+# The beginnings of the keys for which `TLCGet` gives a setting of the run, not its progress.
 _SETTINGS = ("config", "revision", "-D")
 _FILE_READERS = ("CSV!CSVRead", "CSV!CSVRecords", "IOUtils!Deserialize")
-_JSON_READERS = ("Json!JsonDeserialize", "Json!ndJsonDeserialize")  # these count as constants
+# These are no effects: they count as constants, which is wrong only if the model writes files.
+_JSON_READERS = ("Json!JsonDeserialize", "Json!ndJsonDeserialize")
 
 
 def name_effect(effect: Term) -> str:
@@ -56,6 +58,7 @@ def uses_register(effect: Term) -> bool:
     """May an effect read or write a register, and not only a fact like `TLCGet("duration")`?"""
     if effect.data in ("TLC!TLCGet", "TLC!TLCSet"):
         key = effect.operands[0]
+        # "s:" begins a named register, "-D" a property of Java, and "all" reads all registers.
         return key.kind is not Kind.STRING or key.data.startswith(("s:", "-D", "all"))
     return bool(effect.data.startswith(("TLCExt!TLCGet", "_Possible!")))
 
@@ -129,6 +132,7 @@ class EffectRule:
     def obstacles(self) -> dict[Formula, Term]:
         """Each temporal property that is not exact, with the first effect that prevents it."""
         plain = self.plain
+        # An effect in the graph or in the fairness is an obstacle for every property.
         shared = self._list_remaining(*plain.list_searched_terms(), *list_terms(*plain.fairness))
         # TLC evaluates temporal formulas during its search, so other properties see their writes.
         if any(uses_register(term) or writes_file(term) for term in self._temporal):
@@ -160,7 +164,7 @@ class EffectRule:
         )
 
     def is_resumable(self) -> bool:
-        """Is it harmless for every verdict if a search takes some steps twice?"""
+        """Is it harmless for every verdict if a resumed search takes some steps a second time?"""
         return set(map(name_effect, self._list_read())) <= {LEVEL, *DRAWS}
 
     def _list_read(self) -> list[Term]:
@@ -226,6 +230,7 @@ class EffectRule:
             return False
         key = effect.operands[0]
         is_setting = key.kind is Kind.STRING and key.data.startswith(_SETTINGS)
+        # A `TLCSet` whose key is computed might write any register.
         are_keys_known = all(other.kind in (Kind.NUMBER, Kind.STRING) for other in self._set_keys)
         is_never_set = are_keys_known and key not in self._set_keys
         return is_never_set and (is_setting or key.kind is Kind.NUMBER)

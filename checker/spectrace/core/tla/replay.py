@@ -27,6 +27,7 @@ from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.terms import Kind, Term, walk
 from spectrace.core.tla.semantics.values import State
 
+# The effects whose own value does not depend on what was evaluated before.
 OUTPUT_OPERATORS = ("Print", "PrintT", "AssertEq", "TLCSet", "_Track")
 
 FailureKind = Literal[
@@ -97,9 +98,9 @@ def reads_history(effect: Term) -> bool:
 
 @contextmanager
 def rehearse(evaluator: Evaluator) -> Iterator[None]:
-    """Makes the evaluations in a `with` block leave no trace.
+    """Makes the evaluations in a `with` block print nothing and write no files.
 
-    They print nothing, and the registers of `TLCSet` are restored afterwards.
+    The registers of `TLCSet` are restored afterwards.
     """
     context = evaluator.context
     options = context.options
@@ -233,6 +234,7 @@ class Inspector:
         state: State,
         after: State | None = None,
     ) -> Failure | None:
+        """Returns a failure, as yet without a behaviour, for the first formula that is not true."""
         for formula in formulas:
             try:
                 if not self.evaluator.holds(formula.term, state, after):
@@ -244,7 +246,11 @@ class Inspector:
     # ── replay ──
 
     def replay(self, states: Sequence[State]) -> Behaviour:
-        """The behaviour with these states. Raises ReplayError and EvaluationError."""
+        """Returns the behaviour with these states, and an action for each step.
+
+        A repeated state that no action explains is stuttering, and is left out. Raises ReplayError
+        and EvaluationError.
+        """
         if states[0] not in self.evaluator.initial_states():
             raise ReplayError("its first state is not initial")
         steps: list[Step] = []
@@ -264,6 +270,7 @@ class Inspector:
         """
         try:
             failure = self._check_end(states) if states else self._check_start()
+        # Compiled code builds larger sets than the evaluator, so this is no disagreement.
         except SetTooLarge as error:
             return Failure("error", error=error)
         except EvaluationError as error:
@@ -302,7 +309,11 @@ class Inspector:
         return None
 
     def _find_cut(self, states: Sequence[State]) -> int | None:
-        """The position of the first state that the constraints exclude."""
+        """Returns the position, from 0, of the first state that the constraints exclude.
+
+        It is also None if chance or registers are involved, since the constraints might then give
+        another answer than in the search.
+        """
         if not (self.model.bounds and self.is_repeatable()):
             return None
         if not self.allows_state(states[0], 1):

@@ -155,6 +155,7 @@ class _Forms:
                 return parts[0] if len(parts) == 1 else (kind, parts)
             case list() | tuple():
                 return tuple(map(self.describe, node))
+            # These say where a node stands, or are filled in only when names are resolved.
             case Location() | dict():
                 return None
             case _ if type(node).__module__ == syntax.__name__:

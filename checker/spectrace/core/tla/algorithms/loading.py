@@ -78,6 +78,7 @@ class AlgorithmReader:
             first, *others = error.diagnostics
             hint = "; ".join(filter(None, [first.hint, *unchecked]))
             raise SpecErrors([replace(first, hint=hint), *others]) from None
+        # A stale translation that was replaced in memory gets a warning, but is no omission.
         warnings = [
             describe_algorithm(each) for each in self.algorithms if each.problem and each.text
         ]
@@ -92,6 +93,7 @@ class AlgorithmReader:
         return loaded
 
     def _list_omissions(self, model: Model, is_chosen: bool) -> Iterator[NotChecked]:
+        """Yields an entry wherever the verdict is not about an algorithm as it is written."""
         for each in self.algorithms:
             for text in each.warnings:
                 # A warning of the translator reads "file:line:column: reason; remedy".

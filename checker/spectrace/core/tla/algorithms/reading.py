@@ -130,6 +130,7 @@ class _Splice:
     def _relocate(self, location: Location) -> None:
         """Changes a location in the spliced text, in place, into one in the user's file."""
         span = location.span
+        # The line within the new translation: negative above it, and too large below it.
         index = span.line - 1 - self.gap.start
         if index >= len(self.origins):
             shift = self.gap.end - self.gap.start - len(self.origins)
@@ -152,6 +153,7 @@ class _Splice:
         if written not in line:  # the translator adds `[self]` only to local variables
             written = written.replace("[self]", "")
         column = line.find(written)
+        # Skip matches that begin in the middle of a word.
         while column > 0 and written[:1].isalnum() and line[column - 1].isalnum():
             column = line.find(written, column + 1)
         if column < 0:

@@ -45,6 +45,7 @@ _PLURALS = {
 }
 _UNSUPPORTED = ("_RL_REWARD",)
 _KEYWORDS = frozenset([*_SINGLE, *_PLURALS, *_PLURALS.values(), "_POSSIBLE", *_UNSUPPORTED])
+# A comment or its start, a string, `<-`, a word or number, an operator, or any other character.
 _TOKEN = re.compile(rf"\\\*.*|\(\*|{STRING}|<-|-?\w+|\\[a-zA-Z]+|[-+*/^%&|@<>:.#$?~]+|\S")
 _EMBEDDED = compile_on_use(r"^-{4,}\s*CONFIG\s+(\w+)\s*-{4,}\s*$(.*?)(?:^====|\Z)", re.M | re.S)
 _INTENDED = re.compile(r"\\\*\s*not_checked:(.*)")  # a comment, so that TLC can read the file

@@ -64,6 +64,7 @@ class ConstantFolder:
         """Returns the term to use for the body of a definition without parameters."""
         if body.level is Level.CONSTANT and body.kind in _BRANCHING:
             return make(Kind.BUILTIN, body, data="TLC!TLCEval", location=body.location)
+        # Only a finished term shows the variables that a recursive operator in it reads.
         if body.free or not is_random(body) or self._finish(body).free:
             return body
         self._evaluator = self._evaluator or Evaluator(self._declarations)

@@ -20,7 +20,6 @@ UNSUPPORTED = "E806"
 
 
 def error(code: str, message: str, location: Location, hint: str | None = None) -> SpecErrors:
-    """The exception for one error."""
     return SpecErrors([Diagnostic(code, message, location.span, location.source, hint=hint)])
 
 

@@ -75,7 +75,13 @@ class _ExpandAgainError(Exception):
 
 
 class Expander:
-    """Expands the expressions of one model, and each call once. All methods raise SpecErrors."""
+    """Expands the expressions of one model, and each call once. All methods raise SpecErrors.
+
+    variables: the term for each variable of the root module.
+
+    fold_constant: gets the body of each module-level definition without parameters, and returns the
+    term to use for it (constants.py).
+    """
 
     def __init__(
         self,
@@ -150,6 +156,8 @@ class Expander:
             parts = _flatten_junction(reference)
             return self.expand_junction(_JUNCTIONS[reference.name], reference, parts, frame)
         if reference.name in ("=>", "~>"):
+            # Inlining loses where the operands stand. The report of unused parts (../vacuity/)
+            # needs that, so `arms` and `parts` of a location keep it.
             reference.location.arms = tuple(each.location for each in reference.arguments)
         arguments = tuple(
             self.expand_argument(argument, arity, frame)
@@ -166,6 +174,7 @@ class Expander:
         return make(kind, *operands, location=junction.location)
 
     def expand_argument(self, argument: Expression, arity: int, frame: Frame) -> Value:
+        """Returns a term for an argument, or a `Closure` if its `arity` says it is an operator."""
         if arity == 0:
             return self.expand(argument, frame)
         if isinstance(argument, syntax.Lambda):
@@ -200,6 +209,8 @@ class Expander:
             return body
         drawn = outer.define(let.units)
         draws = {}
+        # The cache tells which definitions the first expansion has used. With a name in the cache
+        # for the frame `drawn`, the second one gives that name for each use.
         for unit in let.units:
             if isinstance(unit, Definition) and (unit, frame, ()) in self._calls:
                 value = self.apply_definition(unit, (), drawn, let.location)
@@ -209,6 +220,7 @@ class Expander:
         return bind_values(draws, self.expand(let.body, drawn), let.location) if draws else body
 
     def expand_case(self, case: syntax.Case, frame: Frame) -> Term:
+        """Expands a CASE into nested IFs, so that the first true condition wins."""
         message = "no condition of this CASE is true, and it has no OTHER"
         result = make(Kind.FAIL, data=message, location=case.location)
         arms = [each.location for arm in case.arms for each in arm if each]
@@ -259,7 +271,8 @@ class Expander:
         for factor, bound in zip(factors, names, strict=True):
             values |= _bind_point([factor], bound, location)
         term = self.expand(binding.body, frame.bind(values))
-        # TLC varies the first name fastest.
+        # TLC varies the first name fastest, so its term is the innermost.
+        # `{e : x \in S, y \in T}` becomes `UNION {{e : x \in S} : y \in T}`.
         for index, (factor, bound) in enumerate(zip(factors, names, strict=True)):
             term = make(kind, factor.domain, term, data=bound, location=location)
             if kind is Kind.MAP and index > 0:
@@ -296,6 +309,7 @@ class Expander:
         frame: Frame,
         location: Location,
     ) -> Term:
+        """Returns the term for what the configuration supplies. A table becomes nested IFs."""
         if isinstance(replacement, Symbol):
             return self.apply(replacement, arguments, frame.context.top, location)
         if () in replacement:
@@ -353,6 +367,7 @@ class Expander:
         raise symbol.error
 
     def call(self, value: Value, arguments: tuple[Value, ...], location: Location) -> Term:
+        """Applies what a parameter or a constant stands for: a term, or an operator."""
         if isinstance(value, Term):
             return value
         operator, frame = value
@@ -389,10 +404,12 @@ class Expander:
         if declaration in context.values:
             return context.values[declaration]
         assert context.outer is not None
+        # A nested module also sees the declarations of the module around it.
         if declaration not in context.substitutions:
             return self.lookup(declaration, context.outer.context)
         replacement = context.substitutions[declaration]
         value = self.expand_argument(replacement, len(declaration.arities), context.outer)
+        # primes.py decides later whether the variable itself or its replacement is meant.
         if declaration.is_variable:
             assert isinstance(value, Term)
             value = make(Kind.SUBSTITUTED, value, data=context.variables[declaration])
@@ -402,6 +419,7 @@ class Expander:
     def apply_definition(
         self, definition: Definition, arguments: tuple[Value, ...], home: Frame, location: Location
     ) -> Term:
+        """Returns the term for a use of a definition: its inlined body, unless it is recursive."""
         key = (definition, home, arguments)
         if key in self._calls:
             return self._calls[key]
@@ -442,6 +460,7 @@ class Expander:
                 draws[name] = argument
         frame = home.bind(values)
         term = self.expand(definition.body, frame)
+        # The frame is the top one only for a definition without parameters outside any LET.
         if frame is frame.context.top and definition.name:
             return self.fold_constant(term)
         return bind_values(draws, term, definition.body.location)
@@ -487,6 +506,8 @@ class Expander:
             if isinstance(argument, Closure) or argument.level >= level:
                 fixed.append(argument)
             else:
+                # The argument may only look constant, because it has a by-value parameter of a
+                # recursive caller. That parameter then needs its argument by name too.
                 if parameter in self._by_name:
                     self.require_names(argument, level)
                 fixed.append(None)
@@ -500,6 +521,7 @@ class Expander:
                     value = new_bound(parameter.name)
                     names[value] = parameter
                 values[parameter] = value
+            # It is cached with a dummy body first, so that the recursive calls in its body find it.
             function = self._functions[key] = Function(definition.name, tuple(names))
             function.body = terms.TRUE
             outer = self._open_parameters
@@ -546,7 +568,7 @@ def _pair(parameters: Sequence[Symbol], arguments: Sequence[Value]) -> dict[Symb
 
 
 def _label(definition: Definition, arguments: tuple[Value, ...], body: Term, home: Frame) -> Term:
-    """Marks an action with its definition, for the names of steps."""
+    """Wraps the body of an action in an ACTION term, with the arguments that a trace can show."""
     if body.level is not Level.ACTION:
         return body
     shown = {

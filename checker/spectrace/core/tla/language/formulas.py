@@ -41,7 +41,7 @@ UNNAMED_ACTION = "UnnamedAction"  # TLC's name for one that is no part of a defi
 
 @dataclass
 class Specification:
-    """The parts of a specification."""
+    r"""The parts of `Init /\ [][Next]_subscript /\ Fairness`."""
 
     init: list[Formula] = field(default_factory=list)
     next: Formula | None = None
@@ -51,7 +51,7 @@ class Specification:
 
 @dataclass
 class Properties:
-    """The parts of properties."""
+    """The conjuncts of properties, by their form: `P`, `[]P`, `[][A]_v`, and any other."""
 
     initial: list[Formula] = field(default_factory=list)
     invariants: list[Formula] = field(default_factory=list)
@@ -159,6 +159,7 @@ def track_possibility(predicate: Formula) -> tuple[Formula, Formula]:
 
 
 def _names_an_action(term: Term) -> bool:
+    r"""Does a path of disjunctions and `\E` lead from this term to a label?"""
     if term.kind is Kind.OR:
         return any(map(_names_an_action, term.operands))
     if term.kind is Kind.EXISTS:
@@ -167,9 +168,10 @@ def _names_an_action(term: Term) -> bool:
 
 
 def split_actions(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Term, list[Action]]:
-    """The finished next-state relation and its actions.
+    r"""Returns the finished next-state relation and its actions.
 
-    An action is named by the last definition on a path of disjunctions and `\\E`.
+    An action is named by the last definition on a path of disjunctions and `\E`. The relation is
+    split only as far as such a path leads to a label.
     """
     actions = []
 

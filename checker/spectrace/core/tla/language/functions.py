@@ -32,7 +32,10 @@ class _Summary(NamedTuple):
 
 
 class FunctionCloser:
-    """Turns the bound names that a function captures into parameters."""
+    """Turns the bound names that a function captures into parameters.
+
+    One closer serves all terms of a model, so that they share their closed functions.
+    """
 
     def __init__(self) -> None:
         self._closed: dict[Function, Function] = {}
@@ -94,6 +97,7 @@ class FunctionCloser:
             captured = function.parameters[len(operands) :]
             result = make(Kind.CALL, *operands, *captured, data=function, location=term.location)
         elif term.kind is Kind.ENABLED:
+            # primes.py lets an ENABLED bind all next values. Keep those that its action mentions.
             bound = tuple(name for name in term.data if name in operands[0].free)
             result = make(Kind.ENABLED, *operands, data=bound, location=term.location)
         elif is_final and term.kind is Kind.APPLY:

@@ -42,6 +42,7 @@ _PREDEFINED_NAME = compile_on_use(rb"(?<![\w\\])(?:Nat|Int|Real|BOOLEAN|STRING|T
 _UNUSUAL = compile_on_use(rf"{STRING}|[^ -~\t\n]")
 _MATHEMATICAL = compile_on_use("[¬×÷‥…‖‼⁇⁺ℕℤℝ〈〉\u2190-\u22ff\u25a0-\u25ff\u27c0-\u2aff]")
 ARROW_HINT = "functions and records are written with `|->`; `[S -> T]` is a set of functions"
+# For common slips: a pattern for the line with the error, and the hint.
 _HINTS = {
     r"(?:^|==|=>|/\\|\\/|[(:]|\b(?:IF|THEN|ELSE|IN))\s*![\w(]": "write `~` for negation",
     r"!=": "write `#` or `/=` for inequality",
@@ -151,6 +152,7 @@ def _find_unmatched_bracket(code: Code) -> SpecErrors | None:
 
 
 def _explain(code: Code, root: Node) -> SpecErrors:
+    """Returns an error for the first and innermost node that tree-sitter has marked."""
     node = root
     while inner := [child for child in node.children if child.has_error or child.is_missing]:
         node = inner[0]
@@ -162,6 +164,7 @@ def _explain(code: Code, root: Node) -> SpecErrors:
             node = _first_unfinished(node)
         written = code.data[node.start_byte : node.end_byte].decode(errors="replace")
         word = written.split("\n")[0].strip()[:40]
+        # The rows that `parse_expression` puts in front of an expression are not the user's.
         is_added = node.start_point[0] < code.added_rows
         message = "this expression is not complete" if is_added else f"syntax error at `{word}`"
     if node.start_byte >= len(code.data) - 1:

@@ -61,8 +61,10 @@ _SIGNATURES = {
     "ENABLED": (Level.ACTION, Estimate(Level.STATE)),
     "\\cdot": (Level.ACTION, _ACTION),
 }
+# The temporal operators, each with the one form of action that may be its operand.
 _STEP_FORMS = {"[]": Kind.STEP_OR_STUTTER, "<>": Kind.CHANGING_STEP, "~>": None, "-+->": None}
 _STEP_HINT = "write `[][A]_vars` or `<><<A>>_vars`"
+# An operator is a `Kind` if it has its own syntax, like a bulleted list, and else its spelling.
 _CONNECTIVES = frozenset({Kind.AND, Kind.OR, "/\\", "\\/", "=>", "<=>"})
 # These take temporal formulas, or have rules of their own.
 _UNRESTRICTED = frozenset(
@@ -119,6 +121,9 @@ class LevelChecker:
                 self.check_unit(unit.definition)
                 if unit.is_checked:
                     estimate = self.estimates[unit.definition]
+                    # An assumption must be constant as it is written. The first call only raises
+                    # that error, so an INSTANCE may still replace its constants by anything but
+                    # temporal formulas.
                     if estimate.level > Level.CONSTANT:
                         self.limit(unit.definition.body, estimate, Level.CONSTANT, "an assumption")
                     self.limit(unit.definition.body, estimate, Level.ACTION, "an assumption")
@@ -128,6 +133,11 @@ class LevelChecker:
                 self.check_module(unit)
 
     def check_instance(self, instance: syntax.Instance) -> None:
+        """Checks what an INSTANCE substitutes.
+
+        In a module with variables, constants must stay constant. In one without, they are like
+        parameters: only their uses limit what may replace them.
+        """
         has_variables = any(declaration.is_variable for declaration in instance.substitutions)
         estimates = self.substitutions[instance] = {}
         for declaration, replacement in instance.substitutions.items():
@@ -191,6 +201,7 @@ class LevelChecker:
                 self.limit(operand, estimate, Level.ACTION, "this operand")
 
     def estimate_reference(self, reference: Reference) -> Estimate:
+        """Estimates a name with its arguments, and checks these against the parameters' limits."""
         symbol = reference.symbol
         arguments = reference.arguments
         estimates = [self.estimate(argument) for argument in arguments]
@@ -210,6 +221,7 @@ class LevelChecker:
         if not arguments:
             # As an argument, an operator does not depend on its own parameters.
             return Estimate(own.base, own.names.difference(parameters)) if parameters else own
+        # The operator has no body to look at: it is built in, a constant or a parameter.
         if len(parameters) != len(arguments):
             return _join([own, *estimates])
         for parameter, argument, estimate in zip(parameters, arguments, estimates, strict=True):
@@ -242,9 +254,9 @@ def _parameters_of(symbol: Symbol) -> list[Symbol]:
 
 
 def _check_temporal_operand(operator: str, operand: Expression, estimate: Estimate) -> None:
-    """Refuses an action as the operand of a temporal operator, with two exceptions.
+    """Refuses an action as the operand of a temporal operator, except `[][A]_v` and `<><<A>>_v`.
 
-    These are `[][A]_v` and `<><<A>>_v`, in which stuttering is invisible.
+    Stuttering is invisible in those two. An action inside a LET or a label is not examined.
     """
     if estimate.level is not Level.ACTION:
         return

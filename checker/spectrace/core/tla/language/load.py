@@ -112,6 +112,8 @@ def load(
         root = loader.load_root()
         own_config = path.with_suffix(".cfg")
         note_inputs(Path(config or own_config))
+        # An algorithm without a translation *implies* entries such as `SPECIFICATION Spec`. They go
+        # only into the spec's own configuration, which then need not exist.
         is_own = config is None or Path(config).name in (own_config.name, own_config.stem)
         if root.implied and not (config or config_text or _has_config(path, source)):
             config_text = ""
@@ -260,6 +262,8 @@ class LoadedSpec:
         self._root = root
         self._config = config
         self._loader = loader
+        # What further expressions may use, without and with the root module's LOCAL names.
+        # `extend` adds to both.
         self._public = root.exports
         self._scope = root
         declared = [declaration for declaration in root.declarations if declaration.is_variable]
@@ -272,6 +276,8 @@ class LoadedSpec:
             for declaration, variable in zip(declared, self._variables, strict=True)
         }
         self._strings = order_strings(config, root, loader.modules)
+        # Constants may be evaluated before the real model exists, in this one without formulas.
+        # The real one takes over its record of what was read and drawn.
         declarations = Model(root.name, tuple(loader.sources), self._variables, self._strings)
         self._data_hashes = declarations.data_hashes
         self._constant_draws = declarations.constant_draws
@@ -311,11 +317,9 @@ class LoadedSpec:
 
     @with_deep_stack
     def reconfigure(self, assignments: list[Assignment]) -> LoadedSpec:
-        """Loads the same files with other constants.
+        """Loads the same files with other constants, for a proof. Raises SpecErrors.
 
         Random definitions are not replaced by one draw.
-
-        Raises SpecErrors.
         """
         config = replace(self._config, assignments=assignments)
         other = LoadedSpec(self._root, config, self._loader, folds=False)
@@ -352,10 +356,10 @@ class LoadedSpec:
 
     @with_deep_stack
     def list_omissions(self, evaluates_assumptions: bool = False) -> tuple[NotChecked, ...]:
-        """The model's omissions, without the entries that expressions have read since.
+        """Returns the model's omissions, except the constants that later expressions have used.
 
-        evaluates_assumptions: also without the assumptions of instances that are true for the
-            configured constants. That is not enough for a proof, which is about others too.
+        evaluates_assumptions: also leave out the assumptions of instances that are true for the
+        configured constants. That is not enough for a proof, which is about other values too.
         """
         read = set(self._unused).difference(list_unused_entries(self._expander))
         entries = [entry for entry in self.model.omissions if entry not in read]
@@ -444,6 +448,7 @@ class LoadedSpec:
         return formulas.mark_definitions(self._relation, self.model.actions, self._finish, replaced)
 
     def _finish(self, term: Term) -> Term:
+        """Makes an expanded term ready for evaluation: removes its primes, and closes its calls."""
         return self._closer.close(self._view.translate(term))
 
     def _finish_all(self, parts: Sequence[Formula]) -> tuple[Formula, ...]:
@@ -459,6 +464,7 @@ class LoadedSpec:
         return Formula(symbol.name, term, location)
 
     def _expand_name(self, keyword: str, word: Word, highest: Level) -> Formula:
+        """Expands a name from the configuration, and checks that its level is at most `highest`."""
         symbol = find_symbol(self._root, word)
         if symbol.arities:
             message = f"the {keyword} `{word.text}` must not have parameters"
@@ -558,6 +564,10 @@ class LoadedSpec:
         return spec
 
     def _check_specification(self, spec: formulas.Specification) -> None:
+        """Raises SpecErrors if the initial predicate or the next-state action is missing.
+
+        A module without variables and properties needs neither: only its assumptions are checked.
+        """
         config = self._config
         has_properties = config.names("INVARIANT") or config.names("PROPERTY")
         if spec.init and spec.next:
@@ -602,6 +612,12 @@ class LoadedSpec:
         return constraints, action_constraints, postconditions
 
     def _build_model(self) -> Model:
+        """Expands all that the configuration names.
+
+        The order matters, since the expander notes each symbol that it uses. The skipped
+        assumptions are listed directly after the others are expanded, and the unused constants
+        after everything.
+        """
         config = self._config
         constants = self._read_constants()
         assumptions = [self._expand_symbol(a, a.body.location) for a in self._root.assumptions]
@@ -619,6 +635,7 @@ class LoadedSpec:
         if spec.init and spec.next:
             init = _conjoin(self._finish_all(spec.init))
             relation, actions = formulas.split_actions(spec.next, self._finish)
+        # Those of these formulas that are constant become the model's `constant_conditions`.
         required = [*invariants, *initial_properties, *constraints, *action_constraints]
         required += self._finish_all(spec.init)
         required += self._section("NEXT", Level.ACTION)

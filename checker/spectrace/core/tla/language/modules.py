@@ -68,8 +68,8 @@ class ModuleLoader:
         self.omissions: list[NotChecked] = []
         self.levels = LevelChecker()
         self._open: list[str] = []  # the modules that are being resolved, to detect a cycle
-        self._natives: dict[str, Symbol] = {}
-        self._definitions: dict[str, dict[str, Symbol]] = {}
+        self._natives: dict[str, Symbol] = {}  # by `Builtin.key`
+        self._definitions: dict[str, dict[str, Symbol]] = {}  # from Definitions.tla, by module
 
     def omit(self, entry: NotChecked) -> None:
         """Records something that will not be checked, for the report and as a warning."""
@@ -174,14 +174,18 @@ class ModuleLoader:
         others = {builtin.module for builtin in exported} - {name, *self._open}
         supplied = filter(self._read, sorted(others - builtins.STANDARD_MODULES))
         loaded = [self.find(replace(reference, name=other)) for other in supplied]
+        # A file that declares constants or variables is no copy, but only has the same name.
         copies = {other.name: other.exports for other in loaded if not other.declarations}
         for builtin in exported:
             copy = copies.get(builtin.module, {}).get(builtin.name)
             module.exports[builtin.name] = copy or self.get_native(builtin)
             module.parameter_free.add(module.exports[builtin.name])
         module.symbols = module.exports
+        # A spec that extends one of these itself must not define its names again. One that gets
+        # them only through a community module may.
         if name in ("TLC", "Bags"):
             module.fixed_modules = {"TLC", name}
+        # The libraries of the proof system are the built-in modules without operators of their own.
         module.uses_proof_library = not builtins.defined_in(name)
         self.modules[name] = module
         return module

@@ -75,6 +75,7 @@ def check_nesting(code: Code) -> bytes | None:
             before = text[previous : token.start()]
             is_first = _BEFORE_BULLET.search(f"~{before}".rstrip()[-_LOOK_BACK:])
             if is_first:
+                # A list in this column ends those in the same column or to its right.
                 lists = [*(entry for entry in lists if entry[0] < column), (column, brackets)]
             flat += [before, ("~" if is_first else "&&").ljust(len(token[0].encode()))]
             previous = token.end()
@@ -83,6 +84,7 @@ def check_nesting(code: Code) -> bytes | None:
         elif token["level"]:
             level = _read_level(token["level"], proofs, has_keyword)
             has_keyword = False
+            # QED ends the proof of its level, and the deeper ones.
             proofs = [x for x in proofs if x < level] if token["end"] else sorted({*proofs, level})
         if brackets > MAX_NESTING:
             raise _refuse(code, text, token, "brackets", MAX_NESTING)

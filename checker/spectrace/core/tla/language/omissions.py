@@ -100,6 +100,7 @@ def describe_entry(name: Word, reason: str, remedy: str, warning: str = "") -> N
 def list_unused_entries(expander: Expander) -> Iterator[NotChecked]:
     """The entries of CONSTANT whose values are in none of the terms that have been expanded."""
     entries = expander.overrides.entries
+    # `is_scoped` marks an entry with a module, `Op <- [M] Other`. Of equal keys the last wins.
     last = {(symbol, is_scoped, entry.arguments): entry for entry, symbol, is_scoped in entries}
     for entry, symbol, is_scoped in entries:
         # A value for all arguments wins over those for single ones.

@@ -8,7 +8,8 @@ from typing import NamedTuple
 class Operator(NamedTuple):
     """An operator symbol, whose precedence is the range from `low` to `high`.
 
-    Two symbols need parentheses between them if their ranges overlap (precedence.py).
+    Two symbols need parentheses between them if their ranges overlap, unless they are the same
+    associative one (precedence.py).
     """
 
     spelling: str

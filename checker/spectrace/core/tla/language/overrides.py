@@ -89,6 +89,8 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
             message = f"`{name.text}` is {kind}, and cannot be replaced"
             hint = "only constants and definitions can"
             raise errors.error(errors.CONFIGURATION, message, name.location, hint)
+        # An entry with a module replaces the definition itself, however a spec reaches it. Any
+        # other replaces only the symbol that has this name in the root module.
         replacements = overrides.by_name
         if assignment.module and not isinstance(symbol, syntax.Declaration):
             replacements = overrides.by_module
@@ -144,6 +146,7 @@ def _check_arguments(symbol: Symbol, assignment: Assignment) -> None:
 
 
 def _check_chains(config: Config) -> None:
+    """Refuses `A <- B` together with `B <- C`."""
     entries = [entry for entry in config.assignments if isinstance(entry.value, Word)]
     replaced = {(entry.module and entry.module.text, entry.name.text) for entry in entries}
     for entry in entries:

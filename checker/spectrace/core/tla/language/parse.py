@@ -91,6 +91,8 @@ def _fields(node: Node, name: str) -> list[Node]:
 
 
 class _Reader:
+    """Reads the nodes of one module. `any_numbers`: skip numerals, so that none is too large."""
+
     def __init__(self, code: Code, any_numbers: bool = False) -> None:
         self.code = code
         self.any_numbers = any_numbers
@@ -246,11 +248,13 @@ class _Reader:
     def read_call(self, node: Node) -> Reference:
         name, *arguments = _children(node)
         spelling = self.name_of(name)
+        # Negation is called `-.`, to tell it from subtraction.
         if spelling == "-" and len(arguments) == 1:
             spelling = "-."
         return Reference(self.locate(node), spelling, self.read_all(arguments))
 
     def read_operators(self, node: Node) -> Expression:
+        """Flattens nested prefix and infix operators into the written order, and regroups them."""
         items: list[Occurrence | Operand] = []
         pending = [node]
         while pending:
@@ -272,6 +276,7 @@ class _Reader:
         return Reference(self.locate(node), OPERATORS[symbol.type].spelling, [self.read(operand)])
 
     def read_path(self, node: Node) -> Expression:
+        """Reads a name with selectors, such as `I(a)!Op!2`."""
         prefix, last = _children(node)
         first, *rest = [self.read_selector(part) for part in [*prefix.named_children, last]]
         return Reference(self.locate(node), first.name, first.arguments, tuple(rest))
@@ -326,6 +331,7 @@ class _Reader:
         return Construct(self.locate(node), kind, self.read_all(children[1::2]), tuple(fields))
 
     def read_key(self, node: Node, keys: list[Node]) -> Expression:
+        """Reads the argument of a function. `f[a, b]` means `f[<<a, b>>]`."""
         if len(keys) == 1:
             return self.read(keys[0])
         return Construct(self.locate(node), Kind.TUPLE, self.read_all(keys))

@@ -65,6 +65,8 @@ class StateView:
         if kind is Kind.VARIABLE or kind is Kind.SUBSTITUTED:
             if self.enclosing:
                 return self.enclosing.translate(term)
+            # A variable of an instance has an entry only in the next state of an ENABLED in that
+            # instance. Elsewhere its replacement is translated.
             return self.values.get(term.data) or self.translate(term.operands[0])
         if kind is Kind.ACTION:
             return self.translate(term.operands[0])
@@ -120,6 +122,8 @@ class StateView:
         """
         if instantiated not in self._enabled:
             inner = self._enabled[instantiated] = StateView(self.variables, self.values)
+            # A view without `following` is a primed one, so this is `(ENABLED A)'`, and the
+            # unprimed variables of A have their values from this view.
             inner.enclosing = self.enclosing if self.following else self
             following = {}
             for variable in [*self.variables, *instantiated]:

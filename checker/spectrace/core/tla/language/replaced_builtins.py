@@ -72,8 +72,8 @@ class ReplacedBuiltins:
     def _find_replaced(self, builtin: Builtin) -> Builtin | None:
         """Returns a replaced operator on which the definition of this one depends, if any."""
         for used in read_uses().get(builtin, ()):
-            # What a module uses but does not export, it has by a LOCAL INSTANCE, which a plain `Op
-            # <- Other` does not reach.
+            # What a module uses but does not export, it has by a LOCAL INSTANCE. An entry without a
+            # module, `Op <- Other`, does not reach that.
             is_shared = exported_by(builtin.module).get(used.name) == used
             if used in self._by_module or (is_shared and used in self._by_name):
                 return used

@@ -43,6 +43,10 @@ FIXED_MODULES = frozenset({"Naturals", "Integers", "Reals", "Sequences", "Finite
 
 
 def _may_be_shadowed(symbol: Symbol, fixed: Container[str] = ()) -> bool:
+    """May a spec define the name of this symbol again? Only some built-in operators allow that.
+
+    fixed: further modules, besides `FIXED_MODULES`, whose operators do not.
+    """
     builtin = syntax.builtin_of(original_of(symbol))
     return bool(builtin and builtin.module not in FIXED_MODULES and builtin.module not in fixed)
 
@@ -60,7 +64,12 @@ def _describe_origin(symbol: Symbol) -> str:
 
 
 class Resolver:
-    """Resolves one module. All methods raise SpecErrors."""
+    """Resolves one module. All methods raise SpecErrors.
+
+    `scope` has the symbol of each name that is visible at the current place. Throughout, `is_local`
+    means that a symbol is not exported, because it is LOCAL, in a LET, or a parameter. `omit` gets
+    what the report should list as not checked.
+    """
 
     def __init__(
         self,
@@ -138,8 +147,10 @@ class Resolver:
                 self.submodules[unit.name] = self.module.submodules[unit.name] = unit
 
     def add(self, symbol: Symbol, is_local: bool = True) -> None:
+        """Brings a symbol that this module defines or binds into scope, if its name is free."""
         known = self.scope.get(symbol.name)
         if known and known is not symbol:
+            # The user's copy of a built-in module must not define its own names twice either.
             if not _may_be_shadowed(known, self.module.fixed_modules) or known in self.module.units:
                 assert symbol.location is not None
                 message = f"`{symbol.name}` is already defined {_describe_origin(known)}"
@@ -243,6 +254,7 @@ class Resolver:
                 message = f"`{name.name}` is substituted twice"
                 raise errors.error(errors.DECLARED_TWICE, message, name.location, "remove one")
             instance.substitutions[declaration] = replacement
+        # What WITH does not mention is replaced by the symbol of the same name here.
         for declaration in declarations.values():
             if declaration not in instance.substitutions:
                 if declaration.name not in self.scope:
@@ -274,6 +286,7 @@ class Resolver:
         outer = {}
         for symbol in symbols:
             outer[symbol.name] = self.scope.get(symbol.name)
+            # In nested EXCEPTs the inner `@` hides the outer one, which no other name may do.
             if symbol.name == "@":
                 self.scope["@"] = symbol
             else:
@@ -341,10 +354,13 @@ class Resolver:
 
     def resolve_reference(self, reference: Reference, arity: int) -> None:
         """Finds the symbol that a reference names. `arity` is 0 where a value is expected."""
+        # Negation is called `-.`, to tell it from subtraction.
         if reference.name == "-" and arity == 1:
             reference.name = "-."
         symbol = self.scope.get(reference.name)
         if symbol is None:
+            # An editor wants all unknown names, and a library of the proof system may define this
+            # one. In those cases the error is kept in the symbol, and raised if it is expanded.
             unknown = self.explain_unknown(reference)
             reference.symbol = syntax.Unknown(reference.name, reference.location, (), unknown)
             if self.module.unknown is not None:

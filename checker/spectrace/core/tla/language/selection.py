@@ -77,6 +77,7 @@ class _Selection:
         )
 
     def step(self, selector: Selector) -> None:
+        """Follows one selector. One with an empty name has only arguments, as in `Op!(a)`."""
         name = selector.name
         if name == ":":
             return
@@ -102,6 +103,7 @@ class _Selection:
     def enter_operand(self, selector: Selector) -> None:
         operands = _operands_of(self.expression)
         if selector.name == ">>":
+            # Only a binary operator has a right operand. The position 0 is refused below.
             position = 2 if len(operands) == 2 else 0
         else:
             position = 1 if selector.name == "<<" else int(selector.name)
@@ -126,7 +128,7 @@ class _Selection:
         return False
 
     def enter_label(self, expression: Expression, name: str) -> bool:
-        """Finds a label that lies inside no other label."""
+        """Moves to the label of this name, if there is one that lies inside no other label."""
         if isinstance(expression, syntax.Label):
             if expression.name != name:
                 return False

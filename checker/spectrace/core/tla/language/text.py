@@ -116,7 +116,11 @@ def find_first_module(source: Source) -> int:
 
 
 def extract_module(source: Source, start: int) -> str:
-    """The text up to the end of the module at `start`, with all but its code blanked."""
+    """Returns the text up to the end of the module at `start`, with only its code left.
+
+    The code keeps its lines and columns. Modules may be nested, so their first and last lines are
+    counted. Raises SpecErrors.
+    """
     text = source.text
     pieces = [blank(text[:start])]
     position = start
@@ -198,6 +202,7 @@ class Code:
             else:
                 width += 2 if written[column] > _LAST_NARROW else 1
             piece = character
+            # Padding inside a string would change its value, so it is added after the string.
             if column not in quoted:
                 piece = piece.replace("\t", " ").ljust(width - len(aligned))
             aligned += piece
@@ -232,8 +237,10 @@ def _wrap(line: str) -> Iterator[tuple[int, str]]:
         start, indent = breaks[-1]
         if token[2]:
             first_comma = None
+            # This piece has been moved to the left, so the bullet needs a piece of its own.
             if start != indent:
                 breaks.append((position, position))
+        # The column of this comma is to the right of the bullet, so it serves as the indentation.
         elif token[1] and first_comma is None:
             first_comma = position
         elif token[1] and first_comma and position - start > _LONGEST_LINE + 2 * first_comma:

@@ -26,6 +26,8 @@ from spectrace.core.tla.language.text import STRING
 from spectrace.core.tla.semantics import builtins
 from spectrace.core.tla.semantics.terms import Kind, Term, make, new_bound, string, substitute
 
+# The group matches a word. The other branches skip strings, and operators that contain letters or
+# `_`.
 _TOKEN = re.compile(rf"{STRING}|[WS]F_|\]_|>>_|\\[a-zA-Z]+|(\w+)")
 _STRING = re.compile(STRING)
 _PREDEFINED_WORDS = ("STRING", "FALSE", "TRUE", "BOOLEAN")
@@ -112,7 +114,10 @@ def order_strings(config: Config, root: Module, modules: dict[str, Module]) -> t
 
 
 class _ImportGraph:
-    """The modules that TLC would read, including those that its own modules import."""
+    """The modules that TLC would read, including those that its own modules import.
+
+    A module without `code` is built in here, so its imports come from `_BUILTIN_WORDS`.
+    """
 
     def __init__(self, modules: dict[str, Module]) -> None:
         self.modules = modules

@@ -73,6 +73,7 @@ class ActionWriter:
         return attribute(join(f"{head} == ", formula), step.label.token.line)
 
     def write_expression(self, text: Text, assigned: set[str]) -> Text:
+        """Primes the variables that the step has assigned, and adds subscripts to local ones."""
         replacements = {
             name: join(
                 name,
@@ -134,6 +135,7 @@ class ActionWriter:
             own = set(assigned)
             branches.append((self.write_block(block, own, column), own))
         assigned.update(*(own for _, own in branches))
+        # In the official layout, a long UNCHANGED is not wrapped in the branches of an `either`.
         wraps = isinstance(statement, syntax.If)
         return [
             conjoin(conjuncts + self.write_unchanged(assigned - own, column, wraps))
@@ -161,6 +163,7 @@ class ActionWriter:
         return join("Assert(", stack(join(condition, ", "), message), ")")
 
     def write_assign(self, statement: Assign, assigned: set[str]) -> Text:
+        """Writes an assignment, or several joined by `||`, which all read the values before it."""
         ordered = sorted(statement.assignments, key=lambda assignment: assignment.variable)
         groups = {name: list(group) for name, group in groupby(ordered, lambda a: a.variable)}
         for name, group in groups.items():

@@ -43,6 +43,7 @@ def _write_process(algorithm: Algorithm, process: Routine, strength: str, width:
     prefix: Text = ()
     if process.is_set:
         prefix = join("\\A self \\in ", process.identity, " : ")
+    # The identity of this single process has several lines, so it gets a name.
     elif len(process.identity) > 1:
         prefix = stack(join("LET self == ", process.identity), "IN ")
     else:

@@ -35,12 +35,19 @@ def add_labels(algorithm: Algorithm, options: Options) -> None:
         routines = algorithm.processes + algorithm.procedures
     for routine in routines:
         labeller.label_routine(routine)
+    # Even without `-label`, they are added to an algorithm that has no processes and no labels.
     may_add = options.adds_labels or not (written or algorithm.is_multiprocess)
     if labeller.missing and not may_add:
         raise SpecErrors(labeller.missing)
 
 
 class _Labeller:
+    """Adds each missing label, named `root` and a number, and keeps an error for it in `missing`.
+
+    The caller decides whether those errors count. `procedure` names the procedure that is being
+    labelled.
+    """
+
     def __init__(self, algorithm: Algorithm, root: str, written: set[str]) -> None:
         self.names = (f"{root}{n}" for n in count(1) if f"{root}{n}" not in written)
         self.procedure_variables = {
@@ -134,7 +141,11 @@ class _Labeller:
         return assigned, _AFTER_BRANCH if ends else None
 
     def find_targets(self, statement: Statement) -> set[str]:
-        """The variables that a statement without blocks counts as assigning."""
+        """Returns the variables that a statement without blocks counts as assigning.
+
+        A `return`, a tail call and a procedure's call of itself count for the variables of all
+        procedures.
+        """
         match statement:
             case syntax.Assign():
                 return {assignment.variable for assignment in statement.assignments}

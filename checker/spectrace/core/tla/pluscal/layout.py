@@ -110,11 +110,12 @@ def substitute(text: Text, replacements: Mapping[str, Text]) -> Text:
     result: list[Line] = []
     shifts: list[dict[int, int]] = []  # for each line, how far the token in each column has moved
     indents = [len(line.text) - len(line.text.lstrip()) for line in text]
-    position = 0
+    position = 0  # of the current token in `words`
     for number, line in enumerate(text, 1):
-        end = indents[number - 1]
+        end = indents[number - 1]  # the old column at which the previous token ends
         shift = _find_shift(shifts, end)
         shifts.append({})
+        # No later line starts to the right of this column.
         last_start = max(indents[number:], default=-1)
         written: Text = (Line(" " * (end + shift), line.origin),)
         for token in TOKEN.finditer(line.text):
@@ -155,4 +156,5 @@ def _find_shift(shifts: list[dict[int, int]], column: int) -> int:
 
 
 def _is_field(before: str, after: str) -> bool:
+    """Is a name between these two tokens a field, as in `r.f`, `[f |-> 1]` or `[f : S]`?"""
     return before == "." or (before in ("[", ",") and after in (":", "|->", "↦"))

@@ -21,7 +21,8 @@ from spectrace.core.tla.pluscal.layout import Line, substitute
 from spectrace.core.tla.pluscal.syntax import Algorithm, Goto, Routine
 from spectrace.core.tla.pluscal.tokens import DECLARED_TWICE, UNKNOWN_NAME, Token
 
-# Of two equal names, that of the earlier kind is changed, unless it is a global variable.
+# Of two equal names, that of the earlier kind is changed, unless it is a global variable. The
+# position of a kind is also the digit that extends its names.
 _KINDS = _GLOBAL, _LABEL, _PROCEDURE, _PROCESS, _PROCESS_VARIABLE, _LOCAL, _PARAMETER = (
     "Global variable",
     "Label",
@@ -95,10 +96,13 @@ def _check_declarations(algorithm: Algorithm, symbols: list[_Symbol]) -> None:
     declared: dict[tuple[str, int, str], _Symbol] = {}
     for symbol in symbols:
         name = symbol.name
+        # Variables of all kinds share one space of names in a routine, together with the global
+        # ones.
         kind = _GLOBAL if symbol.kind in _VARIABLE_KINDS else symbol.kind
         key = (kind, id(symbol.owner), name)
         first = declared.get(key) or declared.get((kind, id(None), name))
         is_default = name == syntax.DEFAULT_VALUE and algorithm.has_default_value
+        # Only `pc` and `stack` have the token of the algorithm itself.
         if is_default or (first and first.token is algorithm.token):
             raise symbol.token.error(DECLARED_TWICE, f"the translation needs the name `{name}`")
         if first:

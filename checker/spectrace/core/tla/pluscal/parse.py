@@ -39,7 +39,9 @@ _BLOCK_ENDS = ("end", "else", "elsif", "or")
 _SECTIONS = ("begin", "define", "procedure", "process", "fair")
 _STATEMENTS = ("if", "either", "while", "with", "call", "return", "goto", "print", "assert", "skip")
 _KEYWORDS = frozenset([*_VARIABLES, *_BLOCK_ENDS, *_SECTIONS, *_STATEMENTS, "do", "then"])
+# These end an expression. The empty token is the end of the comment.
 _SEPARATORS = frozenset([*_ASSIGN, *_PARALLEL, ";", ""])
+# A semicolon may be left out before these.
 _NEED_NO_SEMICOLON = frozenset([*_BLOCK_ENDS, *_SECTIONS, "macro", "do", "{", "}"])
 _SIMPLE = {
     "await": syntax.Await,
@@ -164,7 +166,7 @@ class _Parser(_Reader):
         self.options = options
         self.algorithm = Algorithm(self.peek())
         self.has_braces = False
-        self.calls: list[str] = []
+        self.calls: list[str] = []  # `Routine.calls` of the routine that is being parsed
 
     def parse_algorithm(self) -> Algorithm:
         algorithm = self.algorithm
@@ -295,12 +297,14 @@ class _Parser(_Reader):
         routine.body = self.parse_statements()
 
     def parse_statements(self) -> Block:
+        """Parses statements up to the end of their block. A block in braces cannot be empty."""
         block: Block = []
         while not (self.sees("}") and block if self.has_braces else self.sees(*_BLOCK_ENDS)):
             block += self.parse_labelled()
         return block
 
     def parse_branch(self) -> Block:
+        """Parses a body or a branch. With braces, that is one statement or one block."""
         return self.parse_labelled() if self.has_braces else self.parse_statements()
 
     def parse_filled_branch(self) -> Block:

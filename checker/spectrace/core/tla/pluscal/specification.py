@@ -174,6 +174,7 @@ class SpecificationWriter:
         return join("[self \\in ProcSet |-> ", value, "]")
 
     def write_routine(self, routine: Routine, steps: list[Step]) -> Iterator[Text]:
+        """Yields an action for each step, and then their disjunction under the routine's name."""
         subscript = find_subscript(self.algorithm, routine)
         writer = ActionWriter(self.globals + self.locals, self.indexed, subscript, self.width)
         parameter = "(self)" if self.takes_self(routine) else ""
@@ -189,6 +190,7 @@ class SpecificationWriter:
         algorithm = self.algorithm
         names = [r.operator for r in algorithm.routines if r.name and not self.takes_self(r)]
         if not algorithm.is_multiprocess:
+            # The body is the last routine. It has no name, so `Next` lists its steps itself.
             names += [step.label.action for step in self.steps[-1][1]]
         disjuncts: list[Text | str] = [*fill(names, _OR, self.width - len("Next == \\/ "))]
         if algorithm.is_multiprocess and algorithm.procedures:

@@ -123,6 +123,7 @@ class _Cutter:
         body = self.close(lowered, following, loop.place)
         steps = self.cut(labelled, label) + lowered.steps
         leaving = self.lower(rest, after)
+        # An endless loop needs no test, and `rest` is never reached.
         if split_tokens(loop.expression) in (["TRUE"], ["(", "TRUE", ")"]):
             return body, steps
         blocks = [body, self.close(leaving, after, loop.place)]

@@ -64,6 +64,7 @@ def list_captures(algorithm: Algorithm) -> list[str]:
     not replace the target of a `goto` or a `call`.
     """
     macros = {macro.token.text: macro for macro in algorithm.macros}
+    # For each macro, the result of `scan` for its body.
     other_names: dict[str, dict[str, Token]] = {}
     warnings = []
 
@@ -173,6 +174,7 @@ def _check_fairness(algorithm: Algorithm, process: Routine, options: Options) ->
 
 def _check_initial_sets(process: Routine) -> Iterator[str]:
     r"""Warns that in `variables a = self, b \in 0..a`, all processes get the set of one of them."""
+    # The names whose initial values may differ between the processes.
     varying = {"self"}
     for variable in process.variables:
         used = find_names(variable.value) & varying

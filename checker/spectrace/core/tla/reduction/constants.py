@@ -50,8 +50,9 @@ class Constants:
     def __init__(self, evaluator: Evaluator) -> None:
         self._evaluator = evaluator
         self._seen: set[Term] = set()
-        self._definitions: dict[str, Constant] = {}
+        self._definitions: dict[str, Constant] = {}  # by the name of the definition they lie in
         self.by_term: dict[Term, Constant] = {}
+        """The largest constant subterms that could be evaluated."""
         model = evaluator.model
         # These formulas read no state, but they may read the counts of the search.
         effects = list_effects(list_terms(*model.postconditions, model.periodic))
@@ -83,6 +84,12 @@ class Constants:
         return sets
 
     def _visit(self, term: Term, location: Location | None, is_within_constant: bool) -> None:
+        """Records the term if it is a constant with a value, and else visits its parts.
+
+        location: of the nearest term around it in the user's files. is_within_constant: is it a
+        part of a constant that could not be evaluated? Then it is not the whole of a definition,
+        and does not get its name.
+        """
         if term in self._seen:
             return
         self._seen.add(term)

@@ -14,9 +14,10 @@ again with less symmetry (core/checking/tla/reduction.py).
     ENABLED A                 evaluates all ways to satisfy A, and so does \cdot
 
 The last two rules are about errors: evaluation stops at the first witness, and in a permuted state
-an element for which P is undefined may come before that. A formula is evaluated for all elements
-by counting its witnesses. That cannot replace an action, which assigns variables and evaluates the
-disjuncts after a true one. So there, `Q` becomes `(\E x \in S : P /\ FALSE) \/ Q`.
+an element for which P is undefined may come before that. Usually the quantifier is replaced by a
+count of its witnesses. That does not work in an action, where P may assign variables, and where
+even the disjuncts after a true one are evaluated. There the quantifier Q stays, behind a search
+that rejects every witness and so visits them all: `(\E x \in S : P /\ FALSE) \/ Q`.
 
 Invariant: a guarded term has the value of the original, or it raises an EvaluationError. Constant
 subterms need no guards, since the permutations are chosen to preserve their values (sets.py).
@@ -51,8 +52,10 @@ from spectrace.core.tla.semantics.terms import (
 )
 
 _STEP_SEARCHES = (Kind.ENABLED, Kind.COMPOSE)
+# The operators that only put a message together. `SPELLING` has those like `ToString`.
 _MESSAGE_FORMS = (Kind.TUPLE, Kind.RECORD, r"Sequences!\o", *SPELLING)
-_UNREACHABLE = make(Kind.FAIL, data="a guard of --reduce is false")  # they raise their own errors
+# A guard is never false: it is true, or raises its own error.
+_UNREACHABLE = make(Kind.FAIL, data="a guard of --reduce is false")
 
 
 class Guards:
@@ -66,6 +69,7 @@ class Guards:
         # It is a tuple, since a set cannot hold model values of two types.
         self._moved_term = make(Kind.TUPLE, *[make(Kind.MODEL_VALUE, data=name) for name in names])
         searches = [x for x in walk(model.list_searched_terms()) if x.kind in _STEP_SEARCHES]
+        # The terms that may be solved for next states, and not only tested.
         self._in_actions = set(walk([*searches, *(action.term for action in model.actions)]))
         self._functions: dict[Function, Function] = {}
         self._guard = cache(self._guard_anew)
@@ -122,6 +126,8 @@ class Guards:
         if term in self._constants:
             return term
         if term.kind is Kind.AND:
+            # A conjunct that mentions a primed variable counts as assigning it. Once none is left,
+            # the rest is only tested, and so is guarded like any expression.
             parts = []
             for part in term.operands:
                 guarded = self._guard_action(part, unassigned) if unassigned else self._guard(part)
@@ -203,6 +209,7 @@ class Guards:
         if self._is_unmoved(domain):
             return term
         kinds = (part.kind for part in walk([original]))
+        # Without a disjunction or a primed variable, solving the body is the same as testing it.
         if original in self._in_actions and not {Kind.OR, Kind.NEXT}.isdisjoint(kinds):
             search = make(Kind.EXISTS, domain, body, data=term.data, location=term.location)
             return _exhaust_before(search, original)

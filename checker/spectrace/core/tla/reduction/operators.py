@@ -104,7 +104,9 @@ def _is_commutative_fold(term: Term) -> bool:
     combine = term.operands[0]
     if combine.kind is not Kind.LAMBDA:
         return False
+    # The operator of FoldBag takes the running total first, and the others take it second.
     total = combine.data[0 if term.data == "BagsExt!FoldBag" else 1]
     (body,) = combine.operands
+    # The total must be exactly one operand, and occur in no other.
     readers = [operand for operand in body.operands if total in operand.free]
     return get_operator(body) in _COMMUTATIVE and readers == [total]

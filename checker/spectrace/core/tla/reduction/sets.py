@@ -1,9 +1,9 @@
 """Chooses the sets of model values that `check --reduce` permutes in a TLA+ model.
 
 Within each set, every permutation must be a symmetry of the model. Two values are in one set if
-swapping them changes none of the model's constants (constants.py). That is an equivalence, since (a
-c) = (a b)(b c)(a b), and swaps generate all permutations. So `Node = {a, b, c}` with `Boss = a`
-leaves the set `{b, c}`.
+swapping them changes none of the model's constants (constants.py). That is an equivalence, since
+a and c can be swapped by swapping each with b, and swaps generate all permutations. So if a model
+uses `Node = {a, b, c}` and `Boss = a`, the set `{b, c}` is left.
 
 What the text cannot show, such as that a CHOOSE never picks among nodes, is checked during the
 search by *guards* (guards.py). When one fails for a value, that value's set is given up as a whole,
@@ -47,6 +47,7 @@ class SymmetricSets:
         with evaluator.session():
             self._constants = constants = Constants(evaluator)
         self.named = constants.name_sets()
+        """The sets that have a name in the spec. Reasons for a loss are kept by these names."""
         self._declared = Canonicalizer(evaluator).permutations
         self.declared_values = frozenset(chain(*self._declared))
         used = self.declared_values.union(*(x.model_values for x in constants.by_term.values()))
@@ -100,6 +101,7 @@ class SymmetricSets:
     def declare(self, sets: list[ModelValues]) -> Model:
         """The model with the permutations of some sets as its SYMMETRY."""
         pairs = [pair for values in sets for pair in pairwise(self._evaluator.order.sort(values))]
+        # The term is a dummy: `swaps` of neighbours generate the permutations in its place.
         symmetry = Formula("--reduce", TRUE, self._model.actions[0].location)
         return replace(self._model, symmetry=symmetry, swaps=tuple(pairs))
 

@@ -50,14 +50,20 @@ ACTION = "action"
 NEVER_COMPLETE = frozenset({None})
 """The targets within ENABLED. None never gets a value, so formulas are always solved there."""
 
+# In an environment, the key of the number of recursive calls around the formula.
 _DEPTH = "depth"
 _DEEPEST_CALL = 1000
 """Nested generators use the stack of C, which would overflow before Python's limit is reached."""
+# Values of these types are not lazy, and so can go into a state as they are.
 _PLAIN_TYPES = frozenset({int, str, tuple, frozenset, Function})
 
 
 class Actions:
-    """Translates formulas to solvers for the names of one kind: VARIABLE or NEXT."""
+    """Translates formulas to solvers for the names of one kind: VARIABLE or NEXT.
+
+    `_condition`, `_elements`, `_order_choices` and `_solve_body` are there to be overridden: to
+    trace failures (misses.py), to choose at random (sampling.py), or to follow a log.
+    """
 
     def __init__(self, expressions: Expressions, assigned: Kind) -> None:
         self._expressions = expressions
@@ -88,6 +94,7 @@ class Actions:
         return self._steps[term]
 
     def _translate_step(self, term: Term) -> Test | None:
+        """Returns the step for a formula, or None if it or one of its parts may branch."""
         kind = term.kind
         if kind in (Kind.OR, Kind.EXISTS, Kind.CALL, Kind.ACTION, Kind.COMPOSE):
             return None
@@ -104,6 +111,7 @@ class Actions:
             return None
         if kind is Kind.FORALL:
             return self._step_forall(term, steps[0])
+        # It neither branches nor assigns, so it is a plain test.
         if all(name.kind is not self._assigned for name in term.free):
             return self._expressions.test(term)
         if kind is Kind.AND:
@@ -328,6 +336,7 @@ class Actions:
             start[TARGETS] = frozenset(following)
             before = {name: env[name] for name in current}
             for middle in list(first(start)):
+                # The states within an ENABLED are not counted.
                 self._context.intermediate_states += env[TARGETS] is not NEVER_COMPLETE
                 # a variable that only other conjuncts mention keeps its value in between
                 moved = {name: middle.get(primed, env[name]) for name, primed in pairs}
@@ -400,11 +409,14 @@ def _in_conjunct_order(elements: Iterable[Value]) -> list[Value]:
 
 
 def _restore(env: Environment, name: Term, outer: Value) -> None:
+    """Gives a bound name the value that it had outside its quantifier, if it had one."""
     if outer is not None:
         env[name] = outer
 
 
 def _after_steps(steps: list[Test], rest: Solver | None) -> Solver:
+    """Returns a solver that runs the steps, and then `rest` if there is one."""
+
     def solve(env: Environment) -> Iterable[Environment]:
         for step in steps:
             if not step(env):

@@ -23,6 +23,7 @@ from spectrace.core.tla.semantics.terms import Kind, Term
 from spectrace.core.tla.semantics.values import Value
 
 Environment = dict[Any, Any]
+# `Code` gives a value of TLA+, and a `Test` a truth value of Python.
 Code = Callable[[Environment], Value]
 Test = Callable[[Environment], bool]
 
@@ -95,9 +96,10 @@ def once(code: Code) -> Code:
 def memoize(
     names: frozenset[Term], code: Code, memo: dict[Any, Value], is_required: bool = False
 ) -> Code:
-    """Keeps the results by the values of these names.
+    """Returns code that keeps its results in `memo`, by the values of these names.
 
-    is_required: without the memo, the time might be exponential, so it is never bypassed.
+    A full memo is emptied. If it had no hit, it is also bypassed for a while, unless `is_required`
+    says that the time might be exponential without it.
     """
     read_key = itemgetter(*names)
     hits = 0

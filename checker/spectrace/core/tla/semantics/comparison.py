@@ -69,6 +69,7 @@ def require_insertable(value: Value, collection: frozenset[Value]) -> None:
     kind = type(value)
     if kind is ModelValue and not value.type:
         return
+    # First the outermost kinds are compared, and then, for a compound value, its parts.
     for element in collection if len(collection) < 8 else _one_of_each_kind(collection):
         if (type(element) is not kind or kind is ModelValue) and _clash(value, element):
             raise _incomparable((value, element), (value, element))
@@ -125,6 +126,7 @@ def _require_comparable(left: Value, right: Value, is_equation: bool = False) ->
     parts: Pair | None = left, right
     while parts:
         first, second = map(_list_parts, parts)
+        # A sequence on the right of an equation refuses what it would refuse on the left.
         is_either_way = not is_equation or type(second) is tuple
         if _clash(first, second) or _refuses(first, second):
             raise _incomparable((left, right), parts)
@@ -141,6 +143,7 @@ def _list_parts(value: Value) -> Value:
 
 
 def _clash(left: Value, right: Value) -> bool:
+    """Are two values of different kinds, and is neither a model value without a type?"""
     left_kind = _kind_of(left)
     right_kind = _kind_of(right)
     return bool(left_kind != right_kind and left_kind != "" and right_kind != "")

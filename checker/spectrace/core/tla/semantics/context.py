@@ -2,7 +2,7 @@
 
 Operators such as `TLCGet`, `TLCSet`, `Print` and `RandomElement` read or change things outside the
 state. Each evaluator has one `Context` for these. The search keeps it up to date, and the built-in
-operators (library/) get it as their first argument.
+operators (library/) that need it get it as their first argument.
 """
 
 from __future__ import annotations

@@ -208,6 +208,7 @@ class Evaluator:
         return env
 
     def read_step(self, env: Environment) -> Step:
+        """Returns the step that a solved environment describes. Raises IncompleteState."""
         state = read_state(self.primed, env)
         term = env.get(ACTION)
         if term is None:

@@ -3,8 +3,8 @@
 This is the half of the reference evaluator that computes values; actions.py finds next states. A
 closure takes an *environment*, which maps variables (VARIABLE), primed variables (NEXT) and bound
 names (BOUND) to their values, and never changes it. A term of some kind is translated by the method
-`_translate_<kind>`, unless a table has it. `strict` makes a closure that evaluates all operands,
-applies a function, and adds the term to any error (closures.py).
+`_translate_<kind>`, unless `_STRICT` has a function for it. `strict` makes a closure that evaluates
+all operands, applies a function, and adds the term to any error (closures.py).
 
 Definitions are inlined, so a LET that is used twice would be evaluated twice. A costly term
 therefore remembers its results in a *memo*, by the values of its free names.
@@ -55,8 +55,8 @@ from spectrace.core.tla.semantics.values import (
 
 _MEMO_COST = 24
 """A term with this many operators has a memo. A loop counts as that many."""
-_LARGEST_EAGER_FUNCTION = 100_000
-_LONGEST_SEARCHED_LIST = 16
+_LARGEST_EAGER_FUNCTION = 100_000  # a function with more keys is computed point by point
+_LONGEST_SEARCHED_LIST = 16  # in `x \in {a, b, ...}`; a longer set is built first
 
 _FORMULAS = frozenset(
     {
@@ -103,7 +103,11 @@ def literal_value(term: Term) -> Value:
 
 
 class Expressions:
-    """Translates terms to closures, each once."""
+    """Translates terms to closures, each once.
+
+    The caller picks a translation by what it needs: `value` for any value, `test` for a truth
+    value, `item` for a part of another value, and `applied` for a function to apply.
+    """
 
     def __init__(self, context: Context, action_test: Callable[[Term], Test]) -> None:
         r"""Starts with empty caches.
@@ -336,6 +340,7 @@ class Expressions:
         return over_set
 
     def _translate_filter(self, term: Term) -> Code:
+        r"""Translates `{x \in S : P}`, which stays lazy if S is lazy."""
         elements = self.context.elements
         lazy_filter = sets.Filter if term.has_effects else sets.CachingFilter
 
@@ -427,6 +432,7 @@ class Expressions:
             parts = list(map(self.value, family.operands))
             return strict(term, lambda *values: sets.union(values), parts)
         if family.kind is Kind.MAP:
+            # The family is never translated, so its loop is counted here for the memo of the UNION.
             self._costs[family] = _MEMO_COST
             return self._over_set(
                 family,
@@ -454,6 +460,7 @@ class Expressions:
         return apply
 
     def _translate_except(self, term: Term) -> Code:
+        """Translates EXCEPT. For a key outside the domain, the new value is not even evaluated."""
         function_code, key_code = map(self.value, term.operands[:2])
         item = self.item(term.operands[2])
 

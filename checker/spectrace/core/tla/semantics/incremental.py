@@ -79,6 +79,7 @@ def _skip_unchanged(expressions: Expressions, term: Term) -> Test:
     test = make_incremental(expressions, term)
     names = [name for name in term.free if name.kind is Kind.BOUND]
     reads = [expressions.value(part) for part in _list_reads(term)]
+    # For each instance, given by the values of its bound names: what it read when it was last true.
     passed: dict[tuple[Value, ...], list[Value]] = {}
 
     def test_if_changed(env: Environment) -> bool:
@@ -98,7 +99,10 @@ def _skip_unchanged(expressions: Expressions, term: Term) -> Test:
 
 
 def _list_reads(root: Term) -> set[Term]:
-    """Variables and their entries, which with the free bound names decide the value of a term."""
+    """Returns the variables and entries that, with the free bound names, decide a term's value.
+
+    For `log[i]` it is only that entry, if i is bound outside the term.
+    """
     reads: set[Term] = set()
     seen = set()
     pending = [root]

@@ -65,7 +65,7 @@ class NearestMisses:
         self._evaluator = evaluator
         self._actions = TracedActions(evaluator, self)
         self.progress = float("-inf")
-        self.misses: dict[object, Miss] = {}
+        self.misses: dict[object, Miss] = {}  # by the location of the conjunct
 
     def search(
         self, formula: Term, state: State, after: State | None = None, bound: Bindings = None
@@ -113,9 +113,12 @@ class TracedActions(Actions):
         # A formula that can assign nothing is one test, however many disjuncts it has.
         if term.level < self._level and term.kind is not Kind.ACTION:
             return self._trace(term, self._expressions.test(term))
+        # Without misses to report, only the definition that a route leads to (routes.py) needs its
+        # mark. The others are skipped, so that their bodies can be steps.
         if is_definition(term) and not (term.data.is_target or self._nearest):
             return self._step(term.operands[0])
         step = super()._translate_step(term)
+        # The parts of a compound formula are traced already, and must not count twice.
         is_compound = list_subactions(term) or term.kind is Kind.FORALL
         return step if step is None or is_compound else self._trace(term, step)
 
@@ -142,6 +145,7 @@ class TracedActions(Actions):
         if term.kind in (Kind.AND, Kind.ACTION):
             conjoin(checks)(env.copy())
             return
+        # A branch such as a bare FALSE has no location to show, so then the whole IF is the miss.
         if term.kind is Kind.IF and all(part.location for part in parts):
             checks[0 if self._expressions.test(term.operands[0])(env) else 1](env.copy())
             return
@@ -158,6 +162,7 @@ class TracedActions(Actions):
         return self._trace(term, self._expressions.test(term))
 
     def _elements(self, term: Term, collection: Term) -> Callable[[Environment], Iterable[object]]:
+        r"""Lists the choices of `\E` or `x' \in S`, and notes a miss if there are none."""
         elements = super()._elements(term, collection)
         if self._nearest is None or term.kind is Kind.FORALL:
             return elements

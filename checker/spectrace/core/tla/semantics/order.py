@@ -62,7 +62,7 @@ class Order:
         self._sorted: dict[frozenset[Value], tuple[Value, ...]] = {}
         self._is_closed = False  # are there so many strings that new ones get no stored rank?
         self.table: TextTable | None = None
-        """Once it is set, it has all known texts, and ranks the new ones."""
+        """The table of compiled code, if any. It has all known texts, and ranks the new ones."""
         for name in names:
             self.rank(name)
 

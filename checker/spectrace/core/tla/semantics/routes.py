@@ -137,6 +137,7 @@ class Routes:
         return names
 
     def _restrict(self, term: Term, name: str) -> Iterator[Route]:
+        """Yields a route for each use of the named definition within a term."""
         if name in self._list_names(term):
             yield self._make_target(term)
             return

@@ -180,6 +180,8 @@ def _bind_quantifiers(evaluator: Evaluator, action: Action) -> tuple[Term, list[
 
 
 class InstanceSolver:
+    """Finds the steps of instances: in TLC's order, or at random for one that draws values."""
+
     def __init__(self, evaluator: Evaluator) -> None:
         self._evaluator = evaluator
         self._actions = {

@@ -110,6 +110,7 @@ def is_subset(left: Value, right: Value) -> bool:
 
 
 def cup(left: Value, right: Value) -> Value:
+    r"""The operator `\cup`. Adding one element, the usual case, needs no check of the whole set."""
     if type(left) is not frozenset or type(right) is not frozenset:
         return union([left, right])
     if len(left) < len(right):
@@ -135,6 +136,7 @@ def cap(left: Value, right: Value) -> Value:
         return frozenset([element for element in left if member(element, right)])
     if type(right) is frozenset:
         return cap(right, left)
+    # The result filters a finite operand if there is one, so that it can be listed.
     if not is_finite(left):
         left, right = right, left
     return Filter(as_set(left), as_set(right).contains)
@@ -355,6 +357,7 @@ class FunctionSet(OrderedSet):
         keys = _list_factor(self.domain, listing)
         targets = _list_factor(self.target, listing) if keys else []
         rows = itertools.product(targets, repeat=len(keys))
+        # A function with the domain `1..n` must be a tuple (values.py).
         if self.domain == interval(1, len(keys)):
             return rows
         return (Function(zip(keys, row, strict=True)) for row in rows)
@@ -427,6 +430,7 @@ class RecordSet(Product):
         if type(value) is LazyFunction:
             value = value.expand()
         if type(value) is not Function or has_no_fields(value):
+            # The empty function is simply no element. Anything else that is no record is an error.
             return value != () and reject_element(value, self)
         if len(value) != len(self.fields):
             return False

@@ -83,6 +83,7 @@ def _read_permutations(evaluator: Evaluator) -> list[Permutation]:
     functions = evaluator.evaluate(symmetry.term)
     permutations = []
     for function in evaluator.elements(functions) if is_set(functions) else [None]:
+        # This is the one element of `Permutations({})`.
         if function == ():
             continue
         if function is None or not _is_permutation(function):

@@ -170,7 +170,10 @@ class Name:
 
 @dataclass(eq=False, slots=True)
 class Function:
-    """A recursive operator or function. Its body has no free bound names but the parameters."""
+    """The target of CALL terms: a recursive operator or function, or a body with a shared value.
+
+    Once a model is loaded, its body has no free bound names but the parameters.
+    """
 
     name: str
     parameters: tuple[Term, ...] = ()

@@ -170,6 +170,7 @@ class LazySet:
         return elements
 
     def __hash__(self) -> int:
+        """Hashes a set like its frozenset. Those that cannot be listed all have the same hash."""
         if self.is_finite() and (self.max_size() <= MAX_SET_SIZE or self.size() <= MAX_SET_SIZE):
             return hash(self.expand())
         return 0
@@ -206,7 +207,11 @@ class LazySet:
 
 
 class LazyFunction:
-    """A function that is evaluated point by point: it is recursive, or its domain is infinite."""
+    """A function whose points are computed on demand, each once.
+
+    It stands for one that is only applied, as in a recursion, or whose domain is infinite or very
+    large.
+    """
 
     __slots__ = ("_body", "_expanded", "_points", "domain")
 

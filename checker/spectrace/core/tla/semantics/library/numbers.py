@@ -56,6 +56,7 @@ define(FACTORIAL_AT)(lambda number: apply(LazyFunction(sets.NAT, _factorial), nu
 def binomial(total: Value, chosen: Value) -> int:
     if min(as_number(chosen), as_number(total)) < 0:
         raise wrong_operand("a natural number", min(chosen, total))
+    # The result is at least 2 to that power, and computing it could take very long.
     if min(chosen, total - chosen) > _BITS:
         raise overflow()
     return within_range(math.comb(total, chosen))

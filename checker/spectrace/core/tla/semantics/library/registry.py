@@ -29,8 +29,8 @@ class Implementation:
     needs_context: bool
     """Is its first parameter the `Context`?"""
     stored: tuple[int, ...]
-    """The arguments that become a part of the result. If one is a small set that is given by its
-    form, such as `SUBSET S`, its elements are listed first."""
+    """The arguments that are kept, shown or put into the result. If one is a small set that is
+    given by its form, such as `SUBSET S`, its elements are listed first."""
     delayed: tuple[int, ...]
     """The arguments that arrive unevaluated, as functions without parameters."""
 

@@ -342,7 +342,10 @@ def zip_sequences(left: Value, right: Value) -> Value:
 
 @define("SequencesExt!Interleave")
 def interleave(left: Value, right: Value) -> Value:
-    """Alternates the items of two sequences, each wrapped in a sequence of its own."""
+    """Alternates the items of two sequences, each wrapped in a sequence of its own.
+
+    Two empty sequences give `<<<<>>, <<>>>>`.
+    """
     if length(left) != length(right):
         raise EvaluationError("Interleave needs two sequences of the same length")
     return tuple([(item,) for pair in zip_sequences(left, right) for item in pair]) or ((), ())

@@ -341,6 +341,7 @@ def _random_part(context: Context, collection: Value, probability: float) -> Val
 def random_subset(context: Context, count: Value, collection: Value) -> Value:
     size = sets.cardinality(collection)
     wanted = max(0, min(as_number(count), size))
+    # A set that is much larger than the sample is not listed: single elements are drawn instead.
     if size <= 2 * wanted:
         return frozenset(context.random.sample(list(context.elements(collection)), wanted))
     chosen: set[Value] = set()
