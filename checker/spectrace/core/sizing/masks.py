@@ -21,8 +21,9 @@ MAX_BITS = 1024  # of such a set
 
 
 def choose_masks(instance: Instance) -> dict[str, int]:
-    """Returns, by name, the capacities that turn the sets that are tested for members into
-    masks."""
+    """Returns, by name, the capacities that turn the sets with membership tests into masks."""
+    # By variable: the name of its capacity, and the number of its possible elements. A mask needs
+    # elements that can be numbered (`is_rankable`), and their number must not depend on a guess.
     sets = {
         name: (t.cap.name, types.card(t.elem))
         for name, variable in instance.vars.items()

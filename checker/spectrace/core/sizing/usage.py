@@ -38,6 +38,7 @@ def measure_sizes(state_layout: StateLayout, stored: Partition, count: int) -> d
 
     For the lower bound of a number, it is the smallest value.
     """
+    # Read all of the last `share` states, which are the deepest, and a sample of the others.
     share = MAX_ROWS // 2
     step = max(1, (count - share) // share)
     samples = range(count)[:-share:step], range(count)[-share:]
@@ -53,6 +54,7 @@ def measure_sizes(state_layout: StateLayout, stored: Partition, count: int) -> d
     first, *others = stored.pool.map(collect, shares)
     for other in others:
         first.merge(other)
+    # A mask has no length to measure, so it is only reported, as 0, if it was always empty.
     return dict.fromkeys(first.empty - first.filled, 0) | first.sizes
 
 
@@ -87,6 +89,8 @@ class SizeCollector:
         """Records the sizes in the value of type t that each row holds at `slot`."""
         if not len(rows) or not has_capacities(t):
             return
+        # For an option, a union or a list, `parts[0]` is its flag, tag or length, and `parts[1]` is
+        # the content of the first two. `array.at(i)` is an element of a map or list.
         type_layout = layout(t)
 
         def inner(part: Slot) -> Slot:

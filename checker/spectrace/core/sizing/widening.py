@@ -18,6 +18,11 @@ all that are near their limit grow with it.
 Nothing is carried over if the old and new states do not fit in memory together; on several machines
 or with `--reduce`; if a set overflows that had no capacity; or when capacities shrink after the
 trial, as they may be too small for intermediate values of earlier steps.
+
+In the code, capacities and needs are dicts by name. The lower end of an `int` is negative, so sizes
+are compared by `abs`. `model.capacities` has those that differ from the first guess, and with
+DEFAULT_KEY in it they are practically unlimited. The depth to which a recursive definition is
+unfolded is a capacity too (`Instance.depths`).
 """
 
 from __future__ import annotations
@@ -126,7 +131,10 @@ def _find_errors(instance: Instance, state: State) -> Iterator[EvaluationError]:
 class BindArguments:
     """The arguments from which an instance was bound, to bind it again with other capacities.
 
-    bind: None after unpickling.
+    An instance carries them as `_bind_arguments`. That is no field, so `replace` drops it, and a
+    changed instance is never swapped for the cached original.
+
+    bind: makes the instance for given capacities; None after unpickling.
     """
 
     source: Source
@@ -309,6 +317,7 @@ def explore_with_widening(
     masks: capacities with which the trial begins, and which it does not shrink.
     """
     end = None if limits.time_limit is None else perf_counter() + limits.time_limit
+    # Capacities in the model come from an earlier search, or are unlimited, so they need no trial.
     is_trial = small and bool(capacities_of(instance)) and not instance.model.capacities
     masks = dict(masks or {}) if is_trial else {}
     if masks:
@@ -354,7 +363,8 @@ def explore_with_widening(
 def _extrapolate(trial: Result) -> dict[str, int]:
     """The sizes that a trial has needed, plus one for those that are small or still growing.
 
-    Half of a small size is too little for a message that a step sends and then discards.
+    The usual margin is half of a size. For a small size, that leaves no room for a message that a
+    step sends and then discards.
     """
     return {
         name: n + (n > 0 and (n < SMALL_SIZE or name in trial.growing))
@@ -425,6 +435,7 @@ def _hit_trial_limit(result: Result, limits: Limits, trial: Limits) -> bool:
         "states": (limits.max_states, trial.max_states),
         "memory": (limits.max_memory, trial.max_memory),
     }
+    # For any other cause, the default makes the answer false.
     requested, trial_limit = ends.get(stopped_by or "", (0, 0))
     return trial_limit is not None and (requested is None or requested > trial_limit)
 

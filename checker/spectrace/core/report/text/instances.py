@@ -77,8 +77,7 @@ def format_view(instance: Instance) -> str | None:
 
 
 def format_conditions(instance: Instance) -> str:
-    """Returns the faults, bound and hidden variables of an instance as a phrase, which may be
-    empty.
+    """Returns the faults, bound and hidden variables of an instance as a phrase, or "".
 
     An example is `under crash(Shop) <= 1, within the bound x <= 3`.
     """

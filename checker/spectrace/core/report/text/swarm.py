@@ -17,7 +17,7 @@ from spectrace.core.engines.results import Result, SwarmSummary
 from spectrace.core.report.forecast import round_estimate
 from spectrace.core.report.units import format_count
 
-RAREST_ACTIONS = 3
+RAREST_ACTIONS = 3  # how many of the least taken actions a report names
 
 
 def describe_coverage(result: Result) -> Iterator[str]:

@@ -104,7 +104,7 @@ class ProgressLine:
     def __init__(self) -> None:
         self.active = is_terminal(sys.stderr)
         self.shown = False
-        self.found = ""
+        self.found = ""  # the last failure of a random walk that was announced
         self._first: Progress | None = None
         self._last_seconds = 0.0
 
@@ -171,6 +171,7 @@ def _format_progress(progress: Progress, width: int, states_per_second: float = 
         memory,
         format_seconds(progress.seconds),
     ]
+    # `forecast` estimates from the sizes of the finished levels how large the search will be.
     bytes_per_state = (progress.disk or progress.memory) / max(1, progress.distinct)
     if estimate := forecast(progress.levels, bytes_per_state, states_per_second):
         parts.append(estimate.short)

@@ -69,6 +69,7 @@ def lay_out_trace(
 ) -> Lines:
     """Numbers the steps, each given by its label and its effects, and marks the cycle of a lasso.
 
+    loop: the number of steps before the cycle, or None. If that is all, the last state stutters.
     has_details: whether `--brief` may omit the first state and the effects.
     """
 

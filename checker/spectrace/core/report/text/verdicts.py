@@ -172,7 +172,11 @@ def format_states(instance: Instance, result: Result, noun: str = "state") -> st
 
 
 def _format_coverage(instance: Instance, result: Result) -> str:
-    """The states that a finished search covered."""
+    """Describes the states that a finished search has covered.
+
+    It says "exhaustive" only if no view was used, and the bound has left out no transition
+    (`cut`) and no initial state (`excluded`).
+    """
     if result.cut or result.excluded:
         return f"in {format_states(instance, result)} within the bound"
     if result.viewed:
@@ -267,6 +271,7 @@ def describe_expectation(
     if expect is None or mismatches:
         return
     text = "as the spec expects"
+    # With symmetry, a search counts orbits, so these two expected counts were not compared.
     unchecked = [name for name in ("states", "transitions") if name in expect.counts]
     if unchecked and result.symmetry and result.exhaustive and not result.reduced:
         text += f"; --no-symmetry counts its {' and '.join(unchecked)}, too"
@@ -290,7 +295,7 @@ def format_walk_failure(result: Result) -> Text:
 
 
 def describe_stepwise(names: list[str]) -> list[str]:
-    """The line for the properties that were evaluated along some behaviours, if there are any."""
+    """Returns the line that names the properties that random walks have evaluated, if any."""
     return [f"properties checked: {join_properties(names, verbose=False)}"] if names else []
 
 

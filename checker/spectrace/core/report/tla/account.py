@@ -53,6 +53,7 @@ def list_omitted_formulas(model: Model, used: Collection[Formula | None]) -> Ite
 
 
 def list_cut_states(model: Model, result: Result) -> Iterator[NotChecked]:
+    """Yields entries for the states that a constraint has excluded, or that a VIEW has merged."""
     if result.cut or result.excluded:
         yield intend(Unchecked.STATES, "states", "beyond the constraint", "weaken it")
     if result.viewed:

@@ -32,8 +32,7 @@ class EnabledBranches:
         self.places: set[str] = set()
 
     def list_missing(self, model: Model) -> dict[str, Term]:
-        """Maps the place of each branch that is not known to be enabled to the action that takes
-        it."""
+        """Returns the route of each branch that is not known to be enabled, by its place."""
         routes = {_locate(part): part.route for part in Branches(model).listed}
         return {place: route for place, route in routes.items() if place not in self.places}
 
@@ -56,5 +55,6 @@ class EnabledBranches:
 
 
 def _locate(part: Part) -> str:
+    """Returns the key of a branch in `places`. For PlusCal, it is a place in the translation."""
     location = part.location.generated or part.location
     return f"{location.source.name}:{location.span}"

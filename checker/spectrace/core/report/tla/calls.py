@@ -94,7 +94,7 @@ def _name_definition(term: Term) -> str:
 
 
 class _Descent:
-    """Follows the choices that a step has made."""
+    """Evaluates an action on the two states of a step, to find the alternative that was taken."""
 
     def __init__(self, evaluator: Evaluator, before: State, step: Step) -> None:
         self.evaluator = evaluator
@@ -125,6 +125,8 @@ class _Descent:
             case Kind.IF if is_own:
                 return self.follow(operands[1 if self._holds(operands[0], bound) else 2], bound)
             case Kind.AND if is_own:
+                # Guards have no primes, so they name no step. Of the other conjuncts, follow the
+                # first choice, or else the only one.
                 actions = [operand for operand in operands if operand.level is Level.ACTION]
                 choices = [action for action in actions if action.kind in CHOICES]
                 if choices or len(actions) == 1:

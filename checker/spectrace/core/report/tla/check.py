@@ -57,7 +57,7 @@ if TYPE_CHECKING:
     from spectrace.core.report.tla.traces import ShownBehaviour
 
 EXPLAIN_SECONDS = 10.0
-CONSTANT_UNITS = 2_000  # of work, for the value of a constant
+CONSTANT_UNITS = 2_000  # the most work (see `Meter`) that is spent on the value of a constant
 MAX_TITLE_CONSTANTS = 120  # characters
 EXITS = {  # as TLC's, by the kind of failure
     "initial_property": Exit.NEVER,
@@ -69,7 +69,12 @@ EXITS = {  # as TLC's, by the kind of failure
 
 @dataclass
 class TlaReport(SearchReport):
-    """The report for a module with its configuration."""
+    """The report for a module with its configuration.
+
+    `model.init` is None if the configuration names no behaviour, so that only assumptions are
+    checked. `result.cut` and `result.excluded` count the transitions and the initial states that
+    the constraints (`model.bounds`) have left out.
+    """
 
     model: Model
     evaluator: Evaluator
@@ -113,8 +118,7 @@ class TlaReport(SearchReport):
 
     @cached_property
     def constants(self) -> dict[str, Value]:
-        """The values of the constants, by name, except those that are costly or fail to
-        evaluate."""
+        """The values of the constants by name, except those that are costly or have an error."""
         values = {}
         for constant in self.model.constants:
             if not constant.term.has_effects:
@@ -201,6 +205,7 @@ class TlaReport(SearchReport):
 
     @property
     def caveat(self) -> str | None:
+        """The warning that the verdict may not apply to the PlusCal algorithm as it is written."""
         algorithms = self.model.algorithms
         if any(each.translation == "stale" and not each.is_checked for each in algorithms):
             return "only for a stale translation, not for the PlusCal algorithm"
@@ -212,6 +217,7 @@ class TlaReport(SearchReport):
         return None
 
     def locate(self) -> tuple[str, int | None]:
+        """Returns the file and line of the error or the violated formula, or just the root file."""
         failure = self.failure
         locations = failure.error.locations if failure and failure.error else []
         if failure and failure.formula:
@@ -274,6 +280,7 @@ class TlaReport(SearchReport):
 
     def list_conditions(self, verbose: bool) -> Iterator[str]:
         result = self.result
+        # In this case the headline (`format_claim`) already names the constraint.
         is_named = result.verdict is Verdict.HOLDS and (result.cut or result.excluded)
         if self.bound and not is_named:
             yield f"within the constraint {self.bound}"
@@ -334,6 +341,7 @@ class TlaReport(SearchReport):
         return self.behaviour()
 
     def list_steps(self) -> list[tuple[str, int | None]]:
+        """Returns the label of each step, and its line if that is in the file of the failure."""
         if self.shown is None:
             return []
         file, _ = self.locate()
@@ -392,6 +400,8 @@ class TlaReport(SearchReport):
         locations = error.locations
         if locations:
             lines += text.format_source_span(locations[0].source, locations[0].span)
+        # `locations` run from the failing term outwards. Keep the innermost one of each definition,
+        # in the order of the calls.
         innermost = {x.definition: x for x in reversed(locations) if x.definition}
         if len(innermost) > 1:
             places = [f"{name} ({x.place})" for name, x in innermost.items()]

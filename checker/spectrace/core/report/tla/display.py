@@ -93,6 +93,11 @@ class TlaDisplay:
             yield from self._changes(path, old[key], new[key])
 
     def _changes(self, path: str, old: Value, new: Value) -> Iterator[StateChange]:
+        """Yields the changes within one location.
+
+        It descends into sequences of equal length, and into functions with a common key. Any other
+        value is shown as a whole.
+        """
         if old == new:
             return
         if type(old) is tuple and type(new) is tuple and len(old) == len(new):

@@ -14,6 +14,12 @@ A disabled action, as in a deadlock, has many false conjuncts. The one that is s
 *nearest miss*: the conjunct that ends the attempt that has passed the most conditions
 (tla/semantics/misses.py). Nearest misses also explain why a model cannot follow a log. An
 *instance* of an action is the action with values for the `\E` around it, such as `Take(n1)`.
+
+Formulas are `Term`s (tla/semantics/terms.py), in which definitions are expanded and constants are
+replaced by their values. So every name that is shown is quoted from the source at a term's
+`location`, which is None for a generated term. A quantifier has its bound name in `data`, and its
+set and body as operands. An ACTION term wraps the formula of a named action. `free` holds the
+variables and bound names that a term reads.
 """
 
 from __future__ import annotations
@@ -116,6 +122,7 @@ class TlaExplainer:
         return Reason(formula.name, False, reason.line, parts=[reason], file=reason.file)
 
     def _start(self, location: Location | None, term: Term, truth: bool) -> Reason:
+        """Returns a reason with only its text, place and truth value. `_fill` adds the rest."""
         if location is None:
             return Reason(self._name(term), truth)
         file = self.display.file_of(location)
@@ -131,13 +138,13 @@ class TlaExplainer:
         outer = self._start(written, term, truth)
         if written is None or outer.text == reason.text:
             return reason
+        # The term was reached through a name such as `TypeOK`, so put that name at the top.
         if reason.parts:
             return replace(outer, parts=reason.parts, bindings=reason.bindings)
         return replace(outer, parts=[reason])
 
     def _explain_body(self, term: Term, truth: bool, scope: Scope) -> Reason:
-        """Explains a term like `_explain`, but reduces a false conjunction to its false
-        conjunct."""
+        """Explains a term like `_explain`, but shows a false conjunction by its false conjunct."""
         reason = self._explain(term, truth, scope, None)
         return reason.parts[0] if term.kind is Kind.AND and reason.parts else reason
 
@@ -174,6 +181,8 @@ class TlaExplainer:
             case Kind.ACTION:
                 self._fill(reason, operands[0], scope)
             case _:
+                # A pair is dropped if it would only repeat the text, as in "x = 1 is true, as x =
+                # 1".
                 pairs = self._list_values(term, scope)
                 reason.values = tuple(x for x in pairs if format_pairs([x]) != reason.text)
 
@@ -184,6 +193,7 @@ class TlaExplainer:
         return self._explain(term.operands[index], truth, scope, _locate_part(term, index))
 
     def _fill_witness(self, reason: Reason, quantifier: Term, scope: Scope) -> None:
+        """Adds the element that decides a quantifier. Nested ones of its kind share one reason."""
         domain, body = quantifier.operands
         for inner in self._bindings(quantifier.data, domain, scope):
             if self._holds(body, inner) == reason.truth:
@@ -216,6 +226,8 @@ class TlaExplainer:
         for operand in dict.fromkeys(term.operands):
             if operand.kind in LITERALS or operand.kind is Kind.LAMBDA:
                 continue
+            # An operand cannot be evaluated if it uses a name that the term itself binds. A
+            # constant one is shown only where there is no state, as in an ASSUME.
             is_closed = all(x in scope.bound for x in operand.free if x.kind is Kind.BOUND)
             if is_closed and (operand.free or operand.has_effects or scope.state is None):
                 with suppress(EvaluationError):
@@ -320,6 +332,7 @@ class TlaExplainer:
         return rows
 
     def _explain_action(self, action: Action, scope: Scope) -> Iterator[BlockedAction]:
+        """Yields a row for each conjunct that blocks some instances, with the names of those."""
         instances: dict[tuple[str, int | None], list[tuple[str, Reason]]] = {}
         scopes = list(islice(self._list_instances(action.binders, scope), MAX_INSTANCES))
         if not scopes:
@@ -358,6 +371,7 @@ class TlaExplainer:
         assert scope.state is not None
         nearest = NearestMisses(self.evaluator)
         nearest.search(formula, scope.state, None, scope.bound)
+        # If no single conjunct is nearest, the whole action is named.
         if len(nearest.misses) != 1:
             return self._start(formula.location, formula, False)
         return self._explain_miss(next(iter(nearest.misses.values())))
@@ -393,6 +407,7 @@ class TlaExplainer:
         with_names: also give the values of the bound names and constants that its text mentions.
         """
         term, truth = _strip_negation(miss.term)
+        # The environment of the miss has the values of the variables too, so the state is a dummy.
         scope = Scope((None,) * len(self.model.variables), None, miss.env)
         self.evaluator.level = miss.env[LEVEL]
         reason = self._start(term.location, term, truth)
@@ -410,7 +425,7 @@ class TlaExplainer:
         return replace(reason, parts=[], bindings=[], values=tuple(values.items()))
 
     def _locate_miss(self, miss: Miss) -> tuple[str, str]:
-        """The innermost definition with its arguments, and the place."""
+        """Returns the call in which a miss occurs, such as `Take(n1)`, and its `file:line`."""
         location = _strip_negation(miss.term)[0].location
         call = ""
         for definition in miss.env.get(DEFINITIONS, ())[-1:]:

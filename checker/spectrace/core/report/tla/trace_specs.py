@@ -44,6 +44,7 @@ def may_follow_log(model: Model) -> bool:
 def find_entries(model: Model) -> list[Term]:
     """The terms like `Log[line]`, where `Log` is read from a file or written out as records."""
     roots = filter(None, [model.next, *(formula.term for formula in model.bounds)])
+    # A term's own `level` is TLA+'s level of an expression, which is 0 for a constant.
     lookups = [x for x in walk(roots) if x.kind is Kind.APPLY and x.operands[1].level]
     logs = set(filter(_is_log, {x.operands[0] for x in lookups}))
     return [x for x in lookups if x.operands[0] in logs]
@@ -89,6 +90,8 @@ class DeadEnd:
         for state, level in states:
             with suppress(EvaluationError):
                 self._search(nearest, state, level)
+        # If only a test such as `line <= Len(Log)` prevents a step, the log was followed to its
+        # end.
         if all(self._tests_for_end(miss.term) for miss in nearest.misses.values()):
             return []
         steps = max(level for _, level in states) - 1

@@ -78,6 +78,8 @@ class ShownBehaviour:
     def _evaluate(self, term: Term, number: int) -> Value:
         """The value of a term after `number` steps. Primes refer to the next state, if any."""
         states = self.behaviour.states
+        # The last state of a lasso repeats the state `loop`, so the one after that follows it.
+        # Without a cycle, the last state follows itself.
         following = number + 1
         if following == len(states):
             loop = self.behaviour.loop
@@ -227,6 +229,7 @@ class ShownBehaviour:
         steps = []
         for number, (call, actor) in enumerate(zip(self.calls, actors, strict=True)):
             lane = None if actor is None else display.value(actor)
+            # The lane already shows the actor, so the first argument is left out if it is one.
             arguments = display.arguments(list(call.arguments.values())[actor is not None :])
             event = TraceEvent(lane, "action", call.action, arguments=arguments)
             changes = tuple(compare_texts(*cells[number : number + 2]))

@@ -19,6 +19,11 @@ and so passes `--strict` and is only summed up, if:
 - the user has declared it;
 - the branch only records a violation, as in `THEN safe' = FALSE`; or
 - it is the `Terminating` of an algorithm that never ends.
+
+Formulas are `Term`s (tla/semantics/terms.py), in which definitions are expanded. To keep their
+names, each use of a definition in `Next` is wrapped in an ACTION term, which `is_definition`
+recognizes. `list_actions` gives those that the search counts as actions. A `label` is that of the
+PlusCal algorithm from which a piece of text was translated, if any.
 """
 
 from __future__ import annotations
@@ -67,7 +72,8 @@ _BRANCH = r"\bTHEN\b|\bELSE\b|\\/"
 class VacuityReport:
     """Writes the entries for the unused parts of one model.
 
-    is_taken: for each branch that was examined, whether some step may have taken it.
+    is_taken: for each branch that was examined, whether some step may have taken it. The `is_used`
+        of the methods says the same of the parts of a property.
     """
 
     def __init__(
@@ -87,6 +93,7 @@ class VacuityReport:
         self._result = result.with_(viewed=viewed, exhaustive=not is_partial)
         self._branches = branches
         uses = [term for part in is_taken if is_taken[part] for term in part.uses]
+        # The terms of the taken branches, without the branches within them.
         self._taken = branches.list_unconditional(uses)
         self._taken_names = _name_definitions(self._taken)
         self._untaken = [x for part in is_taken if not is_taken[part] for x in self._divide(part)]
@@ -126,6 +133,7 @@ class VacuityReport:
                 entry = replace(entry, reason="it only records a violation", intended=True)
             elif name == "Terminating" and self._model.algorithms:
                 entry = replace(entry, reason="the algorithm never ends", intended=True)
+            # Of the branches with the same entry, one that is not intended must prevail.
             if key not in entries or entries[key].intended:
                 entries[key] = replace(entry, warning=warning)
         return list(entries.values())
@@ -145,7 +153,11 @@ class VacuityReport:
         return found
 
     def _raises_flag(self, part: Part) -> bool:
-        """Is a branch like `THEN safe' = FALSE`, with an invariant about `safe` alone?"""
+        """Does a branch only record a violation, so that it is meant never to be taken?
+
+        That is an arm like `THEN safe' = FALSE`, or the same for an entry of `safe` with EXCEPT, if
+        an invariant is about `safe` alone and no step that was taken changes it.
+        """
         changes = [term for term in conjuncts(part.uses[0]) if not is_unchanged(term)]
         if part.parent.kind is not Kind.IF or [term.kind for term in changes] != [Kind.EQUAL]:
             return False
@@ -187,7 +199,10 @@ class VacuityReport:
         """
         terms = self._branches.list_unconditional(part.uses[:1])
         actions = {action.data for action in list_actions(part.uses[0])} - self._taken_names
-        has_guards = False  # outside of the definition, so that the branch is the place to look at
+        # Whether a conjunction has come before the definition, as in `up /\ Send`. Its other
+        # conjuncts may be the cause, so the place to report is then the branch and not the
+        # definition.
+        has_guards = False
         for term in terms:
             has_guards |= term.kind is Kind.AND
             # A helper such as `Rest == UNCHANGED <<x, y>>` is no name for the branch around it.
@@ -213,6 +228,8 @@ class VacuityReport:
                 condition = f"the goal `{text.strip()}`"
                 describe = describe_reached
             else:
+                # `arms[0]` is where the condition of a `=>`, `~>` or IF is written. A quantifier
+                # has no arms, and is quoted without its body.
                 text = _quote(location.arms[0]) if location.arms else cut_body(_quote(location))
                 is_negated = part.parent.operands[1] is TRUE  # THEN TRUE
                 noun = _NOUNS.get(kind, "negation of" if is_negated else "premise")
@@ -228,6 +245,7 @@ class VacuityReport:
                 is_whole=is_whole,
                 is_initial=is_initial,
             )
+            # `\E n \in S : P => Q` is true as soon as P is false for one n, which is rarely meant.
             if kind is Kind.EXISTS:
                 reason = f"holds vacuously{'' if is_whole else ' in part'}: {condition}"
                 reason += " is always false for some element"
@@ -254,8 +272,7 @@ class VacuityReport:
     def list_misspelt(
         self, name: str, spellings: Spellings, is_used: Mapping[Part, bool]
     ) -> Iterator[NotChecked]:
-        """Yields an entry for each string that the property `name` looks for, but no action
-        mentions."""
+        """Yields an entry for each string that the property `name` tests, but no action has."""
         # `Kind[n] = "x"`, with a constant Kind, says what the configuration has chosen.
         unused = [x for x in is_used if not is_used[x] and x.route.level is not Level.CONSTANT]
         places = {

@@ -71,8 +71,7 @@ class JsonEncoder:
         return data
 
     def state(self, state: State) -> dict[str, Any]:
-        """Converts a state, without the internal variables that say whether it is within the
-        bound."""
+        """Converts a state, without the hidden variables that mark a step beyond the bound."""
         return {name: self.value(v) for name, v in state.items() if not describes_cut(name)}
 
     def step(self, number: int, step: Step, before: State) -> dict[str, Any]:

@@ -30,7 +30,7 @@ TOOL_PREFIXES = ("mbt::", "q::", "__")  # prefixes of variables that Quint and A
 def behaviour_from_itf(
     instance: Instance, data: dict[str, Any]
 ) -> tuple[list[State], dict[str, str], int | None]:
-    """The states of an ITF object, its names, and where it loops. Raises UsageError."""
+    """Returns the results of `states_from_itf`, `names_in` and `loop_of`. Raises UsageError."""
     return states_from_itf(instance, data), names_in(instance, data), loop_of(data)
 
 
@@ -92,6 +92,7 @@ def _find_constants(instance: Instance, data: dict[str, Any]) -> list[str]:
         if name not in in_later_states or name not in instance.vars
     ]
     variables = {*_declared_names(data, "vars"), *instance.vars, *in_later_states}
+    # With only one state and no `vars`, an unknown variable cannot be told from a constant.
     if states and (len(states) > 1 or data.get("vars")):
         constants += [n for n in states[0] if n not in variables and not _is_from_tool(n)]
     return list(dict.fromkeys(constants))
@@ -123,6 +124,10 @@ def _is_from_tool(name: str) -> bool:
 
 
 def _match_names(instance: Instance, data: dict[str, Any], names: list[str]) -> dict[str, str]:
+    """Maps each of `names` to its variable in the spec, and drops those that tools have added.
+
+    Raises UsageError for any other name, and if two names would be the same variable.
+    """
     meta = data.get("#meta")
     is_from_tlc = isinstance(meta, dict) and meta.get("format") == "TLC"
     exported = _exported_names(instance, names) if is_from_tlc else {}

@@ -139,6 +139,7 @@ def _read_dump(dump: Any, name: str) -> dict[str, Any]:
         for source, action, target in map(_as_items, _as_items(dump.get("action", []))):
             number = _state_number(target)
             labels[number] = str(_as_record(action).get("name", ""))
+            # A step that does not lead to a later state closes the cycle of a lasso.
             if number <= _state_number(source) and loop is None:
                 loop = number - first_number
         states = [

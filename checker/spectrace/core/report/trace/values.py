@@ -48,7 +48,11 @@ DECODING_ERRORS = (KeyError, TypeError, ValueError, IndexError, AttributeError, 
 
 
 class ItfCodec:
-    """Converts values of one instance to and from ITF."""
+    """Converts values of one instance to and from ITF.
+
+    The private decoders assume the shape that they expect, so other JSON raises one of the
+    DECODING_ERRORS. They catch these to try another form, and `decode` turns them into a message.
+    """
 
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
@@ -61,7 +65,6 @@ class ItfCodec:
     # ── encoding ──
 
     def encode(self, t: types.Type, value: Value) -> Any:
-        """A value of type t as ITF."""
         match t:
             case types.Bool() | types.Enum():
                 return value
@@ -213,6 +216,7 @@ class ItfCodec:
         try:
             return self._decode(t.elem, content)
         except DECODING_ERRORS:
+            # The variant may wrap the value in a record with one field.
             (only_field,) = _expect(content, dict).values()
             return self._decode(t.elem, only_field)
 

@@ -72,6 +72,8 @@ class ActionBinder:
         """
         own = ("on", action.receive.message) if action.receive else ("action", action.name)
         conditions: list[Fairness] | None = None
+        # From the least to the most specific. `decl.fair` has triples of a kind, a name, and a
+        # `Fairness`, which is None for `unfair`.
         for selector in (("process", action.process), ("steps", action.steps), own):
             items = [fair for kind, name, fair in self.decl.fair if (kind, name) == selector]
             if items:
@@ -111,6 +113,7 @@ class ActionBinder:
             message = self.binder.messages[receive.message]
             params, me = self.binder.process_identity(handler.process)
             names = message.bound_fields(receive)
+            # The receiver is then the addressee. Otherwise the rule quantifies over all receivers.
             if message.to and params:
                 names["self"] = message.field("to")
             useless = self.binder.expr(receive.discard, dict(params) | message.bound_types(receive))

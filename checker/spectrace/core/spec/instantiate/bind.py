@@ -81,6 +81,7 @@ def bind(
     largest: a sort with more identities is refused.
     """
     decl = find_declaration(model, name)
+    # `whole` has the instance's kind of network, and `model` also lacks the ghosts that it hides.
     whole = model.carried(decl)
     model = hide_ghosts(whole, decl.hidden)
     check_requests(whole, model, decl)
@@ -148,6 +149,7 @@ class InstanceBuilder:
         self.faults.declare()
         binder.vars = {v.name: v.type for v in self.variables.values()}
         for name, var in list(self.variables.items()):
+            # Hidden variables are those of the network and the faults, which have their values.
             if not var.hidden:
                 self.variables[name] = self._initial(var, model.vars[name])
         actions = [*(self.actions.action(a) for a in model.actions), *self.more_actions()]
@@ -231,6 +233,7 @@ class InstanceBuilder:
             raise type(error)(f"{r.name}: {error.text}", r.span, error.hint) from None
         for name in spec.params:
             self.binder.abstract_params[abstract_name(name, r.name)] = binder.sizes[name]
+        # The abstract types now mention this spec's sorts, so the instance must have their sizes.
         own = {s.name: s.size for t in sorts.values() for s in types.sorts_in(t)}
         return replace(abstract, model=replace(spec, sorts=tuple(own)), sizes=abstract.sizes | own)
 
@@ -289,7 +292,9 @@ class InstanceBuilder:
         """
         env = {"self": var.type.key} if var.keyed and isinstance(var.type, types.MapOf) else {}
         cell = self.binder.type(decl.cell)
-        if decl.constant and not self.abstract:  # any identity will do; see symmetry.py
+        # A `param` of a sort is a variable that never changes, and starts as one fixed identity. In
+        # an abstract spec it stays a choice, so that the mapping may give it any identity.
+        if decl.constant and not self.abstract:  # any will do: ../typed/symmetry.py
             return replace(var, init=self.binder.identity(decl), choice=False)
         e = self.binder.expr(decl.init, env)
         if var.choice:

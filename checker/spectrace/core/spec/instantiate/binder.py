@@ -123,7 +123,11 @@ class Binder:
         return types.rebuild(t, self.type)
 
     def _number(self, bound: Any) -> int | None:
+        """Evaluates an end of a range, or a capacity: a number, None, an expression or
+        `OpenSize`."""
         if isinstance(bound, OpenSize):
+            # A `Capacity` is an int that is marked as a guess, and types with one are never
+            # enumerated. A `ListedSize` is meant to be enumerated, so it loses the mark.
             capacity = get_capacity(self.model.capacities, bound.name)
             return int(capacity) if isinstance(bound, ListedSize) else capacity
         if bound is None or isinstance(bound, int):
@@ -186,7 +190,8 @@ class Binder:
                 if isinstance(cond, ir.Const):
                     taken, dead = (e.then, e.orelse) if cond.value else (e.orelse, e.then)
                     result = self.expr(taken, env)
-                    # the dead branch may index an empty sequence
+                    # The result keeps the type that both branches give it. But the dead branch may
+                    # have none, as when it indexes an empty sequence.
                     with self.unfolding.dead_branch(), suppress(TypeMismatch):
                         return fit(result, join(result.type, self.expr(dead, env).type))
                     return result
@@ -336,12 +341,14 @@ class Binder:
         return replace(e, type=t, domain=domain, where=where, body=body)
 
     def _fold_node(self, e: ir.Fold, env: dict[str, types.Type]) -> ir.Expr:
+        """Binds a fold: the `sum`, `min`, `max`, `union` or `concat` of a body over a set."""
         domain = self.expr(e.domain, env)
         if e.kind in ("union", "concat"):
             return self._collecting_fold(e, domain, env)
         if _is_untyped_empty(domain):
             if e.kind == "sum":
                 return keep_errors(number(0), domain)
+            # The `min` or `max` of nothing is an evaluation error, so build a fold that has it.
             zero = number(0)
             nothing = ir.Const(types.Set(zero.type), frozenset())
             failure = replace(e, type=zero.type, domain=nothing, where=TRUE, body=zero)
@@ -368,6 +375,7 @@ class Binder:
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
         if _is_untyped_empty(body):
+            # The result is empty, but the condition and the body may still fail for an element.
             iteration = ir.If(types.BOOL, where, keep_errors(TRUE, body), TRUE)
             return keep_errors(empty, ir.Quant(types.BOOL, "forall", e.name, domain, iteration))
         t: types.Type
@@ -429,7 +437,10 @@ class Binder:
         return (("self", t),), ir.Local(t, "self")
 
     def running_guards(self, process: str, me: ir.Expr) -> list[ir.Require]:
-        """The conditions that the process is neither stopped nor Byzantine."""
+        """The conditions that the process is neither stopped nor Byzantine.
+
+        faults.py declares the sets of such processes, if the instance has these faults.
+        """
         names = [f"{fault} {process}" for fault in ("stopped", "byzantine")]
         faulty = [ir.Read(self.vars[name], name) for name in names if name in self.vars]
         return [ir.Require(apply("not", apply("in_set", me, members))) for members in faulty]

@@ -1,8 +1,8 @@
 """Rewrites the actions of an instance so that its `bound` becomes a test on one state.
 
 A bound is like TLC's CONSTRAINT: a step to a state in which it is false is *cut*, and that state is
-not explored. Engines know only this test (bounds.py). Two other kinds of step must be cut too. They
-are made to set the hidden Boolean variable BEYOND, and the bound is extended by `not BEYOND`:
+not explored. Engines know only this test (../semantics/bounds.py). Two other kinds of step must be
+cut too. They set the hidden Boolean variable BEYOND, and the bound is extended by `not BEYOND`:
 
 - A step that a bound with primes excludes, such as `bound x' >= x` (`InstanceDecl.steps`). The
   action saves the old values at its start, and tests the condition at its end.
@@ -66,8 +66,7 @@ CUT = ir.Assign(BEYOND, (), TRUE)
 
 
 def add_cuts(instance: Instance, binder: Binder, decl: InstanceDecl) -> Instance:
-    """Returns the instance in which every step that `decl` excludes leads outside
-    `Instance.bound`."""
+    """Returns the instance in which every step that `decl` excludes leaves `Instance.bound`."""
     if decl.bound is None and decl.steps is None:
         return instance
     overflows = _Overflows(instance, binder, decl)
@@ -172,6 +171,7 @@ class _StateBefore:
 def _prepend_to_channel(network: ir.Read, message: ir.Expr) -> ir.Expr:
     """The fifo network with the message at the front of its channel."""
     assert isinstance(message.type, types.Record)
+    # A stored message ends with its receiver and its sender (network.py).
     receiver, sender = (apply("field", message, attr=name) for name, _ in message.type.fields[-2:])
     channels = apply("index", network, sender)
     queue = apply("index", channels, receiver)
@@ -230,8 +230,7 @@ class _Overflows:
         return tuple(rewritten)
 
     def _assuming(self, known: KnownFacts, condition: ir.Expr, truth: bool) -> KnownFacts:
-        """Returns the facts plus a condition, unless it is about the network, which a `send`
-        changes."""
+        """Returns the facts plus a condition, unless it reads the network, which `send` changes."""
         networks = {m.var for m in self.instance.messages.values()}
         asks_sent = any(
             isinstance(n, ir.Sent) for n in walk_with_definitions(self.instance.model, condition)
@@ -285,10 +284,16 @@ class _Overflows:
         return statement
 
     def _assignment(self, assign: ir.Assign, before: _StateBefore, known: KnownFacts) -> ir.Stmt:
-        """The assignment, which instead cuts the step if the value overflows outside the bound."""
+        """Returns the assignment as an `if` that cuts the step where it overflows beyond the bound.
+
+        Callers test by identity whether it was changed. It is not if its value always fits, or if
+        its target is nested deeper than one entry of a map; an overflow there stays an error.
+        """
+        # The binder has put a `Fit`, a checked conversion, around each value that may not fit.
         if not isinstance(assign.value, ir.Fit):
             return assign
         value = assign.value.value
+        # The target's type, with room for the value wherever a size is only a guess.
         declared = with_capacities_of(assign.value.type, value.type)
         if is_subtype(value.type, declared):
             return assign
@@ -385,6 +390,7 @@ class _Overflows:
         )
 
     def _adapt(self, prop: Property) -> Property:
+        """Rewrites a step property to read oversized values, and to be true of unfinished steps."""
         condition = prop.expr
         names = sorted(_primed_reads(prop.expr) & self.wide_types.keys())
         if names:
@@ -417,9 +423,9 @@ class _Path:
     """What may have happened in a step before some statement."""
 
     def __init__(self) -> None:
-        self.assigned: set[str] = set()  # variables of the bound
-        self.may_be_cut = False
-        self.may_have_ended = False
+        self.assigned: set[str] = set()  # variables of the bound, which may be stale after a cut
+        self.may_be_cut = False  # an assignment may have set BEYOND
+        self.may_have_ended = False  # statements may have been skipped, so all later ones must be
 
     def merge(self, other: _Path) -> None:
         self.assigned |= other.assigned

@@ -3,10 +3,11 @@
 A set network keeps every message that was ever sent, so states that differ only in obsolete
 messages multiply. With `discard EXPR`, a handler declares when its message is useless, as one of a
 past term is. The message is removed if that is true for its addressee or, if it has none, for every
-process that handles it.
+process that handles it. A type of message with several handlers gets no `DiscardRule`; there,
+`discard` is only a guard.
 
 Every action that can make a message useless, or send a useless one, ends with an assignment that
-removes such messages. Invariant: no state has a message that all its receivers discard.
+removes such messages. Invariant: no state has a message that a rule removes.
 """
 
 from __future__ import annotations
@@ -45,8 +46,7 @@ class DiscardRule:
     """The condition."""
 
     def of(self, x: ir.Expr) -> ir.Expr:
-        """Returns the condition that `x`, an element of `net`, is a message that this rule
-        removes."""
+        """Returns the condition that this rule removes `x`, an element of `net`."""
         is_union = isinstance(x.type, Union)
         message = apply("project", x, attr=self.message) if is_union else x
         useless = subst(

@@ -133,11 +133,7 @@ class EnablingTranslator(ABC):
 
     @abstractmethod
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
-        """Raises an error if a condition in `rest` may depend on what `s`, a loop or `send`,
-        changes.
-
-        Such effects are not tracked.
-        """
+        """Raises an error if a condition in `rest` may read what `s`, a loop or `send`, changes."""
 
 
 class GuardBuilder(EnablingTranslator):
@@ -149,6 +145,11 @@ class GuardBuilder(EnablingTranslator):
         self.action = action
 
     def condition(self, args: list[ir.Expr | None]) -> ir.Expr:
+        """Returns the condition that the action is enabled for `args`, where None means any value.
+
+        `args` has `self` if the process has identities, then the ordinary parameters, and then the
+        quorum parameters or, for a handler, the fields of its message.
+        """
         action = self.action
         binder = self.binder
         params: tuple[tuple[str, types.Type], ...] = ()
@@ -183,8 +184,8 @@ class GuardBuilder(EnablingTranslator):
     # messages
 
     def received(self, m: MessageType, guard: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """Returns the condition that a receivable message has the `wanted` fields and meets
-        `guard`."""
+        """Returns the condition that a receivable message has the `wanted` fields and `guard`
+        holds."""
         net = self.read(m.var)
         if isinstance(net.type, types.MapOf):
             return self._received_from_fifo(m, net, guard, wanted)
@@ -257,6 +258,8 @@ class GuardBuilder(EnablingTranslator):
         sent = {x.message for x in statements((s,)) if isinstance(x, ir.Send)}
         written = assigned_variables((s,)) | {self.binder.messages[m].var for m in sent}
         later = list(statements(rest))
+        # Only the statements up to the last condition matter. `block` has checked that there is
+        # one.
         while not isinstance(later[-1], ir.Require | ir.Choose):
             later.pop()
         for x in later:

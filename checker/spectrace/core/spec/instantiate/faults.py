@@ -136,7 +136,11 @@ class FaultBuilder:
                     yield self._handle_forged(fault, faulty, m, a)
 
     def _forge(self, fault: FaultDecl, faulty: ir.Read, m: MessageType) -> Transition:
-        """Returns the action in which a Byzantine process adds a new message to a set network."""
+        """Returns the action in which a Byzantine process adds a new message to a set network.
+
+        It is disabled when a declared capacity is used up, where an ordinary `send` is an error.
+        The fields of the message come last among its parameters; scenario.py relies on that.
+        """
         assert fault.target
         own, me = self.binder.process_identity(fault.target)
         byzantine = ir.Require(apply("in_set", me, faulty))
@@ -172,7 +176,10 @@ class FaultBuilder:
         self, fault: FaultDecl, faulty: ir.Read, m: MessageType, a: Action
     ) -> Transition:
         """Returns the action in which the handler `a` receives any content from a Byzantine
-        process."""
+        process.
+
+        The fields of the message come last among its parameters; scenario.py relies on that.
+        """
         assert fault.target and a.receive
         own, sender = self.binder.process_identity(fault.target)
         handler = self.actions.action(a)
@@ -264,7 +271,10 @@ def _has_fewer(content: ir.Expr, n: int) -> ir.Stmt:
 
 
 def _capacity_guard(content: ir.Expr, cap: types.Bound) -> list[ir.Stmt]:
-    """The condition that a declared capacity is not used up."""
+    """Returns the guard that a declared capacity is not used up.
+
+    A guessed `Capacity` gets none: it must overflow and be widened, or steps would be lost.
+    """
     if isinstance(cap, Capacity) or not isinstance(cap, int):
         return []
     return [_has_fewer(content, cap)]

@@ -22,6 +22,8 @@ FOLD_LIMIT = 1 << 16  # the most steps that constant folding spends on one expre
 def fold_constant(e: ir.Expr) -> ir.Expr:
     """Evaluates an expression without free names, if that takes few steps."""
     inner = parts(e)
+    # Operands are already folded, so they must be constants. That does not hold for the body of a
+    # quantifier or another binder, which `free_names` tests below.
     if type(e) is ir.Apply or not isinstance(e, BINDERS):
         for p in inner:
             if type(p) is not ir.Const and not is_all(p):

@@ -66,6 +66,7 @@ class Guard(EnablingTranslator):
             is_sent, message_params = self._message(action.receive, process)
             condition = both(is_sent, condition)
             params += message_params
+        # The extra None is for the sender of a handler, for which `enabled` has no argument.
         for param, value in zip(params, [*arguments, None], strict=False):
             if value:
                 condition = ir.Let(types.BOOL, param.name, ir.Fit(param.type, value), condition)

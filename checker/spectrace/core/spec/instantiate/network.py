@@ -4,8 +4,8 @@ Engines treat the network as ordinary state. Its variables depend on the kind th
 declares:
 
 - A `set` network keeps every message that was ever sent. It has one set for each message type,
-  which can be stored with one bit for each possible message. Types with too many possible contents
-  for such a bit mask share one set.
+  which can be stored with one bit for each possible message. If the network declares a capacity,
+  the types that are too large for such a bit mask, and have no capacity of their own, share a set.
 - A `bag` network is one multiset, from which receiving removes a message.
 - A `fifo` network has a queue for each sender and receiver: `network[sender][receiver]`.
 

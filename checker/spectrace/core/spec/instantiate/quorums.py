@@ -36,14 +36,17 @@ MAX_LISTED_IDENTITIES = 10
 
 
 def count_quorums(binder: Any, e: ir.Expr) -> ir.Expr:
-    """Returns an equivalent of `e` that does not list a large family; `e` itself if there is
-    none."""
+    """Returns an equivalent of `e` that lists no large family, or else `e` itself.
+
+    It looks only at the top node, since the binder calls it for each one.
+    """
     match e:
         case ir.Apply(op="member", args=(members, ir.Call(name=name))):
             family = _large_family(binder, name)
             if family is not None and isinstance(members.type, types.Set):
                 return ir.Let(types.BOOL, family.name, members, family.where, span=e.span)
         case ir.Quant(domain=ir.Call(name=name)):
+            # The table needs k >= 1, so a family that contains the empty set is listed too.
             if size := least_quorum_size(binder, name):
                 sort = types.Sort(binder.model.quorums[name].sort)
                 counter = _Counter(binder.model, e.name, sort, size)
@@ -107,7 +110,7 @@ def _large_family(binder: Any, name: str) -> ir.SetOf | None:
     match binder.model.defs[name].body:
         case ir.SetOf(domain=ir.Apply(op="subsets"), body=ir.Local()) as family:
             return family
-    return None  # `weaken` has changed it
+    return None  # the command `weaken` has mutated the definition
 
 
 def _everyone(sort: types.Sort) -> ir.Expr:
@@ -140,8 +143,7 @@ class _Counter:
     size: int  # of the smallest quorums
 
     def rewrite(self, e: ir.Expr, exists: bool) -> ir.Expr | None:
-        """Returns `exists quorum. e`, or if not `exists` then `forall quorum. e`, without the
-        quantifier.
+        """Returns `exists quorum. e`, or `forall quorum. e` if not `exists`, with no quorum in it.
 
         Returns None if the quantifier cannot be moved inwards to a test of the quorum's members.
         """
@@ -161,6 +163,10 @@ class _Counter:
         return None
 
     def _rewrite_if(self, e: ir.If, exists: bool) -> ir.Expr | None:
+        """Moves the quantifier into an `If` that uses the quorum in its condition or its branches.
+
+        Returns None if it is used in both.
+        """
         if not self._is_used_in(e.cond):
             then = self.rewrite(e.then, exists)
             orelse = self.rewrite(e.orelse, exists)

@@ -11,8 +11,8 @@ branch is unfolded. A call in the other, *dead* branch is replaced by a constant
 
 If that is too deep, as for `seq[T]` or `int`, the depth becomes a *capacity* (capacities.py): a
 guessed limit, which is raised when a search exceeds it. Code that does not pack states binds with
-UNLIMITED_CAPACITIES. Then the definition is not unfolded, but becomes a `LazyFunction`
-(functions.py): a map whose lookups evaluate the body on demand.
+UNLIMITED_CAPACITIES. Then such a definition is not unfolded, but becomes a `LazyFunction`
+(../semantics/functions.py): a map whose lookups evaluate the body on demand.
 """
 
 from __future__ import annotations
@@ -96,7 +96,7 @@ class Unfolding:
         self.names = find_recursive_definitions(defs)
         # for each definition: its current and its greatest possible depth
         self.active: dict[str, tuple[int, int | None]] = {}
-        self.calls = 0
+        self.calls = 0  # how many were unfolded for the current outermost call
         self.in_dead_branch = False
         # the depth limits of definitions that cannot be unfolded completely
         self.depths: dict[str, Capacity] = {}
@@ -122,14 +122,15 @@ class Unfolding:
         if self.active:
             return self._unfold(e, d, args)
         depth = get_capacity(self.binder.model.capacities, DEPTH + ir.base_name(d.name))
-        # An earlier attempt may have shown that the call cannot be unfolded completely.
+        # An earlier attempt may have shown that the definition cannot be unfolded completely. A
+        # call with constant arguments may still end soon, so it is always tried.
         has_limit = d.name in self.depths or depth.name in self.binder.model.capacities
         if not (has_limit and any(map(free_names, args))):
             unfolded = self._try_unfolding(e, d, args, None)
             if unfolded is not None:
                 return unfolded
         self.depths[d.name] = depth
-        if DEFAULT_KEY in self.binder.model.capacities:
+        if DEFAULT_KEY in self.binder.model.capacities:  # the capacities are unlimited
             unfolded = self._make_lazy_function(d, args)
         else:
             unfolded = self._try_unfolding(e, d, args, depth)
@@ -156,6 +157,10 @@ class Unfolding:
         return None
 
     def _unfold(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
+        """Replaces one call by its body, or by a stand-in where the unfolding ends.
+
+        Raises TooManyCalls.
+        """
         args = [
             _narrow(a, self.binder.type(t), n) for a, (n, t) in zip(args, d.params, strict=True)
         ]
@@ -196,6 +201,7 @@ class Unfolding:
         return _with_lets(body, names, args, e)
 
     def _bind_body(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
+        """Binds the body for one call. Known arguments are substituted, so that conditions fold."""
         # An argument that is a local keeps its name: process code recognizes its own variables by
         # `self`.
         names = [
@@ -213,10 +219,10 @@ class Unfolding:
         return _with_lets(body, names, args, e)
 
     def _make_lazy_function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
-        """Returns a call as a lookup in a LazyFunction, or None if the definition reads the
-        network.
+        """Returns a call as a lookup in a LazyFunction; None if it reads the network or `enabled`.
 
         The key consists of the arguments and the values of the variables that the definition reads.
+        Of the variables of its own process (`own`), only the entry for `self` is included.
         """
         model = self.binder.model
         variables = self.binder.vars
@@ -244,8 +250,8 @@ class Unfolding:
         return replace(inner, args=(function, key))
 
     def _look_up(self, d: Def, args: list[ir.Expr]) -> ir.Apply:
-        """Returns a call within a LazyFunction as a lookup, and binds the body if that is not yet
-        done."""
+        """Returns a call within a LazyFunction as a lookup, and binds the body on the first
+        call."""
         assert self.bodies is not None
         params = {n: _with_unlimited_sizes(self.binder.type(t)) for n, t in d.params}
         result = _with_unlimited_sizes(self.binder.type(d.body.type))

@@ -25,8 +25,8 @@ from spectrace.core.spec.typed.uses import walk_with_definitions
 class RestartPlan:
     """What happens when a process restarts.
 
-    reset: the variables that get their initial values, in order. body: the statements that run
-    then.
+    reset: the variables that get their initial values, in order.
+    body: the statements that run after that.
     """
 
     reset: tuple[VarDecl, ...]
@@ -58,6 +58,7 @@ def restart_of(model: Model, decl: InstanceDecl, process: str) -> RestartPlan:
 
 
 def _first_step(model: Model, counter: VarDecl) -> ir.Assign:
+    """Returns the assignment of a program counter's initial value."""
     assert counter.process
     ident = model.processes[counter.process].ident
     path = () if ident is None else (ir.Local(ident, "self"),)

@@ -1,5 +1,4 @@
-"""Turns a scenario into an instance of its own, so that any engine can decide whether it is
-possible.
+"""Turns a scenario into an instance of its own, so that any engine can decide if it is possible.
 
 A scenario lists steps as counterexamples print them. Each *line* is a step, an `expect` with a
 condition, or `...` for any number of other steps:
@@ -206,6 +205,7 @@ def _restrict_action(
     end = _set_counter(
         count, ir.If(count.type, follows, incremented, count) if loose else incremented
     )
+    # A line with `from` may have added a name for the sender, which the conditions then need.
     receive = max((option.action.receive for _, option in own), key=lambda r: bool(r and r.sender))
     return replace(action, body=(*head, *body, end), receive=receive, fair=(), drawn=0)
 
@@ -245,8 +245,7 @@ def _restrict_choices(body: Block, cases: Cases) -> Block:
 
 
 def _require_choices(body: Block, case: ir.Expr, candidate: Candidate) -> Block:
-    """Extends a body so that, if `case` is true, a step must choose the candidate's wanted
-    values."""
+    """Extends a body so that, if `case` is true, a step must choose the candidate's values."""
     for name, values in candidate.wanted:
         counter = ir.Read(COUNTER, MATCHED + name)
         has_all = ir.If(types.BOOL, case, apply("eq", counter, number(len(values))), TRUE)
@@ -261,8 +260,7 @@ def _require_choices(body: Block, case: ir.Expr, candidate: Candidate) -> Block:
 
 
 def _count_choices(body: Block, case: ir.Expr, name: str, values: tuple[ir.Expr, ...]) -> Block:
-    """Extends a body so that choosing the next of `values` for `name` advances that name's
-    counter."""
+    """Extends a body so that choosing the next of `values` for `name` advances its counter."""
     counter = ir.Read(COUNTER, MATCHED + name)
 
     def count(s: ir.Stmt) -> Iterator[ir.Stmt]:
@@ -332,6 +330,8 @@ def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> C
             for s in statements(a.body)
             if isinstance(s, ir.Choose) and ir.base_name(s.name) == name
         ]
+        # One value for one `choose` becomes its condition. That suffices if the `choose` is at the
+        # top level of the body, where it runs exactly once.
         is_single = len(choices) == len(values) == 1
         if is_single:
             choice = choices[0]
@@ -342,6 +342,7 @@ def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> C
 
 
 def _identity_conditions(e: ScenarioEvent, a: Transition) -> tuple[ir.Expr, ...]:
+    """Returns the condition that `self` is the process that the line names, if it names one."""
     own = dict(a.params).get("self")
     if e.identity is not None and own is not None:
         return (_equal(ir.Local(own, "self"), e.identity),)
@@ -369,6 +370,8 @@ def _forged_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Ca
     params = [ir.Local(t, n) for n, t in a.params]
     first = len(params) - len(m.payload.fields)
     conds = [*_identity_conditions(e, a), *(_equal(params[first + at], v) for at, v in e.given)]
+    # The parameter before the fields, unless it is `self`, is the other party: the addressee in a
+    # set network, and the sender in the others.
     for end in (e.to, e.sender):
         if end is not None and first > 0 and params[first - 1].name != "self":
             conds.append(_equal(params[first - 1], end))
@@ -414,6 +417,7 @@ def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candi
 def _bind_event(instance: Instance, e: ScenarioEvent) -> ScenarioEvent:
     """The line with values of this instance."""
     if e.sender is not None and not e.forged and instance.messages[e.name].sender is None:
+        # A `single process` is the only possible sender, so it may be named anyway.
         is_single = isinstance(e.sender, ir.Const) and e.sender.value in instance.model.processes
         if not is_single:
             raise BindError(

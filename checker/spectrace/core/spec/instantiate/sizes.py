@@ -84,10 +84,10 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
 
 
 def used_sizes(e: Any, unvisited: dict[str, Def] | None = None) -> set[str]:
-    """The parameters and sorts that a closed expression depends on.
+    """Returns the parameters and sorts that an expression without free names depends on.
 
-    unvisited: if given, all that evaluating it needs is included: the sorts in its types, and what
-        these definitions use. Each is removed on its visit.
+    unvisited: the definitions, to follow calls into. Each is removed when it is visited. If this is
+        given, the sorts in the types of the expression count too.
     """
     if isinstance(e, ir.Param):
         return {e.name}
@@ -120,8 +120,7 @@ def _check_size(model: Model, name: str, v: Value, given: ir.Expr | None) -> Non
 
 
 def _check_range(binder: Binder, name: str, given: ir.Expr | None) -> None:
-    """Raises BindError if a parameter is outside its range, whose ends may depend on other
-    sizes."""
+    """Raises BindError if a parameter is outside its range, which may depend on other sizes."""
     declared = binder.model.params[name].type
     if not isinstance(declared, types.Int) or declared.lo is None or has_capacities(declared):
         return
@@ -148,8 +147,7 @@ def _all_quorums(binder: Binder, name: str) -> list[frozenset[Value]]:
 
 
 def _smallest_quorums(binder: Binder, one: str, other: str) -> list[list[frozenset[Value]]] | None:
-    """Returns a smallest quorum of each of two families, such that they overlap as little as
-    possible.
+    """Returns a smallest quorum of each of two families, with as little overlap as possible.
 
     If these two intersect, all do. The result is None unless both families are over a large sort
     and depend only on the size of a set (quorums.py).

@@ -47,6 +47,8 @@ def sized_subsets(domain: Expr, name: str, condition: Expr) -> Expr:
     listed = Const(trim_capacity(t, total), frozenset(map(frozenset, subsets)), span=domain.span)
     if isinstance(whole, Const) or (isinstance(whole, Apply) and whole.op == "all"):
         return listed
+    # The set depends on the state. So `listed` has the subsets of its whole element type, and these
+    # are filtered at run time.
     s = Local(t, fresh_name("s"))
     if total:
         return SetOf(listed.type, s.name, listed, apply("subset", s, whole), s, span=domain.span)

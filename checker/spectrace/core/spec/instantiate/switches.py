@@ -68,6 +68,7 @@ def find_disabled_actions(instance: Instance, never: Collection[str]) -> dict[st
     for a in instance.actions:
         for message, settings in _sent(a.body, conditions, ()):
             known = senders.setdefault(message, {})
+            # One send that no parameter disables, shown by (), is enough to keep the message.
             known[a.name] = settings if known.get(a.name, settings) else ()
     handlers = {a.name: senders.get(a.receive.message, {}) for a in actions if a.receive}
 
@@ -104,6 +105,8 @@ def find_premise_params(
     """
     model = instance.model
     premises = list(_list_premises(instance, antecedent, model))
+    # If the premise reads no state, every parameter in it is a cause. Otherwise only those count
+    # that make one of its conjuncts false.
     is_constant = not reads(antecedent.condition) or not any(map(free_names, premises))
     for premise in premises:
         for written in _list_premises(model, antecedent, model):
@@ -142,7 +145,10 @@ def _keep_conjuncts_on(variables: set[str], e: Expr) -> Expr:
 
 
 def _list_premises(owner: Instance | Model, antecedent: Antecedent, model: Model) -> Iterator[Expr]:
-    """The left sides or sets at the place of an antecedent, after binding or as written."""
+    """Yields the left sides or sets at the place of an antecedent.
+
+    owner: the instance, to get them with the values of parameters, or the model, as written.
+    """
     if not antecedent.span:
         return
     yield from (prop.first for prop in owner.temporal if prop.span == antecedent.span)

@@ -1,4 +1,6 @@
-"""The front end, from text to Model. The core and the engines never import it.
+"""The front end of the `.spec` language: from text to a Model, the typed spec with open sizes.
+
+The typed core (../typed/) and the engines never import it.
 
 load.py runs the passes in this order:
 

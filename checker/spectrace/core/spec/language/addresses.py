@@ -44,8 +44,7 @@ def _extreme(op: str, a: Bound, b: Bound) -> Bound:
 
 
 def check_gaps(names: Names, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
-    """Returns the statements with a check in each `send` whose addressee may lie between the
-    ranges."""
+    """Adds a check to each `send` whose addressee may lie between the ranges."""
 
     def check(stmt: ir.Stmt) -> list[ir.Stmt]:
         if isinstance(stmt, ir.Send) and stmt.to and isinstance(stmt.to.type, Int):
@@ -59,8 +58,7 @@ def check_gaps(names: Names, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
 
 
 def _fit_one_of(to: ir.Expr, processes: list[Process], name: str) -> ir.Expr:
-    """Returns an expression that is `to` if one of the processes has that identity, and else
-    fails."""
+    """Returns an expression that is `to`, but fails if none of the processes has that identity."""
     ranges = ranges_of(processes)
     kinds = dict.fromkeys(p.name for p in reversed(processes))
     what = "the identities of " + ", nor those of ".join(kinds)

@@ -54,6 +54,7 @@ class Converter:
         return ir.Let(converted.type, value.name, e, converted, span=self.span)
 
     def _convert_parts(self, x: ir.Local, t: Type) -> ir.Expr | None:
+        """Returns the conversion of `x` to t, or None if the types have different shapes."""
         match x.type, t:
             case types.Enum() as own, types.Enum() if own.name == t.name:
                 return self._enum(x, own, t)
@@ -132,8 +133,8 @@ class Converter:
         return converted
 
     def _map(self, x: ir.Local, own: types.MapOf, t: types.MapOf) -> ir.Expr | None:
-        """Converts the keys and values of a map. A map is total, so keys must correspond one to
-        one."""
+        """Converts the keys and values of a map. Maps are total, so keys must match one to one."""
+        # The result is built for each key of t, so that key is converted backwards to look `x` up.
         exact = Converter(self.fresh, self.span)
         # Called only to raise CannotConvert if a key has no counterpart.
         exact.convert(ir.Local(own.key, x.name), t.key)

@@ -2,7 +2,8 @@
 
 A fix is replacement text for the span of a diagnostic, such as `not ` for the `!` in `!a`. It comes
 from a hint that carries a replacement (hints.py). A fix is offered only if it removes the error and
-causes no new one, which is tested by applying it and loading the text again.
+causes no new one, which is tested by applying it and loading the text again. The fix for a syntax
+error may uncover errors elsewhere.
 """
 
 from __future__ import annotations
@@ -64,7 +65,8 @@ def _form_one_word(a: str, b: str) -> bool:
 def _removes_error(d: Diagnostic, text: str, before: list[Diagnostic]) -> bool:
     """Does this replacement remove the error without causing a new one?"""
     after = _errors(Source(d.source.name, apply_replacement(d.source.text, d.span, text)))
-    if d.code.startswith("E1"):  # a syntax error may hide other errors
+    # A syntax error may hide other errors, so it is enough that none is left at this place.
+    if d.code.startswith("E1"):
         end = d.span.column + len(text)
         unrelated = {x.message for x in before} - {d.message}
         here = [x.span for x in after if x.span.line == d.span.line and x.message not in unrelated]

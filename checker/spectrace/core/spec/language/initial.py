@@ -70,7 +70,7 @@ def initial_value(infer: Infer, v: Variable) -> ir.Expr:
         where = infer.boolean(d.where, "the condition")
         value = ir.SetOf(Set(v.cell), x.name, domain, where, x, span=d.init.span)
     footprint = scope.footprint
-    # Other cases are already reported.
+    # The scope already refuses `sent` in a process, and `byzantine` except for a ghost.
     if at := (footprint.sent if v.process is None else None) or (
         footprint.byzantine if v.ghost else None
     ):

@@ -43,6 +43,9 @@ class Instances:
 
     defaults: the parameters that have a default.
     properties: the kind of each property, by name.
+    actions: the names of the actions, without handlers.
+
+    The `report` methods take an error code, a message, a span, what was expected, and a hint.
     """
 
     def __init__(
@@ -64,7 +67,7 @@ class Instances:
 
     def read(self, d: s.InstanceDecl) -> m.InstanceDecl:
         self.sizes: dict[str, ir.Expr] = {}
-        self.display: dict[str, tuple[str, ...]] = {}
+        self.display: dict[str, tuple[str, ...]] = {}  # the names of identities, by sort
         self.expect: s.ExpectItem | None = None
         self.counts: dict[str, m.Count] = {}
         faults: list[m.FaultDecl] = []
@@ -259,8 +262,8 @@ class Instances:
         return [m.FaultDecl(kind, target.name if target else None, budget, span=item.span)]
 
     def _reset(self, item: s.ResetItem, before: dict[str, list[str]]) -> list[str]:
-        """Reads `volatile x` or `durable x`. Returns the variable's name in the model, if it is
-        valid."""
+        """Reads `volatile x` or `durable x`. Returns a list with x's name in the model, if
+        found."""
         if item.process and item.process.name not in self.names.processes:
             self.report.unknown("E507", "process", item.process, self.names.processes, "a process")
             return []
@@ -301,8 +304,7 @@ class Instances:
         return []
 
     def _hide(self, item: s.ResetItem) -> list[str]:
-        """Returns the ghosts that `hide g` names: those of all processes, unless it names a
-        process."""
+        """Returns the ghosts that `hide g` names: those of all processes, unless it names one."""
         candidates = [
             v
             for v in self.names.all_vars()
@@ -345,6 +347,7 @@ class Instances:
     def _view(self, item: s.ViewItem, d: s.InstanceDecl) -> list[ir.Expr]:
         """The expressions of one `view` line. An instance may have several such lines."""
         named = [x.name for x in d.items if isinstance(x, s.AsksItem | s.ExpectItem) and x.name]
+        # Only the first `view` line reports these, so that each is reported once.
         for name in named if item is next(x for x in d.items if isinstance(x, s.ViewItem)) else ():
             if name.name in self._whole_graph_properties():
                 text = f"`{name.name}` needs the whole state graph, but a view omits states"
@@ -372,6 +375,8 @@ class Instances:
         return kind
 
     def _asks(self, item: s.AsksItem) -> None:
+        """Checks an item that names a temporal property or a refinement for this instance to
+        check."""
         self._refer(item.name, self.names.properties.get(item.name.name))
         candidates = self._whole_graph_properties()
         if item.name.name not in candidates:
@@ -413,6 +418,7 @@ class Instances:
             self.report.error("E205", text, item.name.span, "a name that is used once")
         elif kind == "on" and not (names.messages[name].handlers or self.report.unparsed_names):
             self.report.error("E510", f"no process handles `{name}`", item.name.span, "a handler")
+        # An earlier item for the same name says the opposite. A fairness of None is `unfair`.
         if any((k, n, f is None) == (kind, name, bool(item.fair)) for k, n, f in before):
             self._report_contradiction(f"`{name}` is both fair and unfair", item)
         spans = (
@@ -503,8 +509,7 @@ def literal(e: s.Expr) -> int | None:
 
 
 def value_of(infer: Infer, e: s.Expr, name: str, t: Type) -> ir.Expr:
-    """Type-checks and returns an expression that gives a parameter or a budget a value of type
-    t."""
+    """Type-checks an expression that gives a parameter or a budget a value of type t."""
     typed = infer.expr(e)
     same = all(isinstance(typed.type, kind) for kind in (Int, Bool, Enum) if isinstance(t, kind))
     if isinstance(t, Enum) and isinstance(typed.type, Enum):

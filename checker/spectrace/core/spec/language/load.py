@@ -84,8 +84,8 @@ class Reading:
 def load_model(source: Source, above: tuple[Path, ...] = (), refined: bool = True) -> m.Model:
     """The model a text declares. Raises SpecErrors with everything that is wrong with it.
 
-    above: the chain of specs that refine this one. refined: whether to read its own abstract
-    specs, which are in other files.
+    above: the chain of specs that refine this one.
+    refined: whether to read its own abstract specs, which are in other files.
     """
     reading = read_text(source, above, load_file if refined else None)
     if reading.errors:
@@ -133,7 +133,12 @@ def read_text(
 
 
 class Loader:
-    """Makes the model of one syntax tree; errors go to the report."""
+    """Makes the model of one syntax tree; errors go to the report.
+
+    The constructor desugars the tree and fills the symbol tables, which is all that `Phrases` and
+    `parse_steps` need. `model` types the rest. The second argument of `make_checker` says what an
+    expression may read (scope.py).
+    """
 
     def __init__(
         self, tree: s.File, source: Source, report: Report, read: Read = read_file
@@ -323,6 +328,7 @@ class Loader:
                 text = "a quorum is the same for all processes, but this one depends on `self`"
                 self.report.error("E311", text, d.predicate.span, "parameters, sizes, and numbers")
         else:
+            # Without a predicate, the quorums are the majorities.
             doubled = ir.Apply(INT, "mul", (ir.Const(INT, 2), ir.Apply(INT, "len", (local,))))
             where = ir.Apply(BOOL, "gt", (doubled, ir.Size(INT, sort.name)))
         everyone = ir.Apply(Set(members), "subsets", (ir.Apply(Set(sort), "all", (), sort),))

@@ -9,7 +9,8 @@ only if building it again would give the same:
 - The files that a spec imports or refines are known only after loading, so they cannot be in the
   key. A model lists them with their texts, and `_is_current` compares these with the files.
 
-A *stored* source carries its modules with it. Its key includes them, and no file is compared.
+A *stored* source, as the nodes of a cluster get it, carries its modules in `Source.imported`. Its
+key includes them (`packed`), and no file is compared.
 """
 
 from __future__ import annotations
@@ -44,6 +45,7 @@ MODELS_IN_MEMORY = 64  # models that are also kept in memory
 
 def model_of(source: Source, refined: bool = True) -> Model:
     """The model of a text. refined: whether to read its abstract specs. Raises SpecErrors."""
+    # A lemma file is also kept in `imported`. If it is the only entry, the source is not stored.
     if refined and source.lemmas and len(source.imported) == 1:
         return _model_with_lemmas(source)
     # use the stored modules, not the current files

@@ -4,6 +4,9 @@ The lines below an `import`, such as `room = 3`, give values to the module's sor
 Some of what the module has declared can only be tested once an instance gives the sizes: that a
 number lies in its parameter's range, and that two parameters of one sort are distinct. These tests
 are returned as conditions, which load.py adds to the spec's assumptions.
+
+The expansion of the import leaves an `ArgumentDecl` for each. Its `value` is None for a sort, and
+`distinct` has the earlier parameters of the same sort.
 """
 
 from __future__ import annotations

@@ -115,6 +115,7 @@ class Report:
             self.warnings.append(FixableDiagnostic(code, message, span, self.source, None, hint))
 
 
+# Words of other languages, with the word of this one that a hint suggests for them.
 SYNONYMS = {
     "null": "none",
     "nil": "none",
@@ -309,8 +310,7 @@ class Names:
     steps: dict[Span, str] = field(default_factory=dict)  # see `steps_by_span`
 
     def fresh(self, name: str) -> str:
-        """Returns a name for a bound variable that occurs nowhere else in the model, such as
-        `x#7`."""
+        """Returns a name for a bound variable that is unique in the model, such as `x#7`."""
         self.counter += 1
         return f"{name.rpartition('.')[2]}#{self.counter}"
 

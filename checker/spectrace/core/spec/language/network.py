@@ -123,6 +123,7 @@ class Network:
             )
         if not isinstance(site.to, Int):
             return idents[0] if idents else site.to
+        # A number may address processes over several ranges (addresses.py).
         if ranges := ranges_of(p for p, _ in msg.handlers):
             return enclose(ranges)
         ranges = ranges_of(self.names.processes.values())  # nobody handles it
@@ -142,6 +143,7 @@ class Network:
         if not places:
             return None
         asked = places[0]
+        # One `send` for each kind of process that has some; "" stands for the global actions.
         kinds = {site.process.name if site.process else "": site for site in msg.sends}
         name = msg.name
         process = next(iter(kinds.values())).process if kinds else None

@@ -126,7 +126,12 @@ class Refinements:
 
 
 class Mapping:
-    """Reads the lines of one refinement."""
+    """Reads the lines of one refinement.
+
+    spec: the abstract spec.
+    lines: the lines of the mapping, by the abstract name.
+    unmapped: the abstract names with no line and no namesake here, which are reported together.
+    """
 
     def __init__(self, of: Refinements, d: s.RefinesDecl, spec: m.Model) -> None:
         self.names = of.names
@@ -231,6 +236,7 @@ class Mapping:
         infer.expect(e, t)
         what = f"`{name}` of {self.d.name.name}"
         value = infer.expr(e) if has_unknown(t) else infer.expr_as(e, t, what)
+        # `extended` is a copy, so take over its counter, or fresh names would be used twice.
         self.names.counter = self.extended.counter
         return value
 

@@ -137,6 +137,7 @@ class ScenarioReader:
             elif at := self.instances[i.name].span:
                 self.names.uses.refer(i.span, at)
         where = [i.name for i in d.instances if i.name in self.instances]
+        # A scenario that names no instance is about the first one.
         where = where or list(self.instances)[:1]
         self.given = self.instances[where[0]].names if where else {}
         own = self.names.network
@@ -173,11 +174,11 @@ class ScenarioReader:
     def _who(
         self, w: s.Who | None, able: Collection[str | None], unique: bool = True
     ) -> tuple[str | None, ir.Expr | None]:
-        """Resolves a name such as `RM1` to a kind of process and an identity; None where
-        unspecified.
+        """Resolves a name such as `RM1` to a kind of process and an identity; None if not given.
 
-        If several kinds have the same identities, one of those in `able`, which can take the step,
-        is chosen. With `unique`, there must be only one such kind.
+        The name is that of a `single process`, of an identity or enum member, or a kind with a
+        number, as in `Seat 2`. If several kinds have the same identities, one of those in `able`,
+        which can take the step, is chosen. With `unique`, there must be only one such kind.
         """
         if w is None or w.name.name == ANY:
             return None, None
@@ -359,6 +360,7 @@ class ScenarioReader:
             self.report.error("E416", f"{process} does not {role}", w.span, "a process that does")
         if identity is not None or process is None:
             return identity
+        # A `single process` has its own name as its only identity.
         return ir.Const(Enum(process, (process,)), process, span=w.span if w else None)
 
     # ── values ──

@@ -253,8 +253,7 @@ class TypeReader:
         return self._report_bad_bound(e)
 
     def _is_counted(self, x: s.Name) -> bool:
-        """Is `len(x)` allowed in a type: is x a sort, or a type that may stand for a module's
-        sort?"""
+        """Is `len(x)` allowed in a type: is x a sort, or a type that an import may give for one?"""
         t = types.BOOL if x.name == "bool" else self.declared(x.name)
         return isinstance(t, types.Sort | types.Enum | types.Bool | types.Int) and not has_open(t)
 

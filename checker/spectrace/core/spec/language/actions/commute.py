@@ -7,7 +7,8 @@ the same state, messages and errors. In `for a in S`, an iteration may:
 - add to a number or set that the loop does not otherwise read, as in `n += 1` or `s += {a}`, or
   only remove from a set;
 - send messages that no other iteration tests for. `sent M(a)` is allowed beside `send M(a)`, since
-  the loop variable is at the same position in both.
+  the loop variable is at the same position in both. In a fifo network it must send `to a`, so that
+  no two iterations use one channel.
 
 `last := a` is rejected, and so are `require` and `choose`.
 
@@ -176,9 +177,12 @@ class Commute:
         """Checks one variable that the loop writes. Returns the statements to hoist, if any.
 
         The variable must be indexed by the loop variable, or be a sum that the loop does not read.
+
+        writes: the assignments to it.
+        inside: all statements of the loop, also nested ones.
         """
         name = ir.base_name(loop.name)
-        user = self.names.by_key[var].name
+        user = self.names.by_key[var].name  # as the user has written it
         depths = {_loop_index_position(w, loop.name) for w in writes}
         # All writes go to the iteration's own location, so no read may be outside of it.
         if len(depths) == 1 and None not in depths:

@@ -57,8 +57,7 @@ def _own_indices(counter: Variable, step: Action) -> list[ir.Expr]:
 def _check_assignment(
     names: Names, counter: Variable, own: list[ir.Expr], stmt: ir.Assign
 ) -> list[ir.Stmt]:
-    """Reports an assignment to the step's own entry or, if that is uncertain, returns a check for
-    it."""
+    """Reports an assignment to the step's own entry. If uncertain, returns a check instead."""
     is_own: ir.Expr = TRUE
     for index, own_index in zip(stmt.path, own, strict=False):
         if isinstance(index, ir.Expr) and without_fit(index) != own_index:

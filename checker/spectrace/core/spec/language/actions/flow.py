@@ -71,6 +71,7 @@ class Flow:
                 case ir.IfStmt():
                     pending = self._after_branches(st, pending, seen)
                 case ir.ForAll():
+                    # The loop may not run at all, so what only it assigns is not pending after it.
                     pending = {
                         k: v
                         for k, v in self._find_overwrites(st.body, pending, seen).items()
@@ -98,6 +99,7 @@ class Flow:
         return {k: left[k] for k in left.keys() & right.keys()}
 
     def _report_overwrite(self, var: str, first: Span, at: Span) -> None:
+        # Both assignments must be written in the body that is being checked; see `check`.
         owners = {self.procedure_at_line.get(span.line) for span in (first, at)}
         if owners != {self.inside}:
             return

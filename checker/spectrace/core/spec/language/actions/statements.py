@@ -133,6 +133,7 @@ class Statements:
         path, t = self._path(v, steps)
         self.names.uses.types[stmt.target.place] = t
         v.written = True
+        # Only the new value of a ghost may read ghosts.
         before = self.scope.ghosts
         self.scope.ghosts = v.ghost
         value = self._value(stmt, v, path, t)
@@ -185,6 +186,7 @@ class Statements:
         while isinstance(e, s.Member | s.Index) and not is_process_member(self.infer, e):
             steps.insert(0, e)
             e = e.base
+        # If a module is imported as q, `q.f` has become one name, even where it is a field of q.
         if member := as_member(self.infer, e):
             root = self._root(member)
             return root and (root[0], [*root[1], *steps])
@@ -196,6 +198,7 @@ class Statements:
         return (v, steps) if v and self._may_write(v, e) else None
 
     def _variable(self, e: s.Expr) -> Variable | None:
+        """Resolves the variable `x` or `P.x` of a target. If there is none, reports an error."""
         own = self.scope.process
         if isinstance(e, s.Member) and isinstance(e.base, s.Name):
             p = self.names.processes[e.base.name]
@@ -205,7 +208,7 @@ class Statements:
                     "E203", "variable", e.name, p.vars, f"a variable of {p.name}", p.name
                 )
             elif p is own and p.vars[e.name.name].keyed:
-                self.infer.expr(e)
+                self.infer.expr(e)  # to report the error
                 return None
             return p.vars.get(e.name.name)
         if not isinstance(e, s.Name):
@@ -238,12 +241,16 @@ class Statements:
         return self._out_of_scope(e)
 
     def _out_of_scope(self, e: s.Name) -> Variable | None:
+        """Resolves a name that is neither local, global, nor a variable of the acting process.
+
+        It is accepted if exactly one process has such a variable; `_may_write` decides the rest.
+        """
         own = self.scope.process
         variables = self.names.process_vars(e.name)
         if len(variables) == 1:
             return variables[0]
         if variables:
-            self.infer.expr(e)
+            self.infer.expr(e)  # to report the error
         elif e.name in self.names.symbols:
             self._report_not_variable(e.name, a_kind(self.names.symbols[e.name].kind), e)
         elif own and e.name in own.defs:
@@ -296,8 +303,7 @@ class Statements:
         return path, t
 
     def _step(self, t: Type, e: s.Expr) -> tuple[ir.Expr | str | None, Type]:
-        """Types one index or field of a target of type t. Returns it, and the type that it
-        selects."""
+        """Types one index or field of a target of type t. Returns it, and the type of that part."""
         assert isinstance(e, s.Member | s.Index)
         if isinstance(e, s.Member):
             if isinstance(t, Record) and e.name.name in dict(t.fields):

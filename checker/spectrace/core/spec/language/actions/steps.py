@@ -147,6 +147,7 @@ class Steps:
         d = self.d
         self._check_conditions(d)
         self._label(d.body)
+        # The walk also fills `jumps`, so it must end before any target is computed.
         steps = list(self._walk(d.body, self._end, {}))
         first = self._enter(d.body, 0, self._end)
         for x, follow in steps:
@@ -158,6 +159,7 @@ class Steps:
         yield s.EnumDecl(d.span, s.Ident(self.here, kind), self.members, steps=True)
         t: s.TypeExpr = s.Named(self.here, kind)
         init = self._value(first)
+        # With parameters, as in `steps at(me: Thread)`, the counter is a map over each of them.
         for p in reversed(d.params or []):
             name = p.type.name if isinstance(p.type, s.Named) else ""
             if not name or self.process:
@@ -241,6 +243,7 @@ class Steps:
                         self._label(body)
 
     def _add_label(self, nodes: list[s.Stage], steps: list[s.ActionDecl | s.Handler]) -> None:
+        """Gives `nodes` and `steps` one new label, which is named after the steps."""
         names = [_ident(x) for x in steps]
         label = self._unused_name("_or_".join(dict.fromkeys(n.name for n in names)) or END)
         self.members.append(s.Ident(names[0].span if names else self.here, label))
@@ -253,6 +256,7 @@ class Steps:
             if isinstance(first, s.ActionDecl | s.Handler):
                 yield first
             elif isinstance(first, s.StepEither):
+                # A nested `either` shares the outer label. This keeps `_label` from adding one.
                 self.labels[id(first)] = ""
                 yield from self._first_steps(first)
             else:
@@ -282,6 +286,7 @@ class Steps:
         return self.labels[id(x)]
 
     def _loop(self, x: s.StepWhile, stages: list[s.Stage], i: int, after: LazyTarget) -> Target:
+        """Returns the jump target on entering a `while`, which is stage i."""
         if any(x is y for y in self.looping):
             text = "this `while` can loop without taking a step"
             self.report.error("E422", text, x.span, "an `action` or `on` on every path through it")
@@ -323,8 +328,7 @@ class Steps:
     # ── generated code ──
 
     def _step(self, x: s.ActionDecl | s.Handler, following: Target) -> None:
-        """Adds a step to `generated`, with a guard on the counter and a final jump to
-        `following`."""
+        """Adds a step to `generated`, with a guard on the counter and a jump to `following`."""
         at = empty_span_after(_ident(x).span)
         params = self.d.params or []
         now = s.Binary(at, "==", self._counter(at), s.Name(at, self.labels[id(x)]), at)

@@ -106,6 +106,7 @@ class Sums:
         add at different keys, the assignment is `m := {k: m[k] + sum(… terms for k) …}`.
         """
         w = writes[0]
+        # An update within a nested loop is not hoisted, nor are updates at different depths.
         inner = [
             x
             for st in statements(loop.body)
@@ -136,6 +137,8 @@ class Sums:
             or not isinstance(old.args[0].type, MapOf)
         ):
             raise CannotHoist
+        # The last index varies, as in `m[f(a)] += d(a)`. So check each key of the map, and assign
+        # the whole map.
         table = old.args[0]
         assert isinstance(table.type, MapOf)
         at, key = (ir.Local(table.type.key, self.names.fresh("k")) for _ in range(2))
@@ -231,9 +234,12 @@ class Sums:
         key: ir.Local | None,
         changed: frozenset[str],
     ) -> ir.Expr | None:
-        """The total that `body` adds by `writes`, or None.
+        """Returns an expression for the total that `body` adds by `writes`; None if it has none.
 
-        `changed`: the variables that the iteration has already written.
+        It keeps the `let`s and `if`s of the body on which the terms depend.
+
+        key: if given, only the updates of the map at this key count.
+        changed: the variables that the iteration has already written.
         """
         if not body:
             return None
@@ -276,11 +282,8 @@ class Sums:
         return ir.Apply(INT, "add", (term, rest), span=st.span)
 
     def _before_loop(self, e: ir.Expr, changed: frozenset[str]) -> ir.Expr:
-        """Returns `e` if it reads nothing in `changed`, so that it has the same value before the
-        loop.
-
-        Otherwise raises CannotHoist.
-        """
+        """Returns `e`, to be evaluated before the loop. Raises CannotHoist if it reads
+        `changed`."""
         if self.names.reads(e) & changed or (NETWORK in changed and self._reads_network(e)):
             raise CannotHoist
         return e
