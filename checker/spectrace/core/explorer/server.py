@@ -154,8 +154,7 @@ class ExplorerHandler(BaseHTTPRequestHandler):
             raise RequestError(HTTPStatus.FORBIDDEN, text)
 
     def _explain_wrong_host(self, host: str) -> str:
-        """Returns the text for a wrong Host header, whose usual cause is a port forwarded to
-        another."""
+        """Returns the text for a wrong Host header, which usually comes from port forwarding."""
         port = self.server.server_port
         text = f"this server answers only as {HOST}:{port}"
         text += f"; forward the same port: ssh -L {port}:{HOST}:{port}"
@@ -186,6 +185,7 @@ class ExplorerHandler(BaseHTTPRequestHandler):
 
     def _execute(self, request: dict[str, Any]) -> dict[str, Any]:
         explorer = self.server.explorer
+        # Each request has the whole trace, as the index of its start and of each step.
         try:
             explorer.go(request["choices"])
             match self.path:

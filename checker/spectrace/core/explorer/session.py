@@ -103,8 +103,11 @@ class Explorer:
         if not self.starts:
             raise UsageError(f"{self.presenter.title} has no initial state")
         self.choices: list[int] = [0]
+        # The states are in the presenter's exported form, that of a `Trace`. `_state` converts the
+        # last one for the machine, which also takes its level: `len(self) + 1`.
         self._states = [self.starts[0]]
         self._steps: list[results.Step] = []
+        # By the choices that lead to a state: its steps, and whether the list is complete.
         self._enabled_cache: dict[tuple[int, ...], tuple[list[EnabledStep], bool]] = {}
 
     def _iterate_initial(self) -> Iterator[State]:
@@ -480,6 +483,7 @@ def _stopping_at_limits() -> Iterator[None]:
 
 
 def _has_values(state: State, values: State) -> bool:
+    """Returns whether a state agrees with `values`, which may lack some variables."""
     return values.items() <= state.items()
 
 

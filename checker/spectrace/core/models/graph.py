@@ -40,14 +40,14 @@ class ExploredGraph:
         self.presenter = presenter
         self.machine = presenter.machine
         self.states: list[State] = []
-        self.levels: list[int] = []
-        self.numbers: dict[Hashable, int] = {}
+        self.levels: list[int] = []  # the depth of each state, from 1
+        self.numbers: dict[Hashable, int] = {}  # by the key of a state
         self.edges: dict[EdgeId, dict[str, None]] = {}  # with the labels of their steps
-        self.parents: dict[int, int] = {}
+        self.parents: dict[int, int] = {}  # on a shortest path; initial states have none
         self.without_successors: set[int] = set()
         self.bad_states: dict[int, str] = {}  # with their violations
         self.bad_edges: dict[EdgeId, str] = {}
-        self.checked = False
+        self.checked = False  # whether the properties were checked everywhere in time
         self._explore()
         self._check_properties()
 

@@ -42,6 +42,7 @@ class Line:
     loose: bool
     """Whether other steps may come before it."""
     condition: Property | None = None
+    """The condition of an `expect` line; None for a step."""
 
     def matches(self, label: str) -> bool:
         return self.text == _find_action(label) or _compact(self.text) == _compact(label)
@@ -177,14 +178,17 @@ class LabelSearch:
                 yield from self._pass_conditions(longer, done)
 
     def _pass_conditions(self, path: Path, done: int) -> Iterator[Node]:
-        """Yields the node for a path, and one more for each following `expect` that is true
-        there."""
+        """Yields the node for a path, and one more for each next `expect` that is true there.
+
+        `run` stops at a node that has followed all lines, so `done` never indexes past them.
+        """
         yield Node(path, done)
         while (goal := self.lines[done].condition) and goal.holds(None, path.state, path.level):
             done += 1
             yield Node(path, done)
 
     def _explain(self, line: Line, path: Path) -> str:
+        """Says why a line cannot be followed at the end of a path."""
         presenter = self.presenter
         if line.condition:
             reason = presenter.explain(line.condition, presenter.make_trace(path))

@@ -8,8 +8,8 @@ A state has three forms:
 
     the machine's   what `StateMachine` takes and returns
     exported        what a `Trace` holds. It can be compared with the states of an ITF file (a
-                    JSON format for traces): in TLA+ the values are plain, and in `.spec` those
-                    that exceed a bound are restored
+                    JSON format for traces). In TLA+ it has Python values. In `.spec`, a value
+                    that a step beyond the bound could not store in its variable is put there
     named           what the library returns to its caller, with identities by their names
 
 A *level* is the position of a state in its trace, from 1.

@@ -1,10 +1,9 @@
 """The steps of a `StateMachine` as small numbers, for tools that hold a large state graph.
 
-These are `spectrace.state_space` and the drivers, which test code against the steps of a spec. They
-hold millions of steps, and cannot afford a dict for each state or an object for each step. So they
-know a state by its *key*, a compact hashable form, and a step by the number of its *label*, which
-is the step without its two states. `Prepare(r1)` has one number, in however many states it is
-taken.
+`spectrace.state_space` and the drivers, which test code against the steps of a spec, hold millions
+of steps. They cannot afford a dict for each state or an object for each step. So they know a state
+by its *key*, a compact hashable form, and a step by the number of its *label*, which is the step
+without its two states. `Prepare(r1)` has one number, in however many states it is taken.
 """
 
 from __future__ import annotations
@@ -44,7 +43,7 @@ class StepTable:
         self._error = error
         self._positions = {action: n for n, action in enumerate(machine.actions)}
         self._numbers: dict[StepLabel, int] = {}
-        self._origins: dict[int, Any] = {}
+        self._origins: dict[int, Any] = {}  # `Step.origin` of the first step with each label
 
     def key(self, state: State) -> Key:
         return self.machine.key(state)
@@ -113,5 +112,8 @@ class StepTable:
         return Step(action, label.choices, after, None, received, label.sent, origin=origin)
 
     def confirm_step(self, before: State, number: int, after: State) -> Step:
-        """A step as the reference interpreter takes it. Raises Disagreement if it does not."""
+        """Returns a step as the reference interpreter takes it. Raises Disagreement if it does not.
+
+        Only a subclass that lists the steps with another engine has something to compare.
+        """
         return self.make_step(number, after)

@@ -25,7 +25,7 @@ class Tracker(Generic[C]):
     key: Callable[[C], Hashable]
     limit: int
     on_limit: Callable[[], None]
-    """Is called if there are more than `limit` candidates. Unless it raises, the rest is cut."""
+    """A callback for more than `limit` candidates. Unless it raises, the excess is dropped."""
     subsumes: Callable[[C, C], bool] | None = None
     """Of two candidates with one key, does the first make the second needless? By default, yes."""
     on_merge: Callable[[C, C], None] | None = None
@@ -43,6 +43,7 @@ class Tracker(Generic[C]):
         return self.distinct(found)
 
     def distinct(self, candidates: list[C]) -> list[C]:
+        """Returns the candidates without the needless ones, and at most `limit` of them."""
         if len(candidates) < 2:  # the key of a large state is costly
             return candidates
         if self.subsumes:

@@ -1,1 +1,1 @@
-"""What people and other tools read: text, explanations, traces, graphs, TLA+ and SMT-LIB."""
+"""What people and other tools read: text, explanations, traces, diagrams and exported TLA+."""

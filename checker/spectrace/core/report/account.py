@@ -74,7 +74,10 @@ def list_spec_omissions(instance: Instance, result: Result, walked: bool) -> Ite
 
 def list_omitted_properties(instance: Instance, walks: Result | None = None) -> list[NotChecked]:
     """The properties of the spec that a search, or the given walks, leave unchecked."""
+    # An instance that hides ghosts (auxiliary variables) has a model without the properties that
+    # read them. `unhidden` is the whole one.
     model = instance.unhidden or instance.model
+    # A scenario that is declared for other instances is no omission.
     elsewhere = {
         s.name for s in model.scenarios if s.instances and instance.name not in s.instances
     }
@@ -96,7 +99,7 @@ def list_omitted_properties(instance: Instance, walks: Result | None = None) -> 
 
 
 def list_dropped_properties(instance: Instance) -> list[NotChecked]:
-    """The claims about real runs that an instance loses, by `hide` or `view`."""
+    """Lists the properties that an instance loses by `hide` or `view`, except scenarios."""
     scenarios = {each.name for each in (instance.unhidden or instance.model).scenarios}
     entries = list_omitted_properties(instance)
     return [x for x in entries if x.subject not in scenarios and x.reason != ASKED_ELSEWHERE]
@@ -109,7 +112,11 @@ def _find_properties(owner: Model | Instance) -> dict[str, Span | None]:
 
 
 def _explain_omission(model: Model, name: str, instance: Instance) -> tuple[str, str, bool]:
-    """Why an instance lacks a property, the remedy, and whether the spec says so."""
+    """Returns why an instance lacks a property, the remedy, and whether that is intended.
+
+    It is intended if the spec leaves the property to another instance, which `asks` for it or lacks
+    the `hide` or `view` that drops it here. So is a scenario that a changed instance has lost.
+    """
     from spectrace.core.spec.typed.model import InstanceDecl
 
     declared = model.instances.get(instance.name, InstanceDecl(instance.name))

@@ -6,8 +6,9 @@ A test, a monitor or a log can agree with a spec and yet never reach parts of it
     coverage.record(action, state_before, dict(step.binders), step.received)
     print(coverage.never_taken)  # ['Expire', 'Pay, line 17: status[o] := refunded']
 
-Code that runs `CompiledInstance(..., branches=True)` itself passes what that returns to `add`,
-which saves running the step again. What the parameters of the instance rule out is not counted.
+`record` runs a step again to see its branches. A caller that has run it with
+`CompiledInstance(..., branches=True)` has them already, and uses `add`. Actions and branches that
+the parameters of the instance rule out are not counted.
 """
 
 from __future__ import annotations
@@ -91,6 +92,7 @@ class SpecCoverage:
         step = next(s for s in self._compiled.by_name[action.name] if _key(s.action) == key)
         parameters = {ir.base_name(n): arguments[n] for n, _ in action.params if n in arguments}
         for choices, _, result in self._compiled.run_all(step, state, parameters, received):
+            # A run that succeeds gives a tuple, whose third part is the mask of its branches.
             if isinstance(result, tuple) and all(arguments.get(n, v) == v for n, v in choices):
                 self.branches |= result[2]
                 return
@@ -115,6 +117,7 @@ class SpecCoverage:
         elif isinstance(s, ir.IfStmt):
             true_bit, false_bit = self._bits.get(s.span, (0, 0)) if s.span else (0, 0)
             yield true_bit, s.then
+            # An `elif` is a nested `if` with its own bits, so reaching it is no branch.
             yield 0 if self._has_elif(s) else false_bit, s.orelse
 
     def _has_elif(self, s: ir.IfStmt) -> bool:
@@ -252,6 +255,7 @@ def _indentation(source: Source, line: int) -> int:
 
 def _block(source: Source, head: int, head_end: int) -> range:
     """The indented lines after a heading that takes the lines from `head` to `head_end`."""
+    # The lines of imported modules have an offset, `head - local.line`.
     file, local = source.place(Span(head, 1, head, 1))
     last = head_end
     for line in range(head_end + 1, head - local.line + len(file.lines) + 1):

@@ -1,8 +1,12 @@
 """Formats values, steps and changes in the terms of the spec.
 
 Examples are `RM2: Prepare` and `rm_state[RM2]: working → prepared`. All output about traces is
-built from these texts; layout and colours are decided elsewhere. Hidden variables (the network and
-the budgets of faults) are not listed: messages appear where they are sent and received.
+built from these texts; layout and colours are decided elsewhere. Hidden variables, which the
+checker adds for the network and the faults, are not listed, except the sets of Byzantine processes.
+Messages appear where they are sent and received.
+
+An *identity* is a member of a sort, such as `RM2`. A step's `binders` are the values of its
+parameters and choices, by names that the checker has made unique; `base_name` restores the user's.
 """
 
 from __future__ import annotations
@@ -336,6 +340,7 @@ class Display:
             return message
         if before is None:
             return None
+        # In a FIFO network, the step has chosen only a channel and a position in it.
         for channels in self._network_values(before):
             queue: tuple[Rec, ...] = channels.get(chosen["sender"], {}).get(chosen["receiver"], ())
             if chosen["at"] < len(queue):

@@ -61,6 +61,7 @@ def unbounded_growth_hint(instance: Instance, growing: Sizes) -> str | None:
     if not names:
         return None
     owners = _find_owners(instance)
+    # Suggest half of the size reached. The lower end of a range does not fit `<=`.
     examples = (
         f"{owners[capacity].bound}{max(1, size // 2)}"
         for capacity, size in growing.items()
@@ -128,6 +129,7 @@ def _sized_values_in(
             for field, field_type in fields:
                 yield from _sized_values_in(field_type, f"{record}.{field}")
             return
+        # A fifo network is a map of maps of channels, which share one entry in the report.
         case types.MapOf(_, channel) if expression == IN_FLIGHT:
             yield from _sized_values_in(channel, name, expression, quantifier)
             return

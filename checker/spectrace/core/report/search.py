@@ -3,6 +3,10 @@
 The text has a title, the verdict with its scope, and then any counterexample with its explanation.
 A failure is repeated in the last line as `file:line: verdict`, which editors can follow. The
 verdict is always the second line, since programs read it there.
+
+A verdict may cover less than the user thinks. A *bound* cuts off states, a *view* merges those that
+agree on some expressions, and random walks only sample. `not_checked` lists such gaps; one is
+*intended* if the user has asked for it or declared it.
 """
 
 from __future__ import annotations
@@ -123,7 +127,7 @@ class SearchReport(CommandResult, ABC):
 
     @abstractmethod
     def list_steps(self) -> list[tuple[str, int | None]]:
-        """The label of each step of the counterexample, with its action's line in the file of
+        """Lists the counterexample's labels, each with its action's line in the file of
         `locate`."""
 
     @abstractmethod
@@ -158,10 +162,10 @@ class SearchReport(CommandResult, ABC):
 
     @cached_property
     def not_checked(self) -> list[NotChecked]:
-        """The things that the user has supplied and the verdict does not cover, with the
-        reasons."""
+        """The parts of the user's model that the verdict does not cover, with the reasons."""
         entries = list(self.result.omissions)
         if not self.has_failed:  # a counterexample stands, whatever else was left out
+            # Skip what the engine has listed. Entries on states share a subject, but not a reason.
             known = {(each.kind, each.subject) for each in entries if each.kind != Unchecked.STATES}
             entries += [x for x in self.list_omissions() if (x.kind, x.subject) not in known]
         if not self.checks_deadlock and self.result.verdict is not Verdict.DEADLOCK:
@@ -195,6 +199,7 @@ class SearchReport(CommandResult, ABC):
         return to_lines(self._format(verbose=True))
 
     def _format(self, verbose: bool) -> text.Lines:
+        # `others` are the further violations of a check that goes on after the first.
         others = [other.reporter(other) for other in self.result.others if other.reporter]
         reports = [report for report in others if isinstance(report, SearchReport)]
         behaviour = self.behaviour() if verbose else self.summarise_behaviour()
@@ -244,8 +249,7 @@ class SearchReport(CommandResult, ABC):
         return []
 
     def format_footer(self) -> text.Lines:
-        """The last line of a failure, such as `commit.spec:16: violated: Unanimous`; else
-        nothing."""
+        """Formats the last line of a failure, such as `commit.spec:16: violated: Unanimous`."""
         if not self.has_failed:
             return []
         file, line = self.locate()
@@ -372,7 +376,7 @@ def blocked_data(actions: list[BlockedAction]) -> list[dict[str, Any]]:
 def reason_data(reason: Reason) -> dict[str, Any]:
     return {
         **({"file": reason.file} if reason.file else {}),
-        "line": reason.line and reason.line % LINES_PER_MODULE,
+        "line": reason.line and reason.line % LINES_PER_MODULE,  # without a module's offset
         "bindings": [list(binding) for binding in reason.bindings],
         "parts": [
             {"text": p.text, "value": p.truth, "values": dict(p.values), **reason_data(p)}

@@ -222,7 +222,9 @@ class SpecReport(SearchReport):
             listed = {entry.subject for entry in self.result.omissions}
             yield from (x for x in list_trivial(instance, self.result) if x.subject not in listed)
         for lint in instance.model.warnings:
-            if lint.code in ("W606", "W607"):  # the spec may not mean what its author thinks
+            # The spec may not mean what its author thinks: a construct means something else in
+            # Python (W606), or a parameter keeps its default (W607).
+            if lint.code in ("W606", "W607"):
                 place = f"{lint.source.name}:{lint.span.line}"
                 remedy = lint.hint or "rewrite it"
                 warning = f"{lint.message} ({place})"
@@ -327,7 +329,7 @@ class SpecReport(SearchReport):
         result = self.result
         heading = self.make_captions()
         if result.trace is not None and result.stopped_by == StopCause.EVENT:
-            why = [line.plain for line in self.why()[1:]]
+            why = [line.plain for line in self.why()[1:]]  # without the empty first line
             return diagram_from_trace(instance, result.trace, **heading, wrong=True, why=why)
         for name in self.witnesses:
             if (trace := result.witness_traces.get(name)) is not None:

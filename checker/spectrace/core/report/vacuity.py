@@ -41,6 +41,7 @@ def list_trivial(instance: Instance, result: Result) -> Iterator[NotChecked]:
     """Yields a "not checked" entry for each property that holds trivially."""
     model = instance.model
     claims = {x.name: x.expr for x in model.properties if x.kind != "lemma"}
+    # The goal of a temporal property is `then` if it has two operands, and else `first`.
     claims |= {x.name: x.then or x.first for x in model.temporal if not x.formula}
     circular = {x.name for x in model.temporal if _is_circular(x)}
     places = {x.name: model.source.locate(x.span) for x in _list_properties(model)}
@@ -74,7 +75,10 @@ def _list_properties(owner: Model | Instance) -> list[Property | Temporal]:
 
 
 def _is_placeholder(claim: Expr) -> bool:
-    """Returns whether a claim is written as `true`, perhaps after `forall` and `implies`."""
+    """Returns whether a claim is written as `true`, perhaps after `forall` and `implies`.
+
+    `and`, `or` and `implies` are represented as an `If` with a constant branch.
+    """
     match claim:
         case Quant(kind="forall"):
             return _is_placeholder(claim.body)
@@ -84,8 +88,7 @@ def _is_placeholder(claim: Expr) -> bool:
 
 
 def _is_circular(prop: Temporal) -> bool:
-    """Returns whether the left side of a `leads_to` contains its goal, as in `P and Q leads_to
-    P`."""
+    """Returns whether a `leads_to` has its goal on the left, as in `P and Q leads_to P`."""
     if prop.kind != "leads_to" or prop.then is None:
         return False
     given = list(conjuncts(prop.first))

@@ -45,6 +45,7 @@ A process is not reduced if its steps cannot be enumerated in isolation. This is
 - a global action writes its variables
 - a guard follows a statement whose evaluation error the local analysis cannot see: an assignment to
   a ghost, or a `send` into a network with a capacity
+- its local graph exceeds the limits in graph.py
 
 Messages from an unreduced process, and messages that a Byzantine process can forge, are assumed to
 arrive with any content.
@@ -58,9 +59,9 @@ length. The tests check this bisimulation in both directions, state by state, on
 
 Interactions with other features:
 
-- Stuttering steps are dropped. This could create a false deadlock, or hide a step that violates a
-  `step` property. If the search finds a state where either is possible, it runs again with those
-  steps.
+- With a set network, stuttering steps are dropped. This could create a false deadlock, or hide a
+  step that violates a `step` property. If the search finds a state where either is possible, it
+  runs again with those steps.
 - Symmetry. The representative of a class must be a state that no permutation of identities maps to
   a different state of the same class. Otherwise the reduction would separate states that symmetry
   merges. A class without such a state is not merged. Only one process of each sort is analysed, so

@@ -54,6 +54,7 @@ def build_reduction(instance: Instance, strict: bool = False) -> tuple[Reduction
 
     `strict`: keep stuttering steps, so that deadlocks are preserved.
     """
+    # In a bag or fifo network, a step that keeps the local state may still consume a message.
     strict = strict or instance.network != "set"
     analysis = analyse(instance, strict)
     processes: list[ProcessReduction] = []
@@ -76,6 +77,7 @@ def analyse(instance: Instance, strict: bool = False) -> Analysis:
         except NotIsolated as error:
             obstacles.append(str(error))
 
+    # A process that is given up makes its messages foreign, so the others are explored again.
     graphs = None
     while graphs is None:
         foreign = _find_foreign_kinds(instance, isolated.keys())
@@ -92,7 +94,11 @@ def analyse(instance: Instance, strict: bool = False) -> Analysis:
 
 
 def _find_persistent_kinds(instance: Instance) -> frozenset[str]:
-    """The kinds of messages that are never removed from the network."""
+    """Returns the kinds of messages that stay in a set network for ever.
+
+    Only the removal of discarded messages assigns to the network's variables; a `send` is no
+    assignment.
+    """
     if instance.network != "set":
         return frozenset()
     assigned = assigned_variables(s for action in instance.actions for s in action.body)
@@ -164,8 +170,11 @@ def _find_observable_discards(
 
     A handler's `discard` condition removes messages from the network, so states that discard
     different ones must not be merged. But a message of `kinds` that the state cannot use is dropped
-    anyway, so discarding it is unobservable. The exception is a kind of broadcast of which some
-    state discards a message that it could still use.
+    anyway, so discarding it is unobservable.
+
+    The exception is a kind of broadcast (`to` is None) of which some state discards a message that
+    it could still use. A broadcast is removed only if all its receivers discard it, so whether that
+    state loses the message depends on the others, even on those that have no use for it.
     """
     exceptions = {
         message.name
@@ -193,7 +202,10 @@ def _find_observable_discards(
 def _make_reductions(
     classes: BisimulationClasses, representatives: dict[int, Local]
 ) -> Iterator[ProcessReduction]:
-    """The reduction for the graph's process, and by renaming for its symmetric copies."""
+    """Yields the table of the graph's process, and by renaming those of its symmetric copies.
+
+    A table maps each local state to its representative and to the messages that it can still use.
+    """
     graph = classes.graph
     variables = graph.process.variables
     me, *others = graph.identities

@@ -11,7 +11,8 @@ in the network already: it is never removed, and was sent on every path to every
 So a handler that only repeats its earlier reply does not count as a use of the request.
 
 The second result is, for each class, the messages that it can still use: those received by a step
-that counts, from it or from a class that it can reach. The search drops the others.
+that counts, from it or from a class that it can reach. The search drops a message once no process
+can use it.
 """
 
 from __future__ import annotations
@@ -40,7 +41,7 @@ class BisimulationClasses:
     def __init__(self, graph: LocalGraph, strict: bool, persistent: frozenset[str]) -> None:
         self.graph = graph
         self.strict = strict
-        self.bits: dict[Rec, Messages] = {}
+        self.bits: dict[Rec, Messages] = {}  # the bit of each message, assigned on first use
         self.steps = self._encode_steps()
         persistent_messages = [m for m in self.bits if m.name in persistent]
         self.already_sent = self._sent_on_all_paths(self._mask(persistent_messages))
@@ -68,7 +69,11 @@ class BisimulationClasses:
         return mask
 
     def _sent_on_all_paths(self, persistent: Messages) -> list[Messages]:
-        """For each state, the `persistent` messages that were sent on every path to it."""
+        """Returns, for each state, the `persistent` messages that were sent on every path to it.
+
+        This is a greatest fixed point: the initial states begin with no message and the others with
+        all, and each edge removes from its target what neither it nor its source has.
+        """
         already_sent = [persistent] * len(self.steps)
         already_sent[: self.graph.starts] = [0] * self.graph.starts
         worklist = list(range(len(already_sent)))
@@ -98,7 +103,8 @@ class BisimulationClasses:
         dead_mask = self._mask(dead)
         self.of = _number_keys(zip(self.of, keys, strict=True))
         while True:
-            sent_in_class = [-1] * (max(self.of) + 1)  # already sent in all its states
+            # For each class, the messages that are already sent in all its states; -1 has all bits.
+            sent_in_class = [-1] * (max(self.of) + 1)
             for state, c in enumerate(self.of):
                 sent_in_class[c] &= self.already_sent[state]
             signatures = [
@@ -106,6 +112,7 @@ class BisimulationClasses:
                 for state, c in enumerate(self.of)
             ]
             finer = _number_keys(zip(self.of, signatures, strict=True))
+            # Classes are numbered consecutively, and only ever split.
             if max(finer) == max(self.of):
                 break
             self.of = finer
@@ -151,7 +158,13 @@ def _number_keys(keys: Iterable[Hashable]) -> list[int]:
 
 
 def _list_observations(graph: LocalGraph) -> list[Hashable]:
-    """What other processes and properties can observe of each local state."""
+    """Returns, for each local state, what other processes and properties can observe of it.
+
+    That is the values of the `visible` variables, and the *residues* of the properties: the
+    expressions that remain when the state's values are put in (residue.py). If the process has
+    several instances (`keyed`), there is one residue for each *role*, a quantified name that may
+    stand for it.
+    """
     process = graph.process
     variables = frozenset(process.variables)
     visible = set(process.visible)

@@ -86,12 +86,14 @@ def explore_reduced(
         obstacle = f"{names[0]} needs the full state graph"
         return exploration, exploration.run(limits, threads, progress).with_(obstacles=[obstacle])
     end = None if limits.time_limit is None else perf_counter() + limits.time_limit
+    # A `strict` reduction keeps the stuttering steps.
     for strict in (False, True):
         with enforce_limits(end, memory_limit(limits.setup_memory)):
             reduction, obstacles = build_reduction(instance, strict)
         exploration = Exploration(instance, symmetry, deadlock, forgetting=reduction)
         remaining_limits = limits if end is None else replace(limits, time_limit=seconds_left(end))
         result = exploration.run(remaining_limits, threads, progress, None, disk)
+        # With a counterexample, a deadlock matters only up to its depth.
         depth = len(result.trace.steps) if result.trace else None
         result = result.with_(reduced=True, obstacles=obstacles)
         if strict or not exploration.search or result.stopped_by == StopCause.INTERRUPT:

@@ -62,8 +62,9 @@ class LocalStep:
 class LocalGraph:
     """The local states of one process, and its steps.
 
-    `discarded`: for each state, the messages that its handlers discard (True) or whose discard
-    condition faults (False).
+    `states`, `edges` and `discarded` are indexed by the number of a state. `discarded` has the
+    messages for which a handler's `discard` condition, which removes them from the network, is true
+    (True) or faults (False).
     """
 
     process: IsolatedProcess
@@ -128,7 +129,7 @@ def explore_processes(
 
 
 def _without_faults(instance: Instance, state: State) -> State:
-    """Returns the state with the sets of faulty processes, such as the Byzantine ones, emptied."""
+    """Returns the state with no process marked as stopped or Byzantine, which would block steps."""
     fault_sets = [
         v.name
         for v in instance.vars.values()
@@ -217,7 +218,12 @@ def _longest_collection(value: Value) -> int:
 
 
 class _ProcessExplorer:
-    """Builds the local state graph of one process."""
+    """Builds the local state graph of one process, as messages arrive in its inbox.
+
+    `compiled` has the process's actions, followed by its `discard` conditions in the form of
+    actions. `base` is the global state into which each local state is put to run them. `starts` has
+    the initial values of the process's variables.
+    """
 
     def __init__(
         self,
@@ -231,14 +237,14 @@ class _ProcessExplorer:
         self.graph = graph
         self.compiled = compiled
         self.base = base
-        self.own = () if graph.me is None else (graph.me,)
+        self.own = () if graph.me is None else (graph.me,)  # the argument for `self`, if any
         self.handled = {a.receive.message for a in graph.process.actions if a.receive}
         self.others = [exchange(graph.me, x) for x in graph.identities[1:]]
         self.steps = compiled.steps[: len(graph.process.actions)]
         tests = compiled.steps[len(graph.process.actions) :]
         self.discard_tests = {s.action.receive.message: s for s in tests if s.action.receive}
         self.inbox: list[Rec] = []
-        self.number: dict[Local, int] = {}
+        self.number: dict[Local, int] = {}  # the index of each state in the graph
         # for each state, how many inbox messages were tried; -1: not expanded yet
         self.tried: list[int] = []
         self.count = 0  # steps so far, weighted by their cost
@@ -256,6 +262,7 @@ class _ProcessExplorer:
         return tuple([state[v] for v in process.variables])
 
     def _add(self, local: Local) -> int:
+        """Returns the number of a local state, which is added if it is new."""
         graph = self.graph
         number = self.number.setdefault(local, len(graph.states))
         if number == len(graph.states):
@@ -275,6 +282,7 @@ class _ProcessExplorer:
         if message.name not in self.handled:
             return
         kind = self.instance.messages[message.name]
+        # The values of a message are its payload, then its receiver and its sender if it has them.
         is_addressed = kind.to and self.own
         if not is_addressed or message.values[len(kind.payload.fields)] == self.graph.me:
             self.inbox.append(message)
@@ -348,7 +356,8 @@ class _ProcessExplorer:
         return None if isinstance(result, int) else True
 
     def _run(self, step: CompiledAction, state: State, message: Rec | None) -> Any:
-        """The next state and the sent messages; a number if the step is disabled."""
+        """Runs a step without choices. Returns (next state, sent), or a number if it is
+        disabled."""
         receive = step.action.receive
         if receive is None or message is None:
             return step.run(state, self.own, (), None, None)
@@ -370,6 +379,8 @@ class _ProcessExplorer:
                 received = [None] if is_new else []
             self._count_steps(len(received))
             for message in received:
+                # Choices and parameters besides `self` have to be enumerated; else one run is
+                # enough.
                 if step.chooses or len(action.params) > len(self.own):
                     for outcome in self.compiled.successors(action, state, given, message):
                         self._count_steps(1)

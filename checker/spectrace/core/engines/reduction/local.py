@@ -17,7 +17,8 @@ Where that is not enough, `NotIsolated` is raised, and the process stays unreduc
 
 A variable is *keyed* if its process has several instances: it is then a map, and the process reads
 `x[self]`. A *hidden* variable is one that the checker adds, for the "network", for a "fault" such
-as a crash, or for a "bound". A statement *faults* if it has an evaluation error.
+as a crash, or to record that a step leaves the "bound" of the search. A statement *faults* if it
+has an evaluation error. A handler's `discard` condition removes messages from a set network.
 """
 
 from __future__ import annotations
@@ -54,8 +55,8 @@ class IsolatedProcess:
     identity: types.Type | None  # the type of `self`
     actions: tuple[Transition, ...]
     discards: tuple[Transition, ...]  # the discard conditions of its handlers, as guarded actions
-    notes: dict[str, MessageType]
-    visible: frozenset[str]  # its variables that are fully observable
+    notes: dict[str, MessageType]  # the types of its pseudo-messages, by name
+    visible: frozenset[str]  # its variables whose values must be equal in merged states
     conditions: tuple[ir.Expr, ...]  # the state predicates that read its variables
 
     @property
@@ -102,7 +103,8 @@ class ReadClassifier:
     def find_own_reads(self, e: ir.Expr) -> Iterator[ir.Expr]:
         """The reads of the process's own variables in `e`.
 
-        A read of a variable of all processes counts as a read of this process's entry.
+        Any other read of a keyed variable, such as `x` or `x[p]`, may include this process's entry,
+        so it counts as `x[self]`.
         """
         if self.match_own_variable(e):
             yield e
@@ -128,17 +130,23 @@ class ReadClassifier:
 
 @dataclass(frozen=True)
 class Surroundings:
-    """What properties and other processes observe."""
+    """What properties and other processes observe.
 
-    visible: frozenset[str]  # fully observable variables
+    A variable is `visible` if a step property or an action reads it from outside its process. Its
+    value must then be equal in merged states. A state predicate only has to give the same result.
+    """
+
+    visible: frozenset[str]
     conditions: tuple[ir.Expr, ...]  # the state predicates
     queried: frozenset[str]  # the kinds of messages that are queried with `sent`
 
 
 def find_surroundings(instance: Instance, forged: bool) -> Surroundings:
-    """What is observed of the processes.
+    """Collects what the properties and actions read from outside each process.
 
     `forged`: include the `sent` queries of Byzantine actions, which forge only unsent messages.
+    Forging a useless message again is a stuttering step, so they matter only if such steps are
+    kept.
     """
     steps = [p.expr for p in instance.properties if p.kind == "step"]
     conditions = tuple(inline_lets(p.expr) for p, _ in instance.asked())
@@ -168,6 +176,7 @@ def bind_discard_condition(instance: Instance, action: Transition) -> ir.Expr | 
     """
     if not action.receive or action.receive.discard is None:
         return None
+    # With several handlers, `discard` is only a guard.
     if len(instance.model.handlers[action.receive.message]) > 1:
         return None
     message_type = instance.messages[action.receive.message]
@@ -222,9 +231,9 @@ def _find_identity_type(variables: list[Var], actions: list[Transition]) -> type
 
 
 class _Body:
-    """Rewrites an action's body for isolation.
+    """Rewrites an action's body for isolation, as the module's docstring describes.
 
-    Network updates are removed, and notes replace the updates that the process cannot observe.
+    The types of the new notes are added to `notes`, which all actions of the process share.
     """
 
     def __init__(
@@ -234,7 +243,7 @@ class _Body:
         self.action = action
         self.notes = notes
         self.total = TotalExpressions(reader.instance)
-        # an earlier statement whose fault the process in isolation would not see
+        # Describes an earlier statement whose fault the isolated process would not see; or "".
         self.may_have_faulted = ""
         conditions = [s.cond for s in statements(action.body) if isinstance(s, ir.IfStmt)]
         self.branches_on_network = any(_reads_network(reader.instance, e) for e in conditions)
@@ -257,7 +266,8 @@ class _Body:
         if isinstance(s, ir.IfStmt) and foreign:
             yield from self._both_branches(s)
             return
-        # Fault guards and counters are evaluated before any fault, where they disable no step.
+        # The guards and counters that the checker adds for crashes and the like may stay: graph.py
+        # runs the steps in a state where none has happened, so they disable no step.
         if isinstance(s, ir.Require | ir.Assign):
             foreign = {v for v in foreign if variables[v].hidden != "fault"}
         if foreign:
@@ -269,11 +279,14 @@ class _Body:
                 yield replace(s, then=self.block(s.then), orelse=self.block(s.orelse))
             case ir.ForAll():
                 yield replace(s, body=self.block(s.body))
+                # In the next iteration, each guard of the body comes after all its other
+                # statements.
                 for next_iteration in statements(s.body):
                     self._check_guard(next_iteration)
             case ir.Send():
                 yield s
-                # it matters which messages are sent before the condition
+                # An `if` on the network sees the messages sent before it, so the position of a send
+                # matters, and not only the set of messages. A note records it.
                 if self.branches_on_network:
                     yield self._note(s)
                 if self.reader.instance.model.limited:
@@ -313,7 +326,7 @@ class _Body:
             x for e in expressions_of(s) for x in self.reader.find_own_reads(e)
         )
         for e in expressions_of(s):
-            names = free_names(e) - {"", "self"}
+            names = free_names(e) - {"", "self"}  # "" stands for a read of the state
             parts_read |= dict.fromkeys(
                 x for x in subexpressions(e) if isinstance(x, ir.Local) and x.name in names
             )

@@ -9,8 +9,8 @@ A quantifier over processes gives a process a *role*. In
 
     not exists a, b: RM. rm_state[a] == aborted and rm_state[b] == committed
 
-each RM has the roles `a` and `b`. In the role `a`, the states `working` and `prepared` both leave
-`false and rm_state[b] == committed`, and likewise in the role `b`. So this property allows merging
+each RM has the roles `a` and `b`. The states `working` and `prepared` both leave `false` in the
+role `a`, and `rm_state[a] == aborted and false` in the role `b`. So this property allows merging
 them, although it reads `rm_state`.
 
 Roles are evaluated separately. This also covers a process with several roles at once, because the
@@ -27,7 +27,7 @@ from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.traversal import free_names, parts, rewrite, subst
 from spectrace.core.spec.typed.values import Value
 
-LOOPS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping)
+LOOPS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping)  # the nodes that bind a name to each element
 
 
 def subexpressions(e: ir.Expr) -> Iterator[ir.Expr]:
@@ -46,7 +46,7 @@ def match_cell(e: ir.Expr) -> tuple[str, str] | None:
 
 
 def inline_lets(e: ir.Expr) -> ir.Expr:
-    """Inlines each `let` that binds a name or a constant."""
+    """Inlines each `let` of a name or a constant, so that an alias does not hide a role."""
 
     def inline(x: ir.Expr) -> ir.Expr:
         if isinstance(x, ir.Let) and isinstance(x.value, ir.Local | ir.Const):
@@ -84,7 +84,10 @@ def find_roles(e: ir.Expr, variables: frozenset[str]) -> Iterator[tuple[str, ir.
 
 
 def compute_residue(e: ir.Expr, role: str | None, me: Value, values: dict[str, Value]) -> ir.Expr:
-    """Partially evaluates `e`, with process `me` in `role` and these values of its variables."""
+    """Partially evaluates `e`, with process `me` in `role` and these values of its variables.
+
+    `role` is None for a single process, whose variables are read without an index.
+    """
 
     def substitute_values(x: ir.Expr) -> ir.Expr:
         read = match_cell(x)
@@ -111,7 +114,7 @@ def fold_constants(e: ir.Expr) -> ir.Expr:
         value = e.value
         body = rewrite(e.body, lambda x: value if isinstance(x, ir.Local) and x.name == name else x)
         return rewrite(body, fold_constants)
-    if free_names(e):
+    if free_names(e):  # also if it reads the state
         return e
     try:
         return ir.Const(e.type, evaluate(e, {}))

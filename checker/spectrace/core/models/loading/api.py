@@ -93,6 +93,7 @@ def _bind_model(
     given = validate_sizes(model, sizes or {})
     with locating_errors(model, bool(given)):
         bound = bind_model(model, validate_instance_name(model, instance), given, MAX_SORT_SIZE)
+    # The verdict and counts that the instance expects hold only for its declared sizes.
     return replace(bound, expect=None) if given else bound
 
 

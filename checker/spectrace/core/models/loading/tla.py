@@ -117,6 +117,8 @@ def resolve_files(options: TlaOptions) -> ResolvedModule:
     """The modules alone, without a configuration. Raises UsageError."""
     from spectrace.core.tla.algorithms.resolving import resolve_module
 
+    # For each value of `--pluscal`, the states of a module's PlusCal translation in which the
+    # algorithm is translated anew.
     choices = {"algorithm": ("matches", "stale", "missing"), "translation": ()}
     path = options.module
     source = read_source(path) if options.text is None else make_source(str(path), options.text)

@@ -3,10 +3,11 @@
 A *plain* value is the JSON of a log or a Python object of the code under test. It must be converted
 before it can be compared with the spec's state: for the type `set[RM]`, `["RM1", "RM2"]` becomes a
 frozenset of two identities. A converter is built once for each type, from those of its parts.
-docs/reference/values.md lists the accepted forms.
-A value may have any usual form: a list for a set, a dataclass for a record, a member of an `Enum`
-for a name. What could hide a bug is refused, such as 1 for `true` or a partial map. Ranges and
-capacities are not checked, as a value outside them is a wrong step and no unreadable one.
+
+A value may have any usual form (docs/reference/values.md): a list for a set, a dataclass for a
+record, a member of an `Enum` for a name. What could hide a bug is refused, such as 1 for `true` or
+a partial map. Ranges and capacities are not checked: a value outside them can be read, and is then
+reported as a step that the spec does not allow.
 """
 
 from __future__ import annotations
@@ -34,7 +35,9 @@ from spectrace.core.spec.typed.values import REST, Bag, Id, Map, Rec, Sparse, Va
 
 TYPE = "type"  # the key for the name of a message or record; no field can have this name
 MAX_LISTED = 8  # names in a message
-KEY_TYPES = frozenset({int, str})  # a dict finds 1 under True and 1.0, too
+# The types of keys that `_MapConverter` looks up directly. Others could be confused: a dict finds
+# the key 1 under True and 1.0, too.
+KEY_TYPES = frozenset({int, str})
 
 Converter = Callable[[Any], Value]
 
@@ -95,11 +98,11 @@ class PlainReader:
         return {name: name for name in t.members} if isinstance(t, types.Enum) else None
 
     def read_identity(self, t: types.Sort, given: Any) -> Id:
-        """An identity of a sort whose names are not listed."""
+        """Reads an identity of a sort for which a subclass's `list_names` returns None."""
         raise NotImplementedError
 
     def complete_sparse(self, t: types.MapOf, given: Any, entries: dict[Value, Value]) -> Map:
-        """A map over a huge range, of which only some entries are given."""
+        """Returns a map over a huge range from some of its entries, if a subclass allows that."""
         raise _WrongType(given, t, f"a dict with the value of all other keys under `{REST}`")
 
     def of_part(self, t: types.Type) -> Converter:
@@ -210,8 +213,10 @@ def split_tagged(given: Any, names: Collection[str]) -> tuple[Any, Any]:
 
 
 def convert_fields(name: str, converters: Mapping[str, Converter], given: Any) -> tuple[Value, ...]:
-    """Converts the fields of a record from a dict, a tuple or an object. Further ones are
-    ignored."""
+    """Converts the fields of a record from a dict, a tuple or an object.
+
+    A dict or an object may have further fields, which are ignored.
+    """
     parts = given if type(given) is list else _list_fields(converters, given)
     if parts is None or len(parts) != len(converters):
         fields = ", ".join(f"`{field}`" for field in converters)
@@ -227,6 +232,7 @@ def convert_fields(name: str, converters: Mapping[str, Converter], given: Any) -
 
 
 def _list_fields(fields: Collection[str], given: Any) -> Sequence[Any] | None:
+    """Returns the values of `fields` in a plain record, in that order; None if it lacks one."""
     try:
         if type(given) is dict or isinstance(given, Mapping):
             return [given[field] for field in fields]
@@ -353,7 +359,8 @@ class _MapConverter:
         return Map((key, entries[key]) for key in types.values(t.key))
 
     def _convert_key(self, key: Any) -> Value:
-        if self.has_int_keys and type(key) is str:  # JSON has no other keys
+        # JSON has only strings as keys, so even a strict reader takes "7" or "true" here.
+        if self.has_int_keys and type(key) is str:
             if self.is_sparse and key == REST:
                 return REST
             if self.reader.is_strict and (number := read_whole_number(key)) is not None:
@@ -388,7 +395,10 @@ class _MapConverter:
         raise _WrongType(given, self.type, self.wanted)
 
     def _are_entries(self, pairs: Sequence[Any]) -> bool:
-        """Are these pairs [key, value], and not the values of the keys 0, 1, …?"""
+        """Returns whether a list of pairs has the entries [key, value] of a map with keys from 0.
+
+        It could also list the values of the keys 0, 1, …, and does if each pair is such a value.
+        """
         t = self.type.val
         if types.is_scalar(t.elem if isinstance(t, types.Option) else t):
             return True

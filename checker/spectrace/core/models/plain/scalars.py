@@ -26,17 +26,20 @@ MAX_DIGITS = 400
 MAX_WHOLE = 1 << 64  # a larger float is no integer that a program has stored
 MAX_SHOWN = 200  # characters of a value in a message
 BOOL_TYPES = ("bool", "bool_")  # also those of NumPy
+# The types whose `str` may differ for two forms of one value, so they go through `normalize`.
 NORMALIZED = (enum.Enum, Number, bytes, bytearray, list, tuple, AbstractSet, Mapping)
 INTEGER = re.compile(rf"-?\d{{1,{MAX_DIGITS}}}", re.ASCII)
 DECIMAL = re.compile(rf"{INTEGER.pattern}(\.\d{{1,{MAX_DIGITS}}})?([eE][+-]?\d\d?)?", re.ASCII)
-ROUNDED = re.compile(r"-?\d(?:[.,]\d{1,5})?E\+(?:1[1-9]|[2-9]\d)", re.ASCII)  # by a spreadsheet
+# A long number as a spreadsheet rounds it, such as 1.23457E+15. Its true digits are lost.
+ROUNDED = re.compile(r"-?\d(?:[.,]\d{1,5})?E\+(?:1[1-9]|[2-9]\d)", re.ASCII)
 
 
 class ConversionError(Exception):
     """A plain value stands for no value of the spec's type.
 
-    has_shape: it has the right shape, as a misspelt name has. So the code may be at fault, and not
-    the driver.
+    wanted: what the value should have been, in words.
+    has_shape: the value is of the right kind, as a misspelt name is. So the code under test may be
+    at fault, and not the driver that connects it to the spec.
     """
 
     def __init__(self, given: object, wanted: str, has_shape: bool = False) -> None:
@@ -196,6 +199,7 @@ def _normalize_text(text: str) -> str | int | float:
 
 
 def _normalize_number(number: Any) -> str | int | float:
+    """Returns an int for a whole number, else a float, or a text if a float would lose digits."""
     if isinstance(number, float):
         is_whole = number.is_integer() and abs(number) < MAX_WHOLE
         return int(number) if is_whole else float(number)

@@ -45,7 +45,9 @@ if TYPE_CHECKING:
     from spectrace.core.spec.language.load import Phrases
 
 MESSAGE_FAULTS = ("loss", "duplication")
-UNITS_PER_ACTION = 3  # the work of trying an action, beside that of its statements
+# The work of trying an action, beside that of its statements, for a caller that limits the work
+# with a meter (base/meter.py).
+UNITS_PER_ACTION = 3
 
 
 class SpecMachine(StateMachine):
@@ -63,6 +65,8 @@ class SpecMachine(StateMachine):
         self.properties = [self._make_property(prop) for prop in instance.properties]
         self.liveness = {each.name: instance.model.place(each) for each in instance.temporal}
         self.intended = instance.intended
+        # `asked` lists all that a search evaluates in each state. It always has `terminal`, and has
+        # it before the temporal conditions.
         asked = [self._make_property(prop) for prop, _ in instance.asked()]
         self.bounds = [prop for prop in asked if prop.kind == "bound"]
         self.conditions = [prop for prop in asked if prop.kind in ("terminal", "temporal")]
@@ -103,6 +107,11 @@ class SpecMachine(StateMachine):
                     yield Step(each, outcome.choices, outcome.state, error, *messages)
 
     def _has_arguments(self, outcome: ActionOutcome, arguments: Mapping[str, Value]) -> bool:
+        """Returns whether a step's choices and received message agree with the given arguments.
+
+        The instance makes the names of parameters and choices unique; `base_name` restores the
+        user's.
+        """
         values = [(ir.base_name(name), value) for name, value in outcome.choices]
         if message := outcome.received:
             values += zip(dict(self.instance.messages[message.name].full.fields), message.values)

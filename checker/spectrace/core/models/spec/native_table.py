@@ -56,14 +56,14 @@ class NativeStepTable(StepTable):
     def __init__(self, machine: SpecMachine, bound: Instance) -> None:
         super().__init__(machine, SpecFaultError)
         self.instance = machine.instance
-        # For each action, the machine's name for each of the native engine's parameters and
-        # choices.
+        # For each action, the machine's names for the native engine's parameters and choices.
         self._renamed: list[dict[str, str]] = []
         self._native = self._compile(with_finite_capacities(bound))
         if self._native:
             self.readers = {name: self._make_reader(name) for name in self.readers}
         networks = {message.var for message in self.instance.messages.values()}
-        # The message that a fifo channel loses is not among the choices, but in the state.
+        # For each action by which a fifo channel loses or duplicates a message, the network's
+        # variable. Such a step chooses only a position, so the message is read from the state.
         self._channels = {
             number: min(assigned_variables(action.body) & networks)
             for number, action in enumerate(self.instance.actions)
@@ -71,8 +71,7 @@ class NativeStepTable(StepTable):
         }
 
     def _compile(self, finite: Instance) -> NativeSuccessors | None:
-        """Compiles the native engine; returns None if the Python engine has to expand all
-        states."""
+        """Compiles the native engine; returns None if Python has to expand all states."""
         from spectrace.core.engines.native.successors import NativeSuccessors
 
         if _outline(finite) != _outline(self.instance):
@@ -92,7 +91,7 @@ class NativeStepTable(StepTable):
             machine = SpecMachine(self.instance, compiled=True)
         except DomainTooLarge as error:
             raise UnsupportedError(f"the steps cannot be listed: {error}") from None
-        machine.actions = self.machine.actions
+        machine.actions = self.machine.actions  # they are compared by identity
         return machine
 
     def key(self, state: State) -> Key:
@@ -108,7 +107,7 @@ class NativeStepTable(StepTable):
     def expand(self, key: Key) -> Sequence[tuple[int, Key]]:
         steps: Sequence[tuple[int, Key]] | None = None
         if self._native and type(key) is bytes:
-            steps = self._native.expand(key)
+            steps = self._native.expand(key)  # None after an overflow or an evaluation error
         if steps is None:
             steps = super().expand(key)
         if self._channels:
@@ -128,13 +127,13 @@ class NativeStepTable(StepTable):
 
     def _intern(self, label: StepLabel) -> int:
         is_fault = self.instance.actions[label.action].kind in MESSAGE_FAULTS
+        # In a bag, the only choice of a loss or duplication is its message.
         if is_fault and self.instance.network == "bag":
             label = label._replace(message=label.choices[0][1])
         return super()._intern(label)
 
     def _name_message(self, number: int, source: Key) -> int:
-        """Returns the number of a label, with the message added if a fifo channel loses or copies
-        one."""
+        """Adds to a label the message that a fifo channel loses or copies. Returns its number."""
         label = self.labels[number]
         if label.action not in self._channels:
             return number

@@ -5,8 +5,8 @@ as the explorer and the state graph work for both languages. Most methods delega
 package.
 
 Two versions of the instance are kept. The native engine packs states, so it needs a capacity for
-each collection, which is a guess unless the spec declares it. The machine runs in Python, where no
-guess should disable a step.
+each collection, which is a guess unless the spec declares it: that version is `bound`. The machine
+runs in Python, which needs no such limits, so its `instance` has only the declared ones.
 """
 
 from __future__ import annotations
@@ -141,6 +141,8 @@ class SpecPresenter(Presenter):
                 return [
                     f"`{name}` is {self.format_value(arguments[name])}, outside {types.show(t)}"
                 ]
+        # A run is one execution of the body, for one choice of arguments and message. It ends as
+        # "blocked" at a false guard (report/explanations/stuck.py).
         runs = islice(run_action(self.instance, transition, state, arguments), MAX_RUNS)
         ends = [end for _, end in runs if end.kind != "nothing to receive"]
         if transition.receive and not ends:
@@ -160,7 +162,8 @@ class SpecPresenter(Presenter):
         from spectrace.core.report.coverage import SpecCoverage
 
         coverage = SpecCoverage(self.instance)
-        first_bit = 2 * len(number_branches(self.instance))  # the actions follow the branches
+        # `Step.covered` has two bits for each `if`, and then one for each action.
+        first_bit = 2 * len(number_branches(self.instance))
         for covered, count in counts.items():
             for bit, action in enumerate(self.instance.actions, first_bit):
                 if covered >> bit & 1:

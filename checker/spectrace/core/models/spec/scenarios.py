@@ -103,6 +103,7 @@ class _Overflow(Exception):
 
     def __init__(self, instance: Instance) -> None:
         super().__init__()
+        # Whether there are no larger capacities to try.
         self.is_final = instance.model.capacities == UNLIMITED_CAPACITIES
 
 
@@ -146,6 +147,8 @@ def _follow(
         if result.verdict is not Verdict.SPEC_FAULT:
             search = FinishedSearch(result, exploration.states, exploration.trace)
             return _interpret(instance, scenario, steps, search)
+    # The native search has stopped at an evaluation error, which may lie on a step that the
+    # scenario does not need. The Python search skips such steps.
     search = search_in_python(product, replace(limits, time_limit=fallback_seconds))
     return _interpret(instance, scenario, steps, search)
 
@@ -176,7 +179,7 @@ class FaultSkippingExploration(ReferenceSearch):
         text: str = "",
         fault: EvaluationError | None = None,
     ) -> None:
-        if kind != "fault" or (fault and fault.needs):
+        if kind != "fault" or (fault and fault.needs):  # it needs larger capacities
             super()._add_finding(kind, index, steps, state, text, fault)
 
 
@@ -211,7 +214,8 @@ def _interpret(
     if _has_no_initial_state(result):
         return replace(outcome, text=result.message)
 
-    # The product has a `reachable` property for each line, named by its index.
+    # The search is complete, so the scenario is impossible. The product has a `reachable` property
+    # for each line, named by its index, so the largest one that was reached is the blocked line.
     index = max((int(name) for name in result.witnesses), default=0)
     line = steps[index]
     outcome = replace(
@@ -253,6 +257,7 @@ def _with_trace(instance: Instance, outcome: ScenarioOutcome, of_product: Trace)
 
 
 def find_violations(instance: Instance, trace: Trace) -> tuple[Violation, ...]:
+    # The states may lack the hidden variables that record a step beyond the bound.
     uncut = make_uncut_values(instance)
     return list_violations(SpecMachine(instance), [uncut | state for state in trace.states])
 
@@ -263,7 +268,11 @@ def _has_no_initial_state(result: Result) -> bool:
 
 
 def strip_bookkeeping(trace: Trace) -> Trace:
-    """Removes the steps, choices and variables that the product adds to the spec."""
+    """Removes the steps, choices and variables that the product adds to the spec.
+
+    It adds a step for each `expect`, choices whose names contain `#scenario`, and counters whose
+    names begin with `LINES` (core/spec/instantiate/scenario.py).
+    """
     steps = []
     for step in trace.steps:
         if step.kind != "expect":

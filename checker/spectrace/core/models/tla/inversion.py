@@ -42,6 +42,8 @@ class Alternatives(list[Any]):
 
 
 class Inverter:
+    """Solves terms for a bound name. `env` has the values of the other names and variables."""
+
     def __init__(self, evaluator: Evaluator, reader: PlainReader) -> None:
         self._evaluator = evaluator
         self._reader = reader
@@ -78,11 +80,12 @@ class Inverter:
         # match.
         values: list[Value] = [self._evaluate(x, name, env) for x in operands]
         known: list[tuple[Term, Any]] = []
+        # An operator of a standard module is matched by its name, such as "Naturals!+".
         match term.data if term.kind is Kind.BUILTIN else term.kind, values:
             case Kind.TUPLE | Kind.RECORD | "TLC!:>", _ if self._is_scalar(pattern):
                 return []
             case Kind.TUPLE | Kind.RECORD, _:
-                keys = term.data or range(1, len(operands) + 1)
+                keys = term.data or range(1, len(operands) + 1)  # a record's data: its fields
                 known = [(x, reader.find_entry(pattern, key)) for key, x in zip(keys, operands)]
             case Kind.APPLY, [None, key] if key is not None:
                 known = [(operands[0], Entries({key: pattern}))]
@@ -97,6 +100,7 @@ class Inverter:
                 known = [(operands[1], reader.find_entry(pattern, len(old) + 1))]
             case "TLC!:>", [key, None] if key is not None and not is_sequence(pattern):
                 known = [(operands[1], reader.find_entry(pattern, key))]
+            # In `(k :> x) @@ f`, the left entry wins, so the whole has `x` at `k`.
             case "TLC!@@", [None, _] if operands[0].data == "TLC!:>":
                 known = [(operands[0], pattern)]
             case "Naturals!+" | "Naturals!-", [int(), None] | [None, int()]:
@@ -110,6 +114,7 @@ class Inverter:
                         known = [(operands[values.index(None)], Exactly(value))]
             case Kind.CUP, _ if type(pattern) is Entries:
                 return []
+            # In `S \cup {x}`, `x` must be one of the logged elements.
             case Kind.CUP, _ if is_collection(pattern):
                 added = [x for part in operands if part.kind is Kind.SET for x in part.operands]
                 if added:
@@ -117,8 +122,11 @@ class Inverter:
         return self.invert_all(known, name, env)
 
     def _invert_updates(self, term: Term, pattern: Any, name: Term, env: Environment) -> Patterns:
-        """Inverts `[f EXCEPT ![a] = x, ![b] = y]`: each new value must match the entry for its
-        key."""
+        """Inverts `[f EXCEPT ![a] = x, ![b] = y]`: each new value must match the entry at its key.
+
+        The term has one EXCEPT for each update, with the last one outermost. Nothing is known
+        unless `f` and all keys can be evaluated.
+        """
         updates: dict[Value, Term] = {}
         while term.kind is Kind.EXCEPT and name in term.free:
             term, key, new = term.operands
@@ -142,6 +150,7 @@ class Inverter:
         return unite([self.invert_all(each, name, env) for each in known])
 
     def _is_scalar(self, pattern: Any) -> bool:
+        """Returns whether a pattern can only be a number, a string, a Boolean or a model value."""
         meanings = self._reader.list_meanings(pattern)
         return bool(meanings) and SCALARS.issuperset(map(type, meanings))
 

@@ -70,7 +70,7 @@ class TlaMachine(StateMachine):
         self.bounds = self._make_properties(bound=model.constraints, step=model.action_constraints)
         self.terminal = Property("terminal", "terminal", "", lambda *_: not model.check_deadlock)
         self.reads_level = any(map(is_level, Inspector(model, evaluator).walk_terms()))
-        self._listed: list[State] = []
+        self._listed: list[State] = []  # the initial states that the last call has yielded
 
     def initial_states(self, random: Random | None = None) -> Iterator[State]:
         """Yields the initial states, or with `random` one of them.
@@ -111,6 +111,7 @@ class TlaMachine(StateMachine):
         yield from failed
 
     def make_step(self, solution: Solution) -> Step:
+        """Converts a step of the evaluator. Arguments that have no value (None) are left out."""
         action, bit = self._leaves.get(str(solution.action), (NEXT, 0))
         names = self._parameters.get(solution.term, ()) if solution.term else ()
         arguments = tuple([pair for pair in zip(names, solution.arguments) if pair[1] is not None])
@@ -138,7 +139,7 @@ class TlaMachine(StateMachine):
         def holds(before: State | None, state: State, level: int) -> bool:
             try:
                 if kind == "step":
-                    evaluator.level = level - 1
+                    evaluator.level = level - 1  # that of `before`
                     return before is None or evaluator.holds(formula.term, key(before), key(state))
                 evaluator.level = level
                 return evaluator.holds(formula.term, key(state))

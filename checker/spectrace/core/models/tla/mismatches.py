@@ -38,6 +38,7 @@ class MismatchWriter:
         The step has no such name, or has another value for it, or draws it from a set that lacks
         the logged one.
         """
+        # With a `collection`, the term for the name's set, `value` is the value of that set.
         name, given, value, collection = mismatch
         if value is None:
             return [f"the log has {name} = {self.show_given(given)}, but the step has no `{name}`"]

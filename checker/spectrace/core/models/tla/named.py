@@ -6,10 +6,10 @@ over `Nat`. Only the routes from `Next` to that definition are solved (solver.py
 arguments.
 
 A *route* is `Next` without the alternatives to one use of a definition
-(../../tla/semantics/routes.py). For `Next == \E n \in Node : Send(n) \/
-Drop(n)`, the route to `Send` is `\E n \in Node : Send(n)`. Each route implies `Next`, so each step
-found on it is a step of the spec. Only an *added* action, which the caller asks for with
-`add_action`, lies outside `Next`.
+(../../tla/semantics/routes.py). For `Next == \E n \in Node : Send(n) \/ Drop(n)`, the route to
+`Send` is `\E n \in Node : Send(n)`. Each route implies `Next`, so each step found on it is a step
+of the spec. Only an *added* action, which the caller asks for with `add_action`, lies outside
+`Next`.
 
 A logged value stays a `Pattern` (plain.py) until it meets a value of the spec, because without
 types `7` may mean a number or a string.
@@ -118,12 +118,13 @@ class NamedTlaMachine(TlaMachine):
         super().__init__(opened.evaluator)
         self.opened = opened
         self.reader = PlainReader(self.evaluator)
-        del self.named_actions  # these are only the leaves of `Next`
+        # The base class has stored only the leaves of `Next`, which would hide the property below.
+        del self.named_actions
         self.added_actions: dict[str, Action] = {}  # those that the next-state relation lacks
         self._find_solvers = cache(self._make_solvers)
         self._find_test = cache(self._make_test)
         self._targets = frozenset(self.evaluator.primed)
-        self._calls = count(1)
+        self._calls = count(1)  # of `steps`, for sampling the size of the states
         self._cached_size = 0
         self.read_scalar = lru_cache(4096, typed=True)(partial(Pattern, reader=self.reader))
 
@@ -142,6 +143,8 @@ class NamedTlaMachine(TlaMachine):
         parameters = self.opened.module.list_definitions(definitions).get(name)
         if parameters is None or name in self.added_actions:
             return self.added_actions.get(name)
+        # `bound` has a term for each additional name, and `own` one for each declared parameter. A
+        # name that is in both is one argument.
         bound = {x: new_bound(x) for x in names}
         own = {x: new_bound(f"_{x}") for x in parameters}
         call = f"{name}({', '.join(map(repr, own.values()))})" if own else name
@@ -204,7 +207,8 @@ class NamedTlaMachine(TlaMachine):
     ) -> Iterator[Step]:
         """Returns the steps of a named action with these arguments, or all steps without an action.
 
-        See `StateMachine.steps`. A step has the arguments of the action that is asked for.
+        See `StateMachine.steps`. A step has the arguments of the action that is asked for, but its
+        `action` is the leaf of `Next` that contains it, as in the base class.
 
         where: a condition on the arguments.
 
@@ -223,7 +227,7 @@ class NamedTlaMachine(TlaMachine):
         if action is self.added_actions.get(action.name):
             env |= self._bind_parameters(action, arguments, env)
         env[TARGETS] = self._targets
-        failed: list[EvaluationError] = []
+        failed: list[EvaluationError] = []  # the `Assert`s that have ended only one attempt
         env[QUERY] = Query(
             {name: make_pattern(value) for name, value in arguments.items()},
             lambda: self._locate_all(expected, env, evaluator.primed),
@@ -245,7 +249,9 @@ class NamedTlaMachine(TlaMachine):
         try:
             self._run(None, solve)
         except ModelError as error:
-            error.is_violation = False  # it has ended the search for further steps
+            # Even a failed `Assert` does not rule out the logged step here: it has ended the
+            # search, which might still have found a step without it.
+            error.is_violation = False
             steps.append(Step(action, (), None, error))
         finally:
             del env[QUERY]  # it refers to `env`, and cycles are slow to free
@@ -254,6 +260,7 @@ class NamedTlaMachine(TlaMachine):
         return iter(steps)
 
     def _limit_caches(self, state: State) -> None:
+        """Charges the size of a state for all calls since the last sample; empties full caches."""
         functions = (
             x.values() if type(x) is Function else x
             for x in state.values()
@@ -268,6 +275,7 @@ class NamedTlaMachine(TlaMachine):
     def _make_solvers(
         self, action: Action, given: tuple[str, ...], nearest: NearestMisses | None = None
     ) -> list[RouteSolver]:
+        """Returns a solver for each route of an action, for queries with the arguments `given`."""
         is_added = action is self.added_actions.get(action.name)
         routes = action.origin if is_added else self.named_actions[action.name][0].origin
         for draw in filter(is_draw, walk(x.formula for x in routes if x.formula.has_effects)):
@@ -338,11 +346,12 @@ class NamedTlaMachine(TlaMachine):
         def holds(state: State) -> bool:
             for term, read, test, passed in parts:
                 values = read(state)
+                # `passed` has the values as keys, and under None the latest, which need no hashing.
                 if passed.get(None) != values and values not in passed:
                     if not self._run(term, partial(test, self._enter(state))):
                         return False
                     if not term.has_effects:
-                        passed[values] = passed[None] = values  # the last are found without hashing
+                        passed[values] = passed[None] = values
             return True
 
         return holds
@@ -366,8 +375,7 @@ class NamedTlaMachine(TlaMachine):
         return Expression(self._speed_up(term, evaluate), None, frozenset(used), compiled)
 
     def _speed_up(self, term: Term, evaluate: Callable[..., Value]) -> Callable[..., Value]:
-        """Returns a direct lookup in place of `evaluate` if the term is `x` or `x[name]`, as most
-        are."""
+        """Returns a direct lookup in place of `evaluate` for the usual terms, `x` and `x[name]`."""
         root, keys = _split_path(term)
         if root.kind is not Kind.VARIABLE or [key.kind for key in keys] not in ([], [Kind.BOUND]):
             return evaluate
@@ -427,8 +435,7 @@ class NamedTlaMachine(TlaMachine):
         return self._find_key(state[variable], key) is not None
 
     def as_whole_or_entry(self, function: Value, key: Pattern, logged: Pattern) -> Pattern:
-        """Returns a pattern for a function of which the log has either the whole or the entry at
-        `key`.
+        """Returns a pattern for a function that is logged either whole or by its entry at `key`.
 
         It serves as an `expected` value for `steps`.
         """
@@ -491,7 +498,7 @@ class NamedTlaMachine(TlaMachine):
             self.reader.translate(written, value)
 
     def _enter(self, state: State) -> Environment:
-        """Returns an environment in which the unprimed variables have the values of a state."""
+        """Returns an environment with a state, whose variables must be in their declared order."""
         return dict(zip(self.evaluator.unprimed, state.values()))
 
     def _run(self, term: Term | None, function: Callable[[], T]) -> T:
@@ -503,6 +510,7 @@ class NamedTlaMachine(TlaMachine):
 
 @lru_cache(64)
 def _list_lookups(term: Term) -> dict[Term, Term]:
+    """Maps each `key` of an `f[key]` in a term to its `f`."""
     return {x.operands[1]: x.operands[0] for x in walk([term]) if x.kind is Kind.APPLY}
 
 

@@ -59,8 +59,9 @@ from spectrace.core.tla.semantics.values import (
 
 SCALARS = frozenset({int, str, Boolean, ModelValue})
 JSON_SCALARS = frozenset({int, str, bool, float, type(None)})
+# The names, in lower case, of the strings, model values and constants that null may stand for.
 NULL_NAMES = ("null", "nil", "none", "nothing", "noval", "novalue", "defaultinitvalue")
-MAX_OPEN_VALUES = 200_000
+MAX_OPEN_VALUES = 200_000  # that are tried where the log does not determine a value
 
 
 class OpenPattern(Exception):
@@ -128,7 +129,8 @@ class PlainReader:
         self._is_strict = is_strict
         self._model_values = frozenset(evaluator.model.model_values)
         self._translations: dict[str, Value] = {}
-        self.repeated_set: Any = None  # a pattern that has matched a set with an element twice
+        # For the report: a pattern that has matched a set although it lists an element twice.
+        self.repeated_set: Any = None
         self._read_cached = lru_cache(maxsize=4096, typed=True)(self._read_written)
 
     @cached_property
@@ -144,6 +146,7 @@ class PlainReader:
 
     @cached_property
     def _fields(self) -> set[str]:
+        """The names of the fields of the model's records. `may_omit` applies only to these keys."""
         records = (x for x in self._terms if x.kind in (Kind.RECORD, Kind.RECORD_SET))
         return {field for record in records for field in record.data}
 
@@ -174,6 +177,7 @@ class PlainReader:
         parsed = find_tla_value(given) if self.reads_logs else None
         if parsed is None or given in self._translations:
             return meanings
+        # In a text such as `{a}`, the names may be model values or strings.
         readings = [_make_value(parsed, names) for names in (self._model_values, ())]
         return tuple(dict.fromkeys([*meanings, *readings]))
 
@@ -190,9 +194,11 @@ class PlainReader:
         """
         if type(given) is Exactly:
             return (given.value,)
-        if type(given) is int and not (self._is_strict or self._translations):  # often a new one
+        # A shortcut for numbers, which often miss the cache.
+        if type(given) is int and not (self._is_strict or self._translations):
             return (given, *self._name(str(given)))
         if isinstance(given, enum.Enum):
+            # The member may name a string or model value. Its value may also be a number.
             name = _find_string(given, self._strings)
             others = [x for x in self.list_meanings(given.value) if type(x) in (int, Boolean)]
             texts = [name] if name else [x for x in self._strings if find_name(given, [x])]
@@ -264,9 +270,14 @@ class PlainReader:
             if len(entries) == len(function) or type(given) is Entries:
                 return True
             return may_omit and function.keys() - entries.keys() <= self._fields
+        # A function may also be logged as a list of pairs [key, value].
         return is_sequence(given) and _can_pair(given, function.items(), fits)
 
     def _matches_set(self, given: Any, value: frozenset[Value], fits: Callable[..., bool]) -> bool:
+        """Returns whether the elements of a pattern pair up with those of a set, by `fits`.
+
+        Unless the reader is strict, the pattern may list an element twice.
+        """
         if len(given) > len(value) and not self._is_strict:
             distinct = list({repr(element): element for element in given}.values())
             is_match = len(distinct) == len(value) and self._matches_set(distinct, value, fits)
@@ -275,7 +286,8 @@ class PlainReader:
             return is_match
         if len(given) != len(value):
             return False
-        with suppress(ConversionError):  # pairing takes quadratic time
+        # Pairing takes quadratic time, so the most likely value of each element is tried first.
+        with suppress(ConversionError):
             sample = next(iter(value), None)
             elements = [self.convert(element, sample) for element in given]
             # Converting drops fields that are null, and merges keys such as "1" and "01".
@@ -345,6 +357,7 @@ class PlainReader:
     def convert(self, given: Any, like: Value = None) -> Value:
         """The most likely value, if possible of the form of `like`. Raises ConversionError."""
         if meanings := self.list_meanings(given):
+            # A meaning that the user has given with `translate` wins over the type of `like`.
             if like is not None and meanings[0] not in self._translations.values():
                 return next((x for x in meanings if type(x) is type(like)), meanings[0])
             return meanings[0]
@@ -355,6 +368,7 @@ class PlainReader:
             return make_function({key: self.convert(x, parts[key]) for key, x in entries.items()})
         if isinstance(given, Mapping):
             key, item = next(iter(parts.items()), (None, None))
+            # A null field counts as absent, unless the model has a value such as `Nil`.
             pairs = [(k, x) for k, x in given.items() if x is not None or self.has_null()]
             return make_function({self.convert(k, key): self.convert(x, item) for k, x in pairs})
         if not is_collection(given):
@@ -378,13 +392,15 @@ class PlainReader:
             collection = list(islice(self._build(given, collection), MAX_OPEN_VALUES))
             if len(collection) == MAX_OPEN_VALUES:
                 raise OpenPattern
+        # Filter records by their scalar fields first, which is much faster than `matches`.
         for field, item in given.items() if type(given) is dict else ():
             if type(item) in JSON_SCALARS and self.list_meanings(field) == (field,):
-                allowed = (None, *self.list_meanings(item))  # much faster than matching each
+                allowed = (None, *self.list_meanings(item))  # None: it lacks the field
                 collection = [
                     x for x in collection if type(x) is not Function or x.get(field) in allowed
                 ]
         found = [x for x in collection if self.matches(given, x, True)]
+        # Several elements come without duplicates, in the evaluator's order.
         return self._evaluator.elements(frozenset(found)) if found[1:] else found
 
     def _build(self, given: Any, collection: LazySet) -> Iterable[Value]:
@@ -397,6 +413,7 @@ class PlainReader:
         match collection:
             case sets.SequenceSet() if type(given) is Entries and int not in map(type, given):
                 return []
+            # The pattern gives nothing to build from: it is `...`, or leaves a length open.
             case _ if given is ... or (type(given), type(collection)) == (
                 Entries,
                 sets.SequenceSet,
@@ -427,6 +444,7 @@ class PlainReader:
                     meanings = self.list_meanings(given) or [self.convert(given)]
                     return [x for x in meanings if _is_member(x, collection)]
                 return []
+        # A list of pairs may be the values by position, or the entries [key, value].
         readings = [self.align(given, factors)]
         if is_sequence(given) and all(is_sequence(x) and len(x) == 2 for x in given):
             readings.append({self.find_key(key, factors): item for key, item in given})

@@ -141,6 +141,7 @@ class TlaPresenter(Presenter):
         return {term.data.name for term in terms if isinstance(term.data, Variable)}
 
     def explain(self, prop: Property, trace: Trace) -> Reason | None:
+        # A step property needs the last two states, and the level of the first of them.
         rows = [_unwrap(state) for state in trace.states[-2 if prop.kind == "step" else -1 :]]
         self._evaluator.level = len(trace.states) + 1 - len(rows)
         return self._explainer.explain(prop.origin, Scope(rows[0], rows[1] if rows[1:] else None))
@@ -186,8 +187,7 @@ class TlaPresenter(Presenter):
             return self._explainer.format_misses(nearest)
 
     def explain_difference(self, text: str, logged: Value, value: Value) -> str:
-        """Says in one sentence how the logged value of the expression `text` differs from the
-        spec's."""
+        """Says in one sentence how the logged value of an expression differs from the spec's."""
         return next(self._mismatches.list_differences(text, make_pattern(logged), value))
 
     def make_coverage(self, counts: Mapping[int, int]) -> ActionCoverage:
@@ -226,6 +226,7 @@ class TlaPresenter(Presenter):
         return states_from_itf(itf)
 
     def read_state(self, named: Mapping[str, Any]) -> State | None:
+        # The row is exact, but only valid if the caller has not changed the dict.
         if isinstance(named, TlaState) and self.name_state(self.import_state(named)) == named:
             return self.import_state(named)
         return {name: self._read_value(named[name]) for name in self.machine.variables}

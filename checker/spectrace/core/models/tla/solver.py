@@ -101,6 +101,7 @@ class RouteSolver(TracedActions):
         self._reader = reader
         self._inverter = Inverter(evaluator, reader)
         self._route = route.require_choices(given)
+        # The terms that the route passes for the given parameters.
         self._arguments = {name: x for name, x in route.arguments.items() if name in given}
         # For each bound name, the given choices to compare at its quantifier, with their terms.
         self._choices: dict[Term, dict[str, Term]] = {}
@@ -135,8 +136,11 @@ class RouteSolver(TracedActions):
         return None
 
     def solve(self, env: Environment) -> Iterable[Environment]:
-        """Returns the solutions of the route. `env` has the state, the TARGETS to assign and the
-        QUERY."""
+        """Returns the solutions of the route. `env` has the state, TARGETS and the QUERY.
+
+        TARGETS are the variables to assign. The shortcut of `_find_entry` is used if each argument
+        is a scalar that selects exactly one element of its set.
+        """
         given, _, condition, _ = env[QUERY]
         if self._entry is None or condition:
             return self._search(env)
@@ -154,6 +158,7 @@ class RouteSolver(TracedActions):
         return solutions if is_listed else _limit(solutions, self._route.formula, "the step")
 
     def _search(self, env: Environment) -> Iterator[Environment]:
+        """Solves the whole route, and drops solutions that never met one of the given names."""
         given = env[QUERY].arguments
         formula = self._route.formula
         for solved in _limit(self.solver(formula)(env | {ARGUMENTS: {}}), formula, "the step"):
@@ -186,6 +191,10 @@ class RouteSolver(TracedActions):
         return solver if self._has_checks(term) else super()._unless_complete(term, solver)
 
     def _solve_action(self, term: Term) -> Solver:
+        """Returns the solver of a marked formula; at the target it first checks the query.
+
+        An ACTION term marks a leaf of `Next` or the use of a definition.
+        """
         body = super()._solve_action(term)
         if not (is_definition(term) and term.data.is_target):
             return body
@@ -225,8 +234,7 @@ class RouteSolver(TracedActions):
             self._nearest.add(miss, -1)
 
     def _note(self, miss: Miss) -> None:
-        """Records a miss, unless the attempt has other arguments than the step that is asked
-        for."""
+        """Records a miss, unless the attempt has other arguments than the logged step."""
         if self._nearest and self._compare(miss.term, self._arguments, miss.env.copy()):
             super()._note(miss)
 
@@ -244,6 +252,7 @@ class RouteSolver(TracedActions):
         chain = [term]
         while (body := chain[-1].operands[1]).kind is Kind.EXISTS:
             chain.append(body)
+        # A quantifier is not moved if another one's set depends on its name. The sort is stable.
         needed = {name for each in chain for name in each.operands[0].free}
         ordered = sorted(chain, key=lambda each: each.data not in needed and self._is_open(each))
         for each in reversed(ordered):
@@ -251,8 +260,7 @@ class RouteSolver(TracedActions):
         return super()._solve_exists(body)
 
     def _solve_compose(self, term: Term) -> Solver:
-        r"""Solves `A \cdot B` without the logged values, which say nothing about the middle
-        state."""
+        r"""Solves `A \cdot B` without the logged values, as they do not fit the middle state."""
         both = super()._solve_compose(term)
 
         def solve(env: Environment) -> Iterator[Environment]:
@@ -322,8 +330,7 @@ class RouteSolver(TracedActions):
         return elements
 
     def _read_given(self, given: list[tuple[str, Term]], name: Term, env: Environment) -> Patterns:
-        """Returns the patterns for a bound name that follow from the given arguments that use
-        it."""
+        """Returns the patterns for a bound name that follow from the given arguments."""
         known = [(x, env[QUERY].arguments[key]) for key, x in given if key not in env[ARGUMENTS]]
         if known and known[0][0] is name and known[0][1] is not ...:
             return [known[0][1]]
@@ -354,9 +361,12 @@ class RouteSolver(TracedActions):
             case Kind.OR | Kind.IF:
                 return unite(list(map(infer, parts)))
             case Kind.AND | Kind.EXISTS | Kind.ACTION:
+                # The first conjunct with patterns decides; without one, a false guard does.
                 found = list(map(infer, parts))
                 return next(filter(None, found), [] if [] in found else None)
             case Kind.EQUAL:
+                # `own` is the side with the name. The other has a value by now, or else is a
+                # variable to assign, whose value the log may have.
                 other, own = operands if name in operands[1].free else operands[::-1]
                 if (value := self._evaluator.read_argument(other, env)) is not None:
                     return self._inverter.invert(own, Exactly(value), name, env)
@@ -371,7 +381,11 @@ class RouteSolver(TracedActions):
 
 
 def _catch_assertions(term: Term, test: Test) -> Test:
-    """Makes a test false where an `Assert` fails, unless that may skip another alternative."""
+    r"""Makes a test false where an `Assert` fails, and passes the failure to `on_assertion`.
+
+    So the other attempts at the step go on. The test is left as it is if an `Assert` lies under
+    `\E`, or in a disjunct other than the last: its failure skips alternatives that might be true.
+    """
     if not _has_assertion([term]):
         return test
     for part in walk([term]):
@@ -400,6 +414,7 @@ def _is_wide(collection: Value) -> bool:
 
 
 def _limit(items: Iterable[T], term: Term, name: str) -> Iterator[T]:
+    """Yields the items, but raises TooManyOpenValues at more than MAX_OPEN_VALUES."""
     for count, item in enumerate(items):
         if count == MAX_OPEN_VALUES:
             raise _refuse(term, name)

@@ -4,7 +4,8 @@ Every output format (HTML, SVG, Mermaid, PlantUML) renders a `Diagram`. It is bu
 of an instance, or from a trace file in ITF, a JSON format that other tools write too. Where such a
 file does not say who takes a step, that is guessed from its label and its changes.
 
-A *location* is a part of the state that is shown by itself, such as `log[N1].term`.
+A *location* is a part of the state that is shown by itself, such as `log[N1].term`. The *event* of
+a step says who takes it, and which messages it receives and sends. Steps are numbered from 1.
 """
 
 from __future__ import annotations
@@ -247,6 +248,7 @@ def _read_event(
         keys = {change.path.partition("[")[2].partition("]")[0] for change in changes}
         return _guess_event(frame.label, keys - {""})
     message = event.message
+    # `at` is the step that sent the message, so only an earlier one can be right.
     if message and message.at is not None and not 0 < message.at < number:
         return replace(event, message=replace(message, at=None))
     return event

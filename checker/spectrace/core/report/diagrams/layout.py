@@ -132,6 +132,7 @@ class DiagramLayout:
                 direction = RIGHT if receiver > sender else LEFT
                 outgoing.setdefault(arrow.start, set()).add(direction)
                 incoming[arrow.end] = direction
+        # An arrow that arrives in the direction RIGHT leaves that side of the mark free.
         return {step: LEFT for step, sides in outgoing.items() if sides == {RIGHT}} | incoming
 
     def _choose_gap(self, screen_width: int) -> int:

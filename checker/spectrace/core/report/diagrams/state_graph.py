@@ -47,7 +47,6 @@ def render_graph_svg(drawing: GraphDrawing) -> str:
 
 
 def render_graph_html(drawing: GraphDrawing) -> str:
-    """Renders the graph as a page."""
     layout = GraphLayout(drawing)
     width = round(layout.width)
     height = round(layout.height)

@@ -69,8 +69,6 @@ class EvaluationContext:
 
 
 class Explainer:
-    """Explains conditions of one instance."""
-
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
         self.source = instance.model.source
@@ -132,6 +130,7 @@ class Explainer:
             case ir.If() if not _is_membership(e):
                 for part, part_truth in _deciding_parts(e, bool(context.evaluate(e.cond)), truth):
                     self._add_parts(reason, part, part_truth, context)
+            # One element decides a true `exists` or a false `forall`. Otherwise it is a leaf.
             case ir.Quant() if truth == (e.kind == "exists"):
                 self._add_witness(reason, e, truth, context)
             case _:
@@ -203,6 +202,7 @@ class Explainer:
         except (EvaluationError, KeyError):
             return
         value_text = self.display.value(value, e.type)
+        # A literal is recognised by having the text of its value, in any order if it is a set.
         is_same_set = isinstance(value, frozenset) and _tokens(text) == _tokens(value_text)
         if text and text != value_text and not is_same_set:
             yield text, value_text
@@ -221,7 +221,7 @@ class Explainer:
         """The operands of `e`, with `log[N1]` in place of `log[n]`."""
         for operand in operands(e):
             for leaf in leaf_operands(operand) or [operand]:
-                if free_names(leaf) - {""}:
+                if free_names(leaf) - {""}:  # "" stands for a read of the state
                     yield from self.place(leaf, context.env, context.world)
                 else:
                     yield from self.value(leaf, context.env, context.world)

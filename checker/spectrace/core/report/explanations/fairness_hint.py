@@ -44,7 +44,9 @@ FAILURE = re.compile(
 REACTION = re.compile(r"detect|handle|notice|suspect|report|recover|repair|heal|restart|over|end")
 
 ActionName = tuple[str | None, str]  # the process, and the action
-# a graph, its fair components, and the sets of states that a cycle must visit
+# A graph, its fair components, and the sets of states that a violating cycle must visit. An edge of
+# a graph is its target, the fairness conditions that it meets, and whether it is the protocol's
+# `own` step and no fault.
 Cycles = tuple[ReferenceGraph, list[set[int]], list[set[int]]]
 
 
@@ -109,6 +111,7 @@ class _Experiment:
             if temporal.name != name:
                 continue
             for env in liveness.quantifier_cases(temporal):
+                # A general temporal formula, in contrast to a fixed form such as `leads_to`.
                 if temporal.kind == "nested":
                     from spectrace.core.spec.semantics.formulas import find_formula_violations
 
@@ -125,14 +128,16 @@ class _Experiment:
     def _steps(
         self, graph: ReferenceGraph, state: int, fair: Collection[ActionName]
     ) -> list[tuple[int | None, frozenset[FairnessCondition], bool]]:
-        """Returns the edges of `graph` from a state, under the declared fairness and that of
-        `fair`.
+        """Returns the edges from a state, with the declared conditions and those of `fair`.
 
-        `graph` has the edges of `self.graph` in the same order, but not the added conditions.
+        The targets come from `graph`. The conditions come from `self.graph`, which has the same
+        edges in the same order, and still has all added conditions.
         """
 
         def applies(condition: FairnessCondition) -> bool:
             action = (condition.process, condition.action)
+            # An optional action declares no strong fairness, except perhaps a joint one for all its
+            # arguments together, which has no `given`.
             is_added = condition.strong and condition.given is not None and action in self.optional
             return not is_added or action in fair
 

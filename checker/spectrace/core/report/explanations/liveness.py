@@ -72,6 +72,8 @@ def _format_fair_action(display: Display, condition: FairnessCondition) -> str:
     action = next(a for a in display.instance.actions if (a.name, a.process) == wanted)
     if condition.given is None:
         return _format_declaration(action)
+    # `given` has the process and the parameters, then any quorum parameters, and last a handler's
+    # message, or in a fifo network its sender. It is None for joint fairness.
     values = dict(zip((name for name, _ in action.params), condition.given, strict=False))
     actor = display.process(action.process, values.pop("self", None))
     if action.receive:
@@ -91,8 +93,7 @@ def _format_declaration(action: Transition) -> str:
 
 
 def _find_excluding_fairness(instance: Instance, trace: Trace) -> dict[ActionName, str]:
-    """Returns, for each action that a lasso's cycle enables but omits, the declaration against
-    that."""
+    """Returns a fairness declaration for each action that the cycle enables but never takes."""
     states = trace.states
     cycle = list(pairwise(states[trace.loop :])) or [(states[-1], states[-1])]
     declarations = {}
@@ -111,7 +112,10 @@ def _find_excluding_fairness(instance: Instance, trace: Trace) -> dict[ActionNam
 def _find_neglected_conditions(
     instance: Instance, action: Transition, cycle: list[tuple[State, State]]
 ) -> list[set[FairnessCondition]]:
-    """For each step of a cycle, the instances of an action that are enabled but never taken."""
+    """Returns, for each step of a cycle, the action's conditions that are enabled but never met.
+
+    There is one condition for each combination of process, parameters and message.
+    """
     fair_action = replace(action, fair=(Fairness(),))
     taken: set[FairnessCondition] = set()
     enabled: list[set[FairnessCondition]] = []

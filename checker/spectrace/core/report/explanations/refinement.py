@@ -53,6 +53,7 @@ class _NearMiss:
 
     label: str
     differences: list[StateChange]
+    """From the state that this step leads to (`old`) to the mapped one (`new`)."""
     false_guard: str
 
     @property

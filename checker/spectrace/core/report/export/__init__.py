@@ -7,8 +7,8 @@ become model values, enum members strings, messages pairs of a name and a record
 to counts. Records and sequences become those of TLA+, whose sequences start at 1.
 
 An evaluation error is a step that sets `fault`, which the invariant `NoFault` forbids. So TLC's
-counterexample for it is one step longer than ours. `reachable` properties and scenarios have no
-counterpart and are omitted.
+counterexample for it is one step longer than ours. `reachable` and `recoverable` properties and
+scenarios have no counterpart and are omitted.
 """
 
 from spectrace.core.report.export.module import Exporter

@@ -51,6 +51,7 @@ TEMPLATES = {  # for the operators whose translation does not depend on types
     "union_of": "(UNION {0})",
     "range": "({0}..({1} - 1))",
     "span": "({0}..{1})",
+    # Options and unions have no wrapper in TLA+, so converting to or from them does nothing.
     "the": "{0}",
     "inject": "{0}",
     "project": "{0}",
@@ -181,7 +182,11 @@ class ExpressionTranslator:
         return f"(IF {cond} THEN {then} ELSE {self.translate(e.orelse, scope)})"
 
     def _fold(self, e: ir.Fold, name: str, domain: str, scope: VariableNames) -> str:
-        """Translates a fold whose bound name and domain are translated already."""
+        """Translates a fold whose bound name and domain are translated already.
+
+        Its kind is "sum", "concat", "union", "min", "max", or "only" for the value at the single
+        element.
+        """
         selected = f"{{{name} \\in {domain} : {self.translate(e.where, scope)}}}"
         body = self.translate(e.body, scope)
         if e.kind in ("sum", "concat"):
@@ -211,6 +216,7 @@ class ExpressionTranslator:
         t = e.args[0].type if e.args else e.type
         match e.op:
             case "lt" | "gt" | "le" | "ge":
+                # All four are written with `less`: `a >= b` is `~(a < b)`.
                 a, b = args if e.op in ("lt", "ge") else args[::-1]
                 less = self.values.less(join(t, e.args[1].type), a, b)
                 return less if e.op in ("lt", "gt") else f"(~ {less})"
@@ -243,8 +249,9 @@ class ExpressionTranslator:
                 return args[0] + subscript(args[1], t)
             case "with_index":
                 return f"[{args[0]} EXCEPT !{subscript(args[1], t)} = {args[2]}]"
-            case "shape_field":
+            case "shape_field":  # a field of a value whose type is a union of records
                 return f"{args[0]}.{identifier(e.attr)}"
+            # "is" tests the variant of a union: a record by its tag, a message by its first part.
             case "is" if e.attr in self.values.tagged_records:
                 return f'({args[0]}.{SHAPE} = "{e.attr}")'
             case "is":

@@ -68,6 +68,8 @@ def _define_with_fair_params(
     """Returns a definition with the parameters that fairness ranges over, and their domains."""
     expressions = translator.expressions
     lowered = expressions.lowering.action(action)
+    # In the lowered body, the process, the parameters and the message are `Choose` statements.
+    # Those that identify a way become parameters.
     fair_names = {local.name for local in lowered.way}
     if action.receive and translator.instance.network != "fifo":
         received = next(s for s in lowered.body if isinstance(s, ir.Choose))

@@ -45,8 +45,6 @@ Body = tuple[ir.Stmt, ...]
 
 
 class TranslatedAction(NamedTuple):
-    """An action in the module."""
-
     name: str
     definition: str
     call: str
@@ -62,13 +60,14 @@ class ActionTranslator:
         self.names = expressions.names
         self.numbers = expressions.numbers
         self.is_init = is_init
-        self.bound_names: list[str] = []  # by the enclosing statements
-        # With step properties, the module has the variable `broken`.
+        self.bound_names: list[str] = []  # the names that the enclosing statements bind
+        # With step properties, the variable `broken` names the one that the last step violated.
         self.has_step_properties = any(p.kind == "step" for p in self.instance.properties)
 
     def translate_init(self) -> str:
         """The body of `Init`."""
         body = self.expressions.lowering.block(self.instance.initial)
+        # In `Init`, the text "" stands for a variable that has no value yet.
         unassigned = VariableNames(dict.fromkeys(self.names.vars, ""))
         return indent(self._block(body, unassigned), 4)
 
@@ -153,6 +152,8 @@ class ActionTranslator:
         else:
             conjuncts = []
             unchanged = []
+            # A variable was never assigned, or has its primed value already, or is still held by an
+            # intermediate name.
             for var, name in self.names.vars.items():
                 if scope.vars[var] == name:
                     unchanged.append(name)
