@@ -129,6 +129,7 @@ class HistoryInstance:
         # a value of the history, as `identity_name` writes it → the index of its identity
         self.ids: dict[str, int] = {}
         written = [*(operation.given for operation in operations), *initial]
+        # the pieces into which strings are split; none if they are split into characters
         self.written_texts = {str(x) for x in written if is_text(x) and x != ""}
         parameter_types = (t for a in model.actions for _, t in a.params)
         self.has_sequences = any(isinstance(t, types.Seq) for t in parameter_types)
@@ -136,7 +137,8 @@ class HistoryInstance:
         self._collect_identities(operations, initial)
         self.instance = self._bind_instance(instance, members)
         self.decoder = _HistoryDecoder(self.instance, self._split_text)
-        self.texts = False  # the history writes sequences as texts
+        # Whether the history writes sequences as strings. Reports then show them so too.
+        self.texts = False
 
     def _collect_identities(
         self, operations: list[ClientOperation], initial: tuple[Any, ...]
@@ -149,9 +151,11 @@ class HistoryInstance:
             self._collect(operation.answer)
             if "process" in parameters:
                 self._collect(operation.process)
+            # Without an argument, the parameters may be fields of the line (`at`).
             if operation.given is MISSING:
                 for name in argument_names.intersection(operation.at.data):
                     self._collect(canonical(operation.at.data[name]))
+            # A user's spec may take the envelope, the object around a result, as the result.
             if operation.envelope and self.model.name not in OBJECTS:
                 self._collect(operation.envelope)
         for value in initial:
@@ -193,6 +197,7 @@ class HistoryInstance:
         names = {}
         for sort in model.sorts:
             seen = [x for x in self.ids if members is None or x in members[sort]]
+            # A sort cannot be empty, so the declared size also applies if no value was seen.
             least = declared.get(sort, 1) if name or not seen else 0
             names[sort] = self._add_unseen(sort, seen, least)
         sizes = {
@@ -219,6 +224,7 @@ class HistoryInstance:
         return (*seen, *map(value_text, unseen))
 
     def _collect(self, value: Any) -> None:
+        """Gives identities to a value, its parts, and the pieces that its texts may yield."""
         for x in parts_of(value):
             self.ids.setdefault(identity_name(x), len(self.ids))
             if self.has_sequences and is_text(x):

@@ -78,10 +78,13 @@ class TypedObject(SpecObject):
         super().__init__(machine, machine.actions, operations, initial)
         self.compiled = machine.compiled
         sections = self.compiled.by_name
+        # the actions that can change a variable
         self.updates = {name for name in sections if any(s.writes for s in sections[name])}
         self.has_named_arguments = model.name not in OBJECTS
         self.plain = JsonEncoder(self.instance)
+        # the variables that tell states apart
         self.shown = [n for n, v in self.instance.vars.items() if not v.ghost and not v.hidden]
+        # a cache of `_overwrites`, by the name of the action
         self.overwriting: dict[str, bool] = {}
         self.named: NamedValues | None = None
         self.other = -1  # the state for all values that no operation names
@@ -98,6 +101,10 @@ class TypedObject(SpecObject):
     # ── operations ──
 
     def read_call(self, operation: ClientOperation) -> Call:
+        """Returns the action of an operation, with its arguments and result. Raises UsageError.
+
+        An unknown result, as after a timeout, is tried with all its values, so there must be few.
+        """
         action, values = super().read_call(operation)
         if not operation.known and "result" in action.parameters:
             ways = types.card(action.types["result"])
@@ -150,6 +157,7 @@ class TypedObject(SpecObject):
         return isinstance(t.elem if isinstance(t, types.Option) and x else t, types.Sort)
 
     def _overwrites(self, action: Action) -> bool:
+        """Does an action set every variable, whatever the state, and without reading it?"""
         if action.name not in self.overwriting:
             body = action.origin.body
             assigned = {s.var for s in body if isinstance(s, ir.Assign) and not s.path}
@@ -164,6 +172,7 @@ class TypedObject(SpecObject):
     # ── states ──
 
     def anything(self, operations: list[ClientOperation]) -> list[int]:
+        """Returns the initial states for `--any-initial`, adding one for each logged value."""
         if self.single_value is None or self.single_value.text:
             return super().anything(operations)
         value_type = self.instance.vars[self.single_value.name].type
@@ -193,11 +202,17 @@ class TypedObject(SpecObject):
         answered: Sequence[int | None],
         first: Sequence[int],
     ) -> Callable[[int, int], int] | None:
-        """The first level at which one state may follow another; see `LookAhead`."""
+        """Returns a function that gives the first level at which one state may follow another.
+
+        It is None if no rule applies to this object. States are given by their numbers, and
+        operations by their `classes`, which index `calls`. `since` and `answered` are the levels of
+        their calls and responses, and `first` are the initial states.
+        """
         calls = [self.calls[c] for c in classes]
         name = self.shown[0]
         initial_values = [self.states[s][name] for s in first]
         if self.container:
+            # It has the actions of the shipped queue or stack, which call the added item `x`.
             puts = [values["x"] for _, values in calls if "x" in values]
             times = zip(calls, since, answered, strict=True)
             taken = [
@@ -212,7 +227,7 @@ class TypedObject(SpecObject):
         rule = Overwriting(self.single_value, calls, since, initial_values)
 
         def earliest(s: int, after: int) -> int:
-            if s == self.other:
+            if s == self.other:  # nothing reads it, so it may be overwritten at any time
                 return 0
             successor = OTHER if after == self.other else self.states[after][name]
             return rule.earliest(self.states[s][name], successor)

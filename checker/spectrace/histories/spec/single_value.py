@@ -32,7 +32,7 @@ OTHER = object()  # any value that no operation names
 
 @dataclass
 class SingleValue:
-    """The variable that holds the value."""
+    """The only variable of an object, and what the actions do with it."""
 
     name: str
     text: bool  # it is a sequence that can grow
@@ -53,6 +53,7 @@ class SingleValue:
             return None
         t = instance.vars[shown[0]].type
         text = isinstance(t, types.Seq) and isinstance(t.elem, types.Sort)
+        # A text whose capacity can be reached behaves differently depending on its length.
         if isinstance(t, types.Seq) and not (text and isinstance(t.cap, int) and t.cap >= longest):
             return None
         variable = SingleValue(shown[0], text)
@@ -82,6 +83,7 @@ class SingleValue:
                 return self._record_assignment(
                     value.value if isinstance(value, ir.Fit) else value, action
                 )
+            # an assignment to another variable, such as a ghost
             case ir.Assign(path=(), value=value):
                 return self._compares(value)
         return False
@@ -163,6 +165,7 @@ class NamedValues:
     def __contains__(self, value: Value) -> bool:
         if not self.text:
             return value in self.values
+        # In sorted order, the texts that have this prefix come right at or after it.
         key = _bytes(value)
         at = bisect_left(self.texts, key)
         return at < len(self.texts) and self.texts[at].startswith(key)

@@ -1,1 +1,1 @@
-"""The library functions `validate`, `linearizable`, `mutate` and `extract`, and their results."""
+"""The library functions `validate`, `watch`, `mutate` and `extract`, and their results."""

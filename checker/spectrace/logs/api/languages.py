@@ -50,6 +50,7 @@ class ChosenSpec:
         return self.source
 
     def locating_errors(self) -> AbstractContextManager[Any]:
+        """Returns a context that adds the source of a `.spec` file to errors of instantiation."""
         return (
             locating_errors(self.source, given=True)
             if isinstance(self.source, Model)
@@ -57,7 +58,7 @@ class ChosenSpec:
         )
 
     def load_binding(self, given: str | Path | Binding | None, traces: list[str]) -> Binding:
-        """Loads the given binding, or else the one near the logs. TLA+ needs none."""
+        """Loads the given binding, or else finds one. For TLA+, an empty one is the last resort."""
         find = find_binding if isinstance(self.source, Model) else find_nearby_binding
         found = given or find(self.name, traces) or Binding("", "")
         binding = found if isinstance(found, Binding) else load_binding(found)
@@ -107,6 +108,7 @@ def _find_order(binding: Binding, traces: list[str]) -> OrderSection:
     clocked = [log for log in files if _has_clocks(log, get_clock)]
     if len(traces) == 1:
         return replace(order, checks_clocks=bool(clocked))
+    # A binding without clocks takes the files one after another.
     if binding.file and not clocked:
         return order
     # Several logs need clocks, except for those that are empty.

@@ -100,6 +100,7 @@ def mutate(
             mutation = _prepare_log(validation, files, horizon)
 
     def describes_run(line: LogLine) -> bool:
+        """Is this one of the first lines of a record, which are no events and are not mutated?"""
         return is_recorded_run and (is_header(line) or line.data.get("event") == "run")
 
     sampler = Sampler(files, seed, describes_run)

@@ -141,7 +141,7 @@ def _diagnose(
     model: Model, keyed: KeyedSearch, stop: Stop, result: LogResult, instance: str | None
 ) -> Diagnosis:
     """Diagnoses the event in an instance whose only key has the name that the log uses."""
-    bound = keyed.search.instance
+    bound = keyed.search.instance  # the instance with one key
     # Sizes that were derived from the log are fixed as they were found, so it is not read again.
     known = {name: list(bound.names.get(name, ())) or size for name, size in bound.sorts.items()}
     found = {name: known.get(name, bound.sizes.get(name)) for name in keyed.binding.sizes}
@@ -150,12 +150,14 @@ def _diagnose(
     search = validation.search(thorough=True)
     search.rules.decoder.readable_fields |= keyed.rules.decoder.readable_fields
     search.reorders = False
+    # The new search has its own copies of the binding's rules (`kinds`), in the same order.
     position = next(n for n, kind in enumerate(keyed.rules.kinds) if kind is stop.kind)
     kind = search.rules.kinds[position]
     configs = list(stop.state.node.candidates)
     result.validation = validation
     result.stopped = StopPoint(stop.event, kind, configs, [], [], [], search)
     diagnosis = diagnose(result, [])
+    # The lines before the event are those of its key, which the automaton has remembered.
     diagnosis.before = [f"{file}:{number}  {rule.title}" for file, number, rule in stop.state.past]
     diagnosis.related = []
     if stop.overlapping:

@@ -64,6 +64,7 @@ class Report:
             title = next((title for title in expendable if title in body), None)
             if title:
                 start = body.index(title)
+                # from the empty line before the title up to the next empty line
                 del body[start - 1 : [*body, ""].index("", start)]
                 continue
             body.pop()

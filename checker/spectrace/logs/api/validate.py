@@ -7,9 +7,9 @@ This module enforces the limits of time and memory, and chooses the checker for 
     a log, with `per`             each key, such as an order, is checked by itself: per_key.py
     any other log                 is checked in one instance of the spec: ../validation/
 
-The last two need a *binding*, the TOML file that maps lines to steps of the spec. A binding may
-take sizes of the instance from the log, such as the set of nodes. If the log is read while it is
-written (`--follow`), these sizes can grow, and the validation then starts again.
+The last two use a *binding*, the TOML file that maps lines to steps of the spec; only TLA+ can do
+without one. A binding may take sizes of the instance from the log, such as the set of nodes. If the
+log is read while it is written (`--follow`) and these sizes grow, the validation starts again.
 """
 
 from __future__ import annotations
@@ -204,6 +204,10 @@ def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
 
 
 def _validate_logs(binding: Binding, logs: list[Log], options: ValidateOptions) -> LogReport:
+    """Validates logs with a binding, key by key or as a whole.
+
+    OpenTelemetry *spans* are events with a start and an end, which give their order.
+    """
     for log in logs:  # a binding may read OpenTelemetry's export requests instead of their spans
         log.flattens_otlp = "resourceSpans" not in binding.text
     has_spans = all(log.is_otlp() for log in logs) and any(log.has_spans() for log in logs)
@@ -232,12 +236,16 @@ def _span_order(given: OrderSection) -> OrderSection | None:
     """Returns the order of OpenTelemetry spans by their starts and ends, or None if the binding has
     an order of its own."""
     default = OrderSection()
+    # `node`, `uncertainty` and `lateness` alone do not make an order of its own.
     if replace(given, node=default.node, uncertainty=0.0, lateness=default.lateness) != default:
         return None
+    # Each span is a node of its own, so only times order them.
     return replace(given, by="time", time=otlp.START, until=otlp.END, node=otlp.REFERENCE)
 
 
 def _validate_whole(binding: Binding, logs: list[Log], options: ValidateOptions) -> LogReport:
+    """Validates logs in one instance of the spec, in contrast to `_validate_per_key`."""
+
     def make() -> Validation:
         return options.spec.make_validation(binding, logs)
 
@@ -258,6 +266,10 @@ def _validate_whole(binding: Binding, logs: list[Log], options: ValidateOptions)
 def _validate_per_key(
     binding: Binding, logs: list[Log], options: ValidateOptions, has_spans: bool
 ) -> LogReport:
+    """Validates the lines of each key, such as an order, in an instance of its own.
+
+    If that fails and the order of events is open, the logs are validated as a whole.
+    """
     log = logs[0]
     model = options.spec.require_model("`per`")
 
@@ -283,6 +295,7 @@ def _validate_per_key(
 
     if not isinstance(log, FollowedLog):
         return run(make())
+    # Lines are stored only if growing sizes can make the validation start again.
     log.keeps_lines = _has_growing_sizes(binding)
     return _run_with_growing_sizes(make, run, log) if log.keeps_lines else run(make())
 
@@ -311,6 +324,7 @@ def _run_with_growing_sizes(
             outcome = run(validation)
             if log.interrupted and outcome.verdict == "accept":
                 return outcome
+            # A failure is identified by the number of events before it, or by its message.
             failed_at = None if outcome.verdict == "accept" else str(outcome.result.explained)
         except UsageError as error:  # perhaps a name that was not known yet
             outcome = error

@@ -297,7 +297,7 @@ def _explain(diagnosis: Diagnosis) -> list[str]:
 
 @dataclass(repr=False, eq=False)
 class Unfinished(Validated):
-    """The result when the time or memory limit is reached before a verdict."""
+    """The result when a limit of time or memory, or Ctrl-C, comes before a verdict."""
 
     verdict = "inconclusive"
 

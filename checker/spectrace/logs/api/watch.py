@@ -1,4 +1,8 @@
-"""`watch`: checks the steps of running code against a spec, as they happen."""
+"""`watch`: checks the steps of running code against a spec, as they happen.
+
+This module checks the arguments and loads the spec, in TLA+ or `.spec`. The `Watcher` that it
+returns is in ../watching/.
+"""
 
 from __future__ import annotations
 

@@ -93,13 +93,13 @@ class Scan:
 
 @dataclass
 class Prefix:
-    """A comparison of the prefixes of two sequences.
+    """A comparison of the prefixes of two sequences, as in `a[0:n] == b[0:n]`.
 
     `sides`: each sequence with the length of its prefix (None: all of it).
     """
 
     sides: tuple[tuple[ir.Expr, ir.Expr | None], tuple[ir.Expr, ir.Expr | None]]
-    # row → both sequences, and the length compared so far
+    # id of a row → both sequences, and the length up to which they were found equal
     known: dict[int, tuple[Any, Any, int]] = field(default_factory=dict)
 
     def exprs(self) -> tuple[ir.Expr, ...]:
@@ -113,6 +113,7 @@ class Prefix:
         `inputs` has the values of `exprs`.
         """
         a, m, b, n = inputs
+        # `n` of a SharedSequence (shared.py) is its length, and is faster than `len`.
         if not (
             0 <= m <= (a.n if type(a) is SharedSequence else len(a))
             and 0 <= n <= (b.n if type(b) is SharedSequence else len(b))
@@ -166,10 +167,12 @@ class PropertyClause:
 
         Raises EvaluationError.
         """
+        # None means that the guard is false. Without a frame, `inputs` is the value of the body.
         if self.frame is None or inputs is None:
             return inputs is None or bool(inputs)
         if self.prefix is not None:
             same = self.prefix.same(row, inputs)
+            # If a length is out of range, the body itself decides, or raises the fault.
             return bool(value(self.body, row)) if same is None else same
         return self.scan is None or self._scan_holds(self.scan, row, inputs, value)
 
@@ -189,6 +192,10 @@ class PropertyClause:
     def _scan_holds(
         self, scan: Scan, row: dict[str, Value], inputs: tuple[Any, ...], value: Evaluate
     ) -> bool:
+        """Resumes a scan at the first index that is new, or that a changed input can affect.
+
+        `inputs` is the value of the frame: the sequence, and then the values of `scan.inputs`.
+        """
         over = inputs[0]
         start = 0
         n = over.n if type(over) is SharedSequence else len(over)
@@ -227,6 +234,7 @@ def split_into_clauses(instance: Instance, prop: Property) -> Iterator[PropertyC
     """
     for binders, guards, body, scan in _split(prop.expr, (), ()):
         prefix = None if scan or _has_many_cases(binders) else _prefix(body)
+        # A plain clause has no frame, so its guard goes back into the body.
         if scan is None and prefix is None:
             body = _implies(guards, body)
             guard = None
@@ -325,10 +333,12 @@ def _split(
     """Yields the conjuncts of an expression, moving its `forall`s and premises into `binders` and
     `guards`."""
     match e:
+        # `forall n: T`. A large type is split off only if it is a sort, for keyed.py.
         case ir.Quant(kind="forall", name=n, domain=ir.Apply(op="all", attr=t), body=body) if card(
             t
         ) <= (MAX_IDS if isinstance(t, Sort) else MAX_CASES):
             yield from _split(body, (*binders, (n, t)), guards)
+        # `forall n in members`, for a set variable over a large sort: membership becomes a guard.
         case ir.Quant(
             kind="forall", name=n, domain=ir.Read(type=Set(Sort() as t)) as members, body=body
         ) if MAX_CASES < card(t) <= MAX_IDS:
@@ -341,6 +351,7 @@ def _split(
             yield from _split(b, binders, (*guards, a))
         case ir.Let() if (inner := _push_let(e)) is not e:
             yield from _split(inner, binders, guards)
+        # `forall n in indices(over)`: a scan
         case ir.Quant(
             kind="forall", name=n, domain=ir.Apply(op="indices", args=(over,)), body=body
         ) if isinstance(over.type, Seq) and not (reads_messages(body) or _has_many_cases(binders)):
@@ -405,6 +416,7 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
             yield ClauseInput("value", e, 0, own_names)
         return
     match e:
+        # `s[i + k]`: a changed item matters from k indices before it on.
         case ir.Apply(op="index", args=(s, at)) if (
             isinstance(s.type, Seq) and i not in free_names(s) and _offset(at, i) is not None
         ):
@@ -413,6 +425,7 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
             yield ClauseInput("bound", b, 0, own_names)
         case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _is_bound(a, b, i):
             yield ClauseInput("bound", a, 0, own_names)
+        # the index itself
         case ir.Local():
             pass
         case ir.Quant(name=n) | ir.Fold(name=n) | ir.SetOf(name=n) if (
@@ -421,6 +434,7 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
             for v in values(t):
                 for x in _quantified_parts(e):
                     yield from _inputs(x, i, (*names, (n, v)))
+        # An input that uses the name takes the `let` along, so it can be evaluated alone.
         case ir.Let(name=n, value=v, body=body) if i not in free_names(v):
             for dependency in _inputs(body, i, names):
                 within = replace(e, type=dependency.expr.type, body=dependency.expr)
@@ -432,8 +446,8 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
         # A `let` that only gives the index another name.
         case ir.Let(name=n, value=v, body=body) if i not in free_names(body) and _offset(v, i) == 0:
             yield from _inputs(body, n, names)
-        # Its parts cannot be evaluated without its bound variable, so all state variables in it
-        # count.
+        # The parts of any other binding form cannot be evaluated without its bound variable. So
+        # each state variable in it is an input, whose change restarts the scan.
         case ir.Quant() | ir.Fold() | ir.SetOf() | ir.Mapping() | ir.Let():
             yield from (ClauseInput("value", x) for x in _reads(e))
         case _:

@@ -41,6 +41,7 @@ class KeyedClause:
         # A step property also applies to the rows that a step leaves alone. These can be skipped
         # as long as every row of every state so far would allow a step that does not change it.
         self._allows_stuttering = True
+        # binder → the filter for the first part of the premise that is only about it
         self._filters: dict[str, GuardFilter] = {}
         if len(clause.binders) > 1 and not self.is_step:
             for guard in _leading_guards(clause.body):
@@ -56,11 +57,12 @@ class KeyedClause:
         if before is None and self.is_step:
             self._check_stuttering(self._rows(None, after), after)
             return
-        changed = None
+        changed = None  # stands for all rows
         if before is not None and self._allows_stuttering:
             changed = changed_ids(self.clause.cells, before, after)
             if changed == {}:
                 return
+        # A step property reads its unprimed variables before the step, and primed ones after it.
         state = before if self.is_step else after
         assert state is not None
         for row in self._rows(changed, after):
@@ -76,6 +78,7 @@ class KeyedClause:
             return False
 
     def _check_stuttering(self, rows: Iterator[Row], state: State) -> None:
+        """Clears `_allows_stuttering` if a step that changes nothing would violate a row."""
         if not all(self._is_true(state, state, row) for row in rows):
             self._allows_stuttering = False
 
@@ -118,6 +121,7 @@ class GuardFilter:
             try:
                 passes = self._guard(state, state, {self._name: x})
             except EvaluationError:
+                # The row must be checked, so that the error is reported.
                 passes = True
             if passes:
                 self.passing[x] = None
@@ -138,6 +142,7 @@ def changed_ids(cells: Cells, before: State, after: State) -> dict[str, set[Valu
         new = after[var]
         if new is old:
             continue
+        # The variable is not only read by id, or is a map that leaves its default entries out.
         if binders is None or isinstance(new, Sparse):
             return None
         if isinstance(new, Map):

@@ -1,12 +1,11 @@
-"""Checks the safety properties of a spec after each step of a log, evaluating only what has
-changed.
+"""Checks the safety properties of a spec after each step of a log, only where it has changed.
 
 Each property is split into *clauses*, its conjuncts (clauses.py, which also limits the cost of
-each). A clause has the form `forall p, q: P`. Its *binders* are `p` and `q`, and a *row* is an
-assignment of values to them. If `P` reads `term[p]` and `term[q]`, and a step changes only
-`term[n1]`, then only the rows with n1 are evaluated. The others held before the step, and still do.
-The same changes recur, so the clauses and rows for a set of changes are cached as a *plan*. Clauses
-with too many rows to list are left to keyed.py.
+each). A clause has the form `forall p, q: Server. P`. Its *binders* are `p` and `q`, and a *row* is
+an assignment of values to them. If `P` reads the *cells* `term[p]` and `term[q]`, and a step
+changes only `term[n1]`, then only the rows with n1 are evaluated. The others held before the step,
+and still do. The same changes recur, so the clauses and rows for a set of changes are cached as a
+*plan*. Clauses with too many rows to list are left to keyed.py.
 
 A *step property* relates the states before and after a step. A row that the last step changed is
 checked once more, since its new values may not allow even a step that leaves them alone.
@@ -53,7 +52,7 @@ class PropertyViolation:
 
 
 class PropertyChecker:
-    """Checks what a step can have changed."""
+    """Checks steps one at a time. The state before a step must satisfy the invariants."""
 
     def __init__(self, values: Valuations, skip: Iterable[str]) -> None:
         self.values = values
@@ -77,8 +76,9 @@ class PropertyChecker:
         self.overflowed: dict[str, EvaluationError] = {}
 
     def breach(self, before: State | None, after: State) -> PropertyViolation | None:
-        """Returns the first property that a step violates. `before` is None for an initial
-        state."""
+        """Returns the first violation in a step, or None. `before` is None for an initial state."""
+        # The pending rows belong to the step that led to `last`. Without them, `_step_rows` takes
+        # all rows.
         if before is None or before is not self.last:
             self.pending.clear()
         self.last = None
@@ -197,7 +197,7 @@ class PropertyChecker:
         return plan
 
     def _rows(self, clause: PropertyClause, changed: dict[str, tuple[Value, ...] | None]) -> Rows:
-        """The rows whose binders include a process with a changed cell, or all rows."""
+        """Returns the rows in which a clause reads a changed cell, or all if that is not known."""
         touched: dict[str, set[Value]] = {}
         for var in changed.keys() & clause.cells.keys():
             binders = clause.cells[var]

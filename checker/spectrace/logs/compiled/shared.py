@@ -8,7 +8,8 @@ differently, another chain branches off:
     chain 1, start 0:   a b c d       (a, b, c) is chain 1 with n = 3
     chain 2, start 2:       x y       (a, b, x) is chain 2 with n = 3
 
-Appending, taking a prefix and comparing two sequences take constant time, however long they are.
+The time for appending an item, taking a prefix, or comparing two sequences of one root depends at
+most on the number of chains on their paths, and not on their lengths. Hashing visits all items.
 
 A SharedSequence equals, and hashes like, the tuple of its items. The underlying tuple is empty, so
 C code that reads tuples directly must not be given one.
@@ -26,10 +27,11 @@ from weakref import ref
 
 
 class Chain:
-    """Items from position `start` on.
+    """A run of items from position `start` on, which grows at its end and never changes otherwise.
 
     `before`: the chains on the path to it, with their starts in `starts`.
     `forks`: the chains that branch off, by position; weak references, so unused ones are freed.
+    `root`: a token that all chains of one tree share.
     """
 
     __slots__ = ("__weakref__", "before", "forks", "items", "root", "start", "starts")

@@ -1,5 +1,4 @@
-"""Lists the initial states of a spec, from which a log is followed, and explains if there is
-none."""
+"""Lists the initial states from which a log is followed, and explains if there is none."""
 
 from __future__ import annotations
 

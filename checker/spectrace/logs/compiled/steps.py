@@ -56,10 +56,11 @@ def _compile_actions(instance: Same[Instance], network_outside: bool) -> Compile
 
 
 class CompiledMachine(SpecMachine):
-    """An instance that can be run.
+    """The steps and properties of an instance, as generated Python.
 
-    `network_outside`: messages are kept outside of the state, whose network stays empty. It may be
-    set until the first step.
+    `network_outside`: the caller keeps track of the messages in flight, and the network in the
+    state stays empty. It may be set until the first step.
+
     `skip`: the properties that are not checked.
     """
 
@@ -75,6 +76,7 @@ class CompiledMachine(SpecMachine):
         for action in instance.actions:
             sizes = [(name, card(t)) for name, t in action.params]
             self.large_params[id(action)] = sizes if prod(n for _, n in sizes) > MAX_VALUES else []
+        # id of a handler → the `require` into which its `discard` is compiled
         self.discard_guards = {
             id(action): _guard(action)
             for action in instance.actions
@@ -87,7 +89,7 @@ class CompiledMachine(SpecMachine):
         # In the coverage of a run, the bits of the actions follow those of the branches.
         first_bit = 2 * len(number_branches(instance))
         self.action_bits = {id(a): 1 << i for i, a in enumerate(instance.actions, first_bit)}
-        # `require` or `choose` → how often it refused a step
+        # the number of a `require` or `choose` → how often it refused a step
         self.refusals: Counter[int] = Counter()
 
     @cached_property
@@ -190,9 +192,10 @@ class CompiledMachine(SpecMachine):
                 yield message
 
     def discards(self, action: Transition, given: Env, message: Rec, state: State) -> bool:
-        """Does a handler discard this message?"""
+        """Does a handler discard this message, that is, stop at the guard of its `discard`?"""
         net = self.instance.messages[message.name].var
         guard = self.discard_guards[id(action)]
+        # The message may be gone already. It is put back, so that the handler can be run on it.
         if not self.network_outside and message not in state[net]:
             state = {**state, net: state[net] | {message}}
         outcomes = self.compiled.run_all(self.code[id(action)], state, given, message)

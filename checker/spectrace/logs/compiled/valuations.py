@@ -61,6 +61,7 @@ class Valuations:
 
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
+        # By the id of the expression, which is kept alive so that its id is not reused.
         self.valuations: dict[int, tuple[Expr, Valuation]] = {}
 
     def value(self, e: Expr, env: Env, state: State, after: State | None = None) -> Value:
@@ -79,12 +80,14 @@ class Valuations:
         """Compiles an expression to a function of the state, the next state and the locals."""
         module = GeneratedModule(self.instance)
         writer = StatementWriter(module)
+        # Among the free names, "" only says that the state is read.
         names = sorted(free_names(e) - {""})
         for n in names:
             writer.env[n] = writer.name(n)
         text = writer.expr(e)
         lines = ["def value(S, AFTER, ENV):"]
         lines += [f"{INDENT}{writer.env[n]} = ENV[{n!r}]" for n in names]
+        # These are the state variables that the code reads. Primed ones end in `'`.
         for key, local in writer.vars.items():
             state = "AFTER" if key.endswith("'") else "S"
             variable = key.rstrip("'")

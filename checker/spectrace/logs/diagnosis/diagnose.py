@@ -72,7 +72,8 @@ class Diagnoser:
 
     def diagnose(self) -> Diagnosis:
         s = self.stopped
-        self.search.all_orders = None  # what a single order explains is explained
+        # One order that explains an event suffices here, so the search need not keep all of them.
+        self.search.all_orders = None
         self.search.checks_properties = True
         self.search.replay_end = max(e.seq for e, _ in [(s.event, s.kind), *s.later])
         reads_as = self.reasons.reads_as(s.event, s.kind)
@@ -112,6 +113,7 @@ class Diagnoser:
         self.search.checks_hidden_steps = True  # reasons are about states that the spec can reach
         notes, reached = self._notes()
         self.search.checks_hidden_steps = False
+        # A property has refused an unlogged step before the event. Try without that check too.
         if not reached and any(n.kind == "property" for n in notes):
             _, reached = self._notes()
         self.search.checks_properties = True
@@ -128,6 +130,7 @@ class Diagnoser:
         """
         notes: list[RejectionNote] = []
         self.search.notes = notes
+        # the events that are still to come; the search must know which restarts are among them
         self.search.replay_left = {e.seq for e, _ in self.stopped.ahead}
         configs = self.stopped.before[: self.reasons.max_states]
         try:
@@ -252,7 +255,8 @@ class Diagnoser:
 
     def _try_drop(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries to leave out the rejected event."""
-        # Without a restart there is no last step before it.
+        # A record in `killed` has assumed an unlogged last step before a restart. If this
+        # event is that restart, the step has to go with it.
         configs = [
             c for c in self.configs if all(g.restart.event.seq != event[0].seq for g in c.killed)
         ]

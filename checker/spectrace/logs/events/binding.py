@@ -17,8 +17,8 @@ strings are expressions over the fields of a line (expressions.py), in which `mi
 of an absent field. This module only checks keys and types. Errors name the line of the binding
 where possible. Unknown keys are errors.
 
-`validation/rules` interprets the tables. `spectrace docs validate` explains them with examples, and
-docs/reference/bindings.md lists all keys.
+../validation/rules.py interprets the tables. `spectrace docs validate` explains them with examples,
+and docs/reference/bindings.md lists all keys.
 """
 
 from __future__ import annotations
@@ -47,10 +47,10 @@ class EventSection:
     args: Texts = field(default_factory=dict)
     before: Texts = field(default_factory=dict)
     after: Texts = field(default_factory=dict)
-    require: list[str] = field(default_factory=list)
+    require: list[str] = field(default_factory=list)  # conditions on the state after the event
     require_before: list[str] = field(default_factory=list)
     set: Texts = field(default_factory=dict)  # the initial values that it gives
-    where: str = ""  # a condition on the arguments of each step
+    where: str = ""  # for TLA+: a condition on the arguments of each step
     # also apply the binding's top-level [before] and [after]; "before": both before the steps
     observe: bool | str = True
     sends: bool = True  # also compare the sent messages, as [send] describes them
@@ -88,7 +88,7 @@ class Sends:
     message: str = "it"
     id: str | None = None
     to: str | None = None
-    lost: str = "false"
+    lost: str = "false"  # a condition under which the message never arrives
     complete: bool = True  # the list omits no message
 
 
@@ -187,21 +187,22 @@ class GroupSection:
 
 @dataclass
 class Binding(TomlFile):
-    """A whole binding."""
+    """A whole binding. `instance` names the instance of the spec that the other keys modify."""
 
     instance: str | None = None
     spec: str | None = None
     per: str | None = None  # a sort whose identities are checked one by one
     lines: str = "true"  # a condition on the first lines of a log; chooses among several bindings
-    sizes: dict[str, Any] = field(default_factory=dict)
-    faults: list[str] = field(default_factory=list)
-    volatile: list[str] = field(default_factory=list)
-    durable: list[str] = field(default_factory=list)
-    fields: dict[str, str] = field(default_factory=dict)
+    sizes: dict[str, Any] = field(default_factory=dict)  # of sorts and parameters
+    faults: list[str] = field(default_factory=list)  # such as "crash(Server) <= 10"
+    volatile: list[str] = field(default_factory=list)  # variables that a crash resets
+    durable: list[str] = field(default_factory=list)  # and those that it keeps
+    fields: dict[str, str] = field(default_factory=dict)  # names for expressions over fields
     definitions: str = ""  # of TLA+, for the expressions of the binding
     names: dict[str, str] = field(default_factory=dict)
+    # type → spelling in the log → value in the spec
     values: dict[str, dict[str, str]] = field(default_factory=dict)
-    ignore: list[str] = field(default_factory=list)
+    ignore: list[str] = field(default_factory=list)  # conditions on lines that are skipped
     before: Texts = field(default_factory=dict)
     after: Texts = field(default_factory=dict)
     message: dict[str, dict[str, Any]] = field(default_factory=dict)
@@ -215,7 +216,7 @@ class Binding(TomlFile):
     reply: list[ReplySection] = field(default_factory=list)
     agree: list[AgreeSection] = field(default_factory=list)
     unlogged: UnloggedSteps = field(default_factory=UnloggedSteps)
-    skip: list[str] = field(default_factory=list)
+    skip: list[str] = field(default_factory=list)  # properties that are not checked
     initial: str = "spec"  # without effect; accepted because released bindings may have it
     states: int = 20_000  # limit on the states that explain a prefix of the log
     repeat: int = 64  # limit on the repetitions of `*` in one event
@@ -291,6 +292,7 @@ def _fill(binding: Binding, target: Any, data: dict[str, Any], where: str) -> No
                 _fill(binding, item, table, f"[[{name}]]")
                 getattr(binding, name).append(item)
         else:
+            # An annotation is a string here, such as "list[str]".
             _check_type(binding, value, TOML_TYPES[fields[key].type.partition("[")[0]], key, where)
             _check_items(binding, value, key, where)
             setattr(target, name, value)

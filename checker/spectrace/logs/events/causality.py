@@ -52,7 +52,7 @@ class CausalOrder:
         self.waiting = 0  # events that are queued
         self.read = 0  # events that were ever added
         self.last: dict[str, int] = {}  # node → its own count in its last event
-        self.clocks: dict[str, dict[str, int]] = {}
+        self.clocks: dict[str, dict[str, int]] = {}  # node → the clock of its last event
         self.ids: set[Any] = set()  # the ids of messages that were sent
         # by clock: the clock of each message in flight
         self.message_clocks: dict[Any, dict[str, int]] = {}
@@ -74,6 +74,7 @@ class CausalOrder:
         return bool(self.queues.get(key))
 
     def add(self, event: LogEvent, key: Any) -> None:
+        """Appends an event to the queue `key`, which is its node or the number of its file."""
         self.read += 1
         self.waiting += 1
         event.seq = self.read
@@ -187,6 +188,7 @@ class CausalOrder:
             self._register(heappop(waiting)[2])
 
     def _check_message_clock(self, event: LogEvent, message_id: Any) -> None:
+        """Checks that a receipt knows the clock of its send, and marks it if there was no send."""
         sent_at = self.message_clocks.pop(message_id, None)
         if sent_at and not event.clock_error:
             reason = "as in the event that sent the message"
@@ -208,8 +210,9 @@ class CausalOrder:
     def forced(self) -> LogEvent | None:
         """Chooses the next event when none is ready. May set its `log_truncated` or `clock_error`.
 
-        That is the first whose predecessors are missing from the logs, and not just queued. If
-        there is none, it is the first that was read.
+        That is the first head of a queue whose causes are missing from the logs. If each waits for
+        a queued event, the logs contradict their clocks. In that case, and by pairs, it is the head
+        that was read first.
         """
         first = _top(self.heads)
         passed = []
@@ -228,6 +231,7 @@ class CausalOrder:
                 for n, k in candidate.clock.items()
                 if self.last.get(n, 0) < k and n != str(candidate.node)
             ]
+            # If such a node has later events, its log has a gap and is not truncated.
             candidate.log_truncated = not any(_top(self.own[n]) for n in missing)
         elif first is not None and first.clock:
             first.clock_error = (

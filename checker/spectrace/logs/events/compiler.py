@@ -46,6 +46,7 @@ MISSING_NAME = "_missing"
 # A field may be named like a Python keyword, except for the keywords that expressions use.
 OPERATORS = {"and", "or", "not", "in", "is", "if", "else", "for"}
 MARK = "\N{MIDDLE DOT}"  # appended to such a name for parsing; Python accepts it in identifiers
+# String literals are matched too, so that the words in them are skipped.
 TOKENS = re.compile(
     r"""'''.*?'''|\"\"\".*?\"\"\"|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|(?P<dot>\.\s*)?\b(?P<word>[^\W\d]\w*)""",
     re.DOTALL,
@@ -119,6 +120,7 @@ def with_raw_field(tree: ast.expr, name: str) -> ast.expr:
         def visit_Name(self, node: ast.Name) -> ast.expr:
             return parse_expression(f"_[{name!r}]") if node.id == name else node
 
+    # A comprehension that uses the name for its own variable must stay as it is.
     return tree if name in bound else Replacer().visit(tree)
 
 
@@ -134,6 +136,7 @@ class FieldDefinitions:
         self.uses: dict[str, set[str]] = {}  # name → the names that it uses, transitively
         for name in self.trees:
             self._follow(name, direct, [])
+        # a cache of `keys_of` for each name
         self.keys: dict[str, Keys | None] = {}
 
     def _follow(self, name: str, direct: dict[str, set[str]], path: list[str]) -> None:
@@ -151,9 +154,9 @@ Keys = tuple[Any, ...]  # the keys that lead to a part of a line
 
 
 class Formula:
-    """One expression and the syntax tree built from it.
+    """Translates one expression. `body` is the new syntax tree, and `code` compiles it.
 
-    `functions`: the names of the functions it may call.
+    `functions`: the names of the functions that it may call.
     """
 
     def __init__(
@@ -171,7 +174,7 @@ class Formula:
             for n in ast.walk(self.body)
             if isinstance(n, ast.Call) and isinstance(n.func, ast.Name)
         }
-        # It is costly if it does more than look up fields.
+        # Only an expression that does more than look up and compare fields needs a budget.
         self.is_costly = bool(calls - {GET, "has", "get", "len", "abs", "_Eq", "_NotEq"})
 
     def code(self) -> Any:
@@ -298,6 +301,7 @@ class Formula:
 
     def dict_(self, e: ast.Dict) -> ast.expr:
         keys = [None if k is None else self.expr(k) for k in e.keys]
+        # A key of None stands for `**x`, whose items are charged to the budget.
         values = [x if k else _call("_each", x) for k, x in zip(keys, self.exprs(e.values))]
         node = ast.Dict(keys, values)
         return _call("_each", node) if None in e.keys else node

@@ -89,16 +89,14 @@ class Grouping:
         yield from map(_event, waiting)
 
     def read_keys(self, data: Fields) -> list[Any]:
-        """Returns the values that made the lines of an event a group, so that they count as
-        read."""
+        """Returns the values that made the lines of an event a group, which thus count as read."""
         getters = [get for get in (self.by, self.begin, self.end) if get]
         return [get(line) for get in [*getters, self.per] if getters for line in data["lines"]]
 
     def _add(
         self, line: LogLine, waiting: deque[_OpenGroup], current: dict[Any, _OpenGroup]
     ) -> None:
-        """Adds a line to the open group of its node in `current`, or starts a group in
-        `waiting`."""
+        """Adds a line to its node's open group in `current`, or starts a group in `waiting`."""
         node = name_or_none(self.per(line.data))
         group = current.get(node)
         key = name_or_none(self.by(line.data)) if self.by else None
@@ -111,6 +109,7 @@ class Grouping:
                 group.done = True
             group = _OpenGroup(key, [line])
             waiting.append(group)
+            # A line without a key, or between an `end` and a `begin`, is an event by itself.
             inside = key is not None if self.by else starts
             if inside:
                 current[node] = group
@@ -128,7 +127,7 @@ def _event(group: _OpenGroup) -> LogEvent:
 
 
 def merge_lines(lines: list[Fields]) -> Fields:
-    """The fields of a group."""
+    """Returns the fields of a group: those of its first line, plus `lines`, `first` and `last`."""
     return {**lines[0], "lines": lines, "first": lines[0], "last": lines[-1]}
 
 

@@ -52,6 +52,7 @@ def find_misspelt_fields(log: Log, paths: Iterable[str]) -> dict[str, str]:
     unread = {fold_name(name): name for name in sorted(present - log.used_fields)}
     misspelt = {}
     for name in sorted(log.checked_fields):
+        # If the log has the name itself, only another case or separator counts as misspelt.
         similarity = 1.0 if name in present else SIMILARITY
         for other in get_close_matches(fold_name(name), unread, 1, similarity):
             misspelt[unread[other]] = name

@@ -210,10 +210,14 @@ def _list_cuts(node: ast.AST) -> Iterator[str]:
 
 @lru_cache(maxsize=1024)
 def _list_branches(text: str) -> list[tuple[str, int]]:
-    """The conditions and filters of an expression, each with the number of loops that it needs."""
+    """Returns the conditions that decide which fields an expression reads, as expressions.
+
+    Each comes with the number of loops in it that are its own: 1 for a filter, and else 0. One that
+    has more depends on a comprehension, and `read_branches` drops it.
+    """
     nodes: list[ast.AST] = [_parse_cached(text)]
     branches = []
-    for node in nodes:
+    for node in nodes:  # the list grows; comprehensions are not entered
         if isinstance(node, ast.ListComp | ast.SetComp | ast.DictComp | ast.GeneratorExp):
             loop = node.generators[0]
             branches += [(x, 1) for x in _list_computed_filters(loop)]
@@ -244,11 +248,13 @@ class FieldCompiler:
         self.logs = logs
         self.skipped: dict[str, NotChecked] = {}  # comparisons left out, by the expression
         self.optional: set[str] = set()  # fields that are null where they are absent
-        self.has_missed_part = False  # until then, no missing value needs an explanation
+        # Set when compiled code selects a part that cannot exist; see `read_value`.
+        self.has_missed_part = False
         self.file = file
         self.budget = ExpressionBudget()
         shared = _find_compiled(repr(self.defined))
         self.names = shared.names = shared.names or self._parse_definitions()
+        # the only globals of the compiled code
         self.namespace = {
             "__builtins__": {},
             GET: self._get_and_note,
@@ -258,7 +264,8 @@ class FieldCompiler:
             **self.budget.functions,
             **self.budget.operators,
         }
-        self.codes = shared.codes
+        self.codes = shared.codes  # the text of an expression → its code
+        # for the defined names
         self.getters = {
             name: self._guard(self._code(tree, self.defined[name], None)[0], self.defined[name])
             for name, tree in self.names.trees.items()
@@ -342,6 +349,7 @@ class FieldCompiler:
         for log in self.logs:
             log.checked_fields |= self.list_fields(text)
         keys = keys_of(_parse_cached(text), self.names, {})
+        # A field of the line itself is either there or absent.
         if text == "missing" or (keys is not None and len(keys) < 2):
             return value
         if keys:
@@ -397,6 +405,7 @@ class FieldCompiler:
         named = direct & self.defined.keys()
         named = named.union(*(self.names.uses[name] for name in named)) & self.defined.keys()
         every = direct.union(*(_list_names(self.defined[name]) for name in named))
+        # A name that occurs in its own definition is a field of the line, too.
         named -= {name for name in named if name in _list_names(self.defined[name])}
         return every - named - {"_", "missing", *WORDS}
 
@@ -521,6 +530,7 @@ class FieldCompiler:
             except MissingOperand as operand:
                 return operand.value
             except EVALUATION_ERRORS as why:
+                # Try again with the absent ones as missing, which makes the result missing.
                 if absent := {name for name in self.optional if fields.get(name, "") is None}:
                     return value({k: x for k, x in fields.items() if k not in absent})
                 inputs = dict.fromkeys(self._describe_inputs(_parse_cached(text), fields))

@@ -57,7 +57,7 @@ from spectrace.logs.files.encodings import DAMAGED, open_text
 from spectrace.logs.files.lines import NOT_EXTRACTED, Log, json_text
 from spectrace.logs.files.times import tiebreak
 
-CAUSAL = ("vc", "mid")  # the fields that order events without times
+CAUSAL = ("vc", "mid")  # vector clock and message id: the fields that order events without times
 SEVERE_LEVEL = re.compile(r"\b(WARN(ING)?|ERROR|CRITICAL|FATAL|warn(ing)?|error)\b")
 # the name of a rotated file, such as `app.log.2.gz` or `app.log-20260304`
 ROTATED = re.compile(
@@ -113,6 +113,7 @@ def extract_events(
     header = {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
     if lost := [x for x in report.list_not_checked() if not x.intended]:
         file = Path(rules.name).name  # the output must not depend on the folder
+        # `validate` repeats these in its report.
         header[NOT_EXTRACTED] = {x.subject: x.reason.replace(rules.name, file) for x in lost}
     yield header
     for i, event in enumerate(_merge(logs), 2):
@@ -166,6 +167,7 @@ def _group_rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
         match = ROTATED.fullmatch(path.name)
         main_log = path.with_name(match["log"]) if match else path
         if match and main_log in given:
+            # Numbered files sort first, from the highest number, then dated ones, then the log.
             age = (-int(match["n"]), "") if match["n"] else (0, match["date"])
             pieces[main_log].append((age, reader))
             del pieces[path]
@@ -175,7 +177,7 @@ def _group_rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
 
 
 class _LogReader:
-    """One log while it is read."""
+    """Reads the events of one file."""
 
     def __init__(
         self, rules: ExtractionRules, path: Path, name: str, report: ExtractionReport
@@ -186,15 +188,17 @@ class _LogReader:
         self.report = report
         self.main_log = path  # for a rotated file: the log that it belongs to
         self.groups = LineGroups(rules)
+        # each rule with its index, and its pairs of a group and the pattern for it
         self.kinds = [(i, rule, rule.match) for i, rule in enumerate(rules.events)]
-        # Rules that also take a value of another form, such as the -1 that shows a bug.
+        # The same with wider patterns (`widen_groups`), to find lines that a rule misses only
+        # because of an odd value, such as the -1 that shows a bug.
         self.wide_kinds = [
             (i, rule, wide)
             for i, rule, parts in self.kinds
             if (wide := [(part, widen_groups(p)) for part, p in parts]) != parts
         ]
         self.tables: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
-        self.time = 0.0
+        self.time = 0.0  # of the last event
         self.sample: list[tuple[int, str]] = []  # the first lines, for `mismatch`
 
     def events(self) -> Iterator[ExtractedEvent]:
@@ -244,6 +248,7 @@ class _LogReader:
                 self.report.note(f"repeated {name}", problem, place)
             return
 
+        # No rule applies. Report it if one would, after a small change of the line.
         def would_match(text: str) -> bool:
             return text != record.text and any(map(self._find_rule, self.groups.all(text, context)))
 
@@ -352,9 +357,12 @@ class _LogReader:
         assert rules.time is not None
         is_text = type(groups) is PlainLine
         written = rules.time(groups)
+        # The time may also be captured by the rule's `match`. `has_time_key` means that the rules
+        # say where it is, and `rules.line` that a pattern splits the lines.
         may_be_in_rule = (is_text or rules.line) and (rules.has_time_key or "time" in fields)
         if written is MISSING and may_be_in_rule:
             written = rules.time(fields)  # a group of the rule's own patterns
+        # Without such a pattern, lines differ in shape, so a missing time is no error.
         if written is MISSING and not rules.line:
             if not is_text or rules.has_time_key:
                 event.fields["ts"] = self.time

@@ -79,7 +79,7 @@ class ExtractionRule:
     when: Getter  # a further condition
     at: int = 0  # its line in the file
     reads_text: bool = False  # it also applies to whole lines that are not JSON
-    title: str = ""  # its patterns and its condition, by which it is declared
+    title: str = ""  # its patterns and its condition, which name it in `not_checked`
     unread_groups: list[str] = field(default_factory=list)  # of `match`; no expression reads them
 
 
@@ -265,11 +265,13 @@ class _RuleParser:
         return rules
 
     def check_groups(self, rules: ExtractionRules) -> None:
-        """Raises UsageError for an unknown group, and sets `unread_groups` and `reads_text` of each
-        rule.
+        """Checks the names of groups, and sets `unread_groups` and `reads_text` of each rule.
 
-        Names can be checked only if all groups come from patterns, and none from JSON or logfmt.
+        An unknown name raises UsageError. That can be told only if all groups come from patterns,
+        and none from JSON or logfmt.
         """
+        # `of_line` has the names that every rule can use, and `known` also those that some rule's
+        # `match` captures.
         of_line = {name for p in (*rules.line, rules.file) for name in p.groupindex}
         self.reader.optional = set(of_line)  # a group that took no part in a match
         of_line |= {table for rule in rules.events for table in rule.learn}
@@ -299,6 +301,8 @@ class _RuleParser:
                     names = _names_in(expression, self.reader)
                     self.check_names(names, known, expression, "group of any pattern")
             elif is_whole_line:
+                # The rules name no format, so lines are tried as JSON. A rule that needs only the
+                # group "line" and captured groups also applies to other lines.
                 used = matched if "line" in matched else matched | read
                 rule.reads_text = "line" in used and used <= known
 
@@ -336,6 +340,7 @@ class _RuleParser:
 def _usual_time(fields: dict[str, Any]) -> Any:
     """The time of a line in JSON or logfmt, by its usual names."""
     value = next((fields[n] for n in TIMES if fields.get(n) is not None), MISSING)
+    # MongoDB writes `{"$date": …}`.
     return value.get("$date", value) if isinstance(value, dict) else value
 
 

@@ -169,6 +169,7 @@ class ExpressionBudget:
         def call_and_charge(first: Any, *rest: Any) -> Any:
             if isinstance(first, list | tuple | dict | set | str):
                 self.spend(len(first))
+            # A single argument must be there. With several, missing ones are passed on.
             return function(first if rest else present(first), *rest)
 
         return call_and_charge
@@ -190,6 +191,7 @@ class ExpressionBudget:
         return all(self.operators[name](*pair) for name, pair in zip(names, pairwise(values)))
 
     def plus(self, a: Any, b: Any) -> Any:
+        """`a + b`, which fails for two numbers in quotes. `join` is for what is meant as a text."""
         if _is_quoted_number(a) and _is_quoted_number(b):
             raise _quoted_number_error(a)
         return self.join(a, b)
@@ -249,8 +251,7 @@ class ExpressionBudget:
 
 
 def _attempt(delayed: Iterator[Any]) -> Any:
-    """Evaluates the first argument of `has` or `get`, which may be computed from a missing
-    field."""
+    """Evaluates the first argument of `has` or `get`, which may turn out to be missing."""
     try:
         return next(delayed)
     except MissingOperand as operand:
@@ -274,6 +275,7 @@ def _is_identical(a: Any, b: Any) -> bool:
 
 
 def _compare(holds: Callable[[Any, Any], bool], a: Any, b: Any) -> bool:
+    """Applies `<` or the like, unless two numbers in quotes compare differently as texts."""
     are_quoted = type(a) is str and _is_quoted_number(a) and _is_quoted_number(b)
     if are_quoted and holds(a, b) != holds(Decimal(a), Decimal(b)):
         raise _quoted_number_error(a)

@@ -6,7 +6,8 @@ or an indented JSON object. Its groups come from the regular expression `line` o
 from parsing some of these as JSON or logfmt (`key=value` pairs). With `each`, a record holds a list
 of objects, and yields one set of groups for each.
 
-Setting `WATCHDOG.pattern` puts a match under the time limit of regex.py.
+Setting `WATCHDOG.pattern` puts a match under the time limit of regex.py, and raising
+`WATCHDOG.number` restarts that limit for the next record.
 """
 
 from __future__ import annotations
@@ -118,7 +119,7 @@ def as_text(x: Any) -> str:
 
 
 def _object(x: Any) -> Fields | None:
-    """The fields of a JSON object; None if a text only begins like one."""
+    """Returns the fields of a JSON object: {} for any other text, and None for broken JSON."""
     if isinstance(x, dict):
         return x
     text = x.strip() if isinstance(x, str) else ""
@@ -131,6 +132,7 @@ def _object(x: Any) -> Fields | None:
 
 
 def _value(text: str) -> str:
+    """Removes the quotes and escapes from a value of logfmt."""
     if not text.startswith('"'):
         return text
     try:

@@ -67,8 +67,7 @@ class PartialMatch:
 
 
 def cut_positions(pattern: str) -> list[tuple[int, int]]:
-    """Returns the positions where a regular expression can be cut, each with the number of groups
-    that are open there.
+    """Returns where a regular expression can be cut, each with the number of open groups there.
 
     A prefix up to a cut, with its groups closed, matches whatever the whole pattern matches. So
     there is no cut inside a group that has alternatives, has a quantifier, or is a lookaround.
@@ -145,7 +144,7 @@ def _end(text: str) -> str:
 
 
 class NoLineMatches:
-    """No line of some logs is an event. `logs`: their names and first lines."""
+    """Makes the error for logs without any event. `logs`: their names and first lines."""
 
     def __init__(self, rules: ExtractionRules, logs: list[tuple[str, Sample]]) -> None:
         self.rules = rules

@@ -50,7 +50,10 @@ MAX_READ_AHEAD = 20_000  # events read ahead to find the next one
 
 
 class Ordering:
-    """The order of events as the binding defines it, for a number of `files`."""
+    """The order of events as the binding defines it, for a number of `files`.
+
+    `node`, `clock`, `time` and the like are functions of an event's fields.
+    """
 
     def __init__(self, binding: Binding, reader: FieldCompiler, files: int = 1) -> None:
         self.binding = binding
@@ -60,7 +63,7 @@ class Ordering:
             raise binding.error(
                 f"the order is by file, clock, time or pairs, not by `{self.kind}`", self.kind
             )
-        # These are functions of an event's fields; `OrderSection` in binding.py explains each.
+        # `OrderSection` in binding.py explains each of these.
         self.node = reader.read(binding.order.node)
         self.clock = reader.read(binding.order.clock)
         self.time = reader.read(binding.order.time)
@@ -71,7 +74,7 @@ class Ordering:
         self.grouping = Grouping(binding, reader)
         self.agreement = Agreement(binding, reader)
         self.times = TimeReader()
-        self.tables: set[int] = set()  # the numbers of the logs that are tables
+        self.tables: set[int] = set()  # the numbers of the logs that are CSV
         self.by_time = False  # timestamps order the events that clocks leave concurrent
         self.ignore = [reader.read(x) for x in binding.ignore]
         merges = binding.order.merge and (
@@ -87,6 +90,8 @@ class Ordering:
         self.clock_account = ClockAccount()
         self.time_account = TimeAccount()
         self.forgets = False  # a restarted node may have forgotten the clocks of others
+        # By clock or pairs: the message ids of [send] and [receive]. In contrast, `sent_id` and
+        # `received_id` are those of [order], for the order by time.
         self.sent: Callable[[Fields], list[Any]] | None = None
         self.received: Getter | None = None
         if self.kind == "pairs" and not (binding.send.id and binding.receive.id):
@@ -99,10 +104,12 @@ class Ordering:
     def events(self, logs: Sequence[Iterable[LogLine]]) -> Iterator[LogEvent]:
         """All events in one linear extension of the order."""
         merge = self.binding.order.merge and len(logs) > 1
+        # Are the files merged by their times alone?
         timed = self.kind == "time" or (merge and self.kind == "file")
         self.by_time = merge and self.kind == "clock" and not self.binding.order.shuffled
         streams = [self._events_of(log, n, timed, len(logs) > 1) for n, log in enumerate(logs)]
         if self.kind == "clock" and self.binding.order.shuffled:
+            # The lines of a node may be in any file, so all files are read in turns, as one.
             streams = [
                 self._sort_by_clocks(filter(None, chain.from_iterable(zip_longest(*streams))))
             ]
@@ -180,7 +187,8 @@ class Ordering:
     ) -> Iterator[LogEvent]:
         """Yields the events of one log, with their nodes, clocks and times.
 
-        An ignored event needs no clock or time.
+        `source` is the number of the log, and `merged` says that there are several. An ignored
+        event needs no clock or time.
         """
         last = -inf
         for e in self.grouping.events(log):
@@ -291,6 +299,7 @@ class Ordering:
         for event in events:
             sent_ids.add(key_of(self.sent_id(event.data)))
             received_id = key_of(self.received_id(event.data))
+            # A receipt whose send has not been seen stays where it is.
             is_loose = self.loose(event.data) and (
                 received_id is MISSING or received_id in sent_ids
             )
@@ -412,13 +421,16 @@ class Ordering:
 
     def may_wait(self, e: LogEvent, f: LogEvent) -> bool:
         """May e, which was yielded before f, happen after f?"""
+        # A receipt whose clock knows no send of its id must not wait for a later send.
         if not self.reorders or f.time > e.deadline or e.unsent_id in f.sent_ids:
             return False
+        # An event of no node keeps its place in its file, and by time also among all events.
         if e.node is None or f.node is None:
             if self.kind == "time" or e.source == f.source:
                 return False
         elif e.node == f.node or (self.only_ties and e.source == f.source):
             return False
+        # The clock of f must not count e.
         return not e.clock or f.clock.get(str(e.node), -inf) < e.clock[str(e.node)]
 
 
@@ -441,7 +453,7 @@ Statements = dict[tuple[int, Any], tuple[Any, str]]  # (rule, key) → field and
 
 
 class Agreement:
-    """[[agree]], compiled: lines with the same key must have the same value."""
+    """Checks the [[agree]] rules of a binding: lines with the same key must have the same value."""
 
     def __init__(self, binding: Binding, reader: FieldCompiler) -> None:
         read = partial(reader.read_value, only_warns=True)  # these apply to every kind of line

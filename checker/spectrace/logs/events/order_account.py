@@ -28,7 +28,8 @@ class ClockAccount:
 
     def __init__(self) -> None:
         self._counts: dict[str, int] = {}  # node → its own count in its last event
-        self._named: dict[str, tuple[int, LogEvent]] = {}  # node → a count that it had not reached
+        # node → the highest count that a clock named before the node reached it, and that event
+        self._named: dict[str, tuple[int, LogEvent]] = {}
         self._gaps: dict[str, Tally] = {}  # by node, with the description of the first
         self._without_clock = Tally()
         self._uncounted = Counter[str]()  # node → its lines without a clock since the last with one
@@ -41,6 +42,7 @@ class ClockAccount:
             self._uncounted[str(event.node)] += len(event.lines)
 
     def add(self, event: LogEvent, clock: dict[str, int]) -> None:
+        """Notes a gap in the node's own count, and the unseen events that the clock names."""
         counts = self._counts
         own = str(event.node)
         # Each line of a group may advance the clock.

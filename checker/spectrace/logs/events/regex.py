@@ -31,8 +31,9 @@ class TooCostly(Exception):
 class Watchdog(threading.local):
     """Stops a search that lasts for too many ticks of the timer.
 
-    Callers that search often set `number` and `pattern` themselves. Each thread has its own fields;
-    the timer sees those of the main thread.
+    A search is under way while `pattern` is set, and is the same one while `number` stays the same.
+    Callers that search often set both themselves, instead of calling `search`. Each thread has its
+    own fields; the timer sees those of the main thread.
     """
 
     def __init__(self) -> None:

@@ -59,6 +59,5 @@ class FieldDecoder(ABC):
         return value
 
     def field_reader(self, t: Any, text: str) -> FieldReader:
-        """Returns the method `field` for one field, as a function of the event and the JSON
-        value."""
+        """Returns the method `field` for one field, as a function of the event and JSON value."""
         return lambda event, encoded: self.field(event, t, encoded, text)

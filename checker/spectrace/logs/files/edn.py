@@ -5,7 +5,8 @@
     {:process 0, :type :ok, :value #{2 1}}   →   {"process": 0, "type": "ok", "value": [1, 2]}
 
 Keywords and symbols become strings without the colon; lists, vectors and sets become lists; tags
-are dropped. The members of a set are sorted. Each *form* (a value) comes with its line number.
+are dropped. The members of a set are sorted by their JSON texts, so equal sets give equal lists.
+Each *form* (a value) comes with its line number.
 """
 
 from __future__ import annotations
@@ -35,7 +36,7 @@ COLUMNS = re.compile(r"(?:^|.*?\s)(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(
 OTHER_TYPE = re.compile(r"(?:^|.*?\s)(\d+)\s+:(\S+)\s+:(\S+)(?:\s+(.*))?$")
 
 
-MAX_DIGITS = 4300  # digits; `int` refuses more
+MAX_DIGITS = 4300  # `int` refuses more
 
 
 class NotEdn(Exception):
@@ -109,10 +110,12 @@ def _parse(text: str) -> tuple[list[Any], list[int], list[int]]:
             form = _make_collection(bracket, parts, start)
             if not (outer or to_discard):
                 inner_lines = part_lines
+        # a space, a comment, a tag or `#_`
         elif token.isspace() or (token[0] in ";#" and not SPECIAL.match(token)):
             line += token == "\n"
             to_discard += token == "#_"
             continue
+        # a string or a character that does not end
         elif token in ('"', "\\"):
             raise NotEdn(line, f"`{text[match.start(1) : match.start(1) + 20]}`")
         else:

@@ -60,8 +60,9 @@ class FollowedLog(Log):
         self._resources = ExitStack()
         self._copy = self._resources.enter_context(open_named_temporary())
         super().__init__(name)
-        self.keeps_lines = True  # False: the next pass is the last one
-        self.on_idle: Callable[[], bool] | None = None  # returns whether to end the pass
+        self.keeps_lines = True  # in the copy; may be cleared if the next pass is the last one
+        # is called while no new line is there, and returns whether to end the pass
+        self.on_idle: Callable[[], bool] | None = None
         self._recent = deque[LogLine](maxlen=RECENT_LINES)
         self._partial = b""  # the start of a line whose end has not arrived
         # the first bytes of a file, until they tell its encoding; then None
@@ -187,6 +188,7 @@ class FollowedLog(Log):
         return [last + b"\n", NEXT_FILE]
 
     def _to_utf8(self, data: bytes) -> bytes:
+        """Converts the next bytes to UTF-8. The first bytes of each file decide its encoding."""
         if self._undecided is not None:
             data = self._undecided + data
             if len(data) < len(ZSTD) and b"\n" not in data and not self.source.has_ended:
@@ -195,6 +197,7 @@ class FollowedLog(Log):
             self._undecided = None
             if data.startswith((ZSTD, *DECOMPRESSORS)):
                 raise UsageError("--follow takes a file that is not compressed")
+            # Zeros at the start are left by a truncation, and do not mean UTF-16.
             encoding = "utf-8" if data.startswith(b"\0" * 4) else encoding_of(data[:64])
             is_utf8 = encoding in ("utf-8", "utf-8-sig")
             self._decoder = None if is_utf8 else codecs.getincrementaldecoder(encoding)()

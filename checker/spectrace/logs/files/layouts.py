@@ -1,9 +1,7 @@
 """Logs in JSON that are not NDJSON: an array of objects, or a table as pandas writes it.
 
-Neither is streamed.
-
-lines.py uses these to present such a file as a sequence of lines, each one object. This module also
-parses printed Python values, such as `{'a': 1}`, which some logs have in place of JSON.
+lines.py reads such a file whole, and presents it as a sequence of lines, each one object. This
+module also parses printed Python values, such as `{'a': 1}`, which some logs have in place of JSON.
 """
 
 from __future__ import annotations
@@ -47,7 +45,10 @@ def _quote_long_decimal(token: re.Match[str]) -> str:
 
 
 def pandas_rows(data: bytes) -> Iterator[Row] | None:
-    """The rows of a table that pandas wrote as one JSON object, in any `orient`; else None."""
+    """Returns the rows of a table that pandas wrote as one JSON object, or else None.
+
+    The three layouts are those of `orient` "split", "table" and "columns", in this order.
+    """
     try:
         whole = JSON_DECODER.decode(data)
     except (msgspec.DecodeError, RecursionError):

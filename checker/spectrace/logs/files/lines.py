@@ -248,6 +248,7 @@ class Log(metaclass=_LogType):
             if self.flattens_otlp and otlp.is_otlp(text):
                 yield from self._otlp_lines(rows)
                 return
+            # It does not begin like NDJSON, or it begins like a data frame of pandas (FRAME).
             if not (start.startswith(b"{") or self.has_prefixes()) or FRAME.match(start):
                 items = self._layout(text)
                 if items is not None:
@@ -285,6 +286,7 @@ class Log(metaclass=_LogType):
                 return
             if type(data) is not dict:
                 raise self._not_an_object_error(number, raw)
+            # A flat object has one colon for each field, so most lines need no closer look.
             if number > self._read_before and raw.count(b":") != len(data):
                 self.warn_of_repeated_fields(raw, data, number)
             if NOT_EXTRACTED in data and type(data[NOT_EXTRACTED]) is dict:

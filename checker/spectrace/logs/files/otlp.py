@@ -27,7 +27,7 @@ Fields = dict[str, Any]
 
 START = "startTimeUnixNano"
 END = "endTimeUnixNano"
-REFERENCE = "spanRef"  # a field that differs for all spans
+REFERENCE = "spanRef"  # an added field that differs for all lines, so each can be its own node
 MAX_REMEMBERED = 200_000  # spans and requests whose copies are recognised
 SIGNAL = r'"resource_?([Ss]pans|[Ll]ogs|[Mm]etrics)"\s*:'
 BEGINNING = re.compile(rf"\s*\{{\s*{SIGNAL}")
@@ -108,6 +108,7 @@ class Reader:
 
 
 def _lines(request: Fields, signal: str, items: str, gaps: Counter[str]) -> Iterator[Fields]:
+    """Yields the items of one signal: "Spans" with "spans", or "Logs" with "logRecords"."""
     for group in _get(request, f"resource{signal}") or ():
         resource = _attributes((group.get("resource") or {}).get("attributes"))
         scopes = _get(group, f"scope{signal}") or _get(group, f"instrumentationLibrary{signal}")
@@ -121,6 +122,7 @@ def _lines(request: Fields, signal: str, items: str, gaps: Counter[str]) -> Iter
 
 
 def _line(item: Fields, resource: Fields, is_span: bool) -> Fields:
+    """Flattens a span, or a log record, which starts and ends at its time."""
     attributes = _attributes(item.get("attributes"))
     own = {name: value for name in TEXT_FIELDS if (value := _get(item, name))}
     if is_span:

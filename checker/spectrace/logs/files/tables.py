@@ -37,6 +37,7 @@ SPACE = re.compile(r"\s")
 NAME = re.compile(r'"[^"]+"|(?:[^\W\d]|[@#%])[^,;\t{}"=]*')
 INTEGER = re.compile(r"0|-?[1-9]\d{0,300}", re.ASCII)
 NUMBER = re.compile(r"-?(?:0|[1-9]\d{0,300})(?:\.(\d+))?(?:[eE]([+-]?)\d{1,3})?", re.ASCII)
+# for a long number that a spreadsheet has rounded, as to `1.23457E+15`
 ROUNDED_HINT = "export the table again, or import this column into the spreadsheet as text"
 WORDS: dict[str, bool | None] = {"null": None, "None": None}
 WORDS |= dict.fromkeys(("true", "True", "TRUE"), True)
@@ -92,6 +93,7 @@ def read_table(text: str, name: str) -> CsvTable | None:
     for column, count in Counter(columns).items():
         if column and count > 1:
             raise UsageError(f"{name}:{header.line}: {count} columns are called `{column}`")
+    # If the header has spaces around its cells, they are only layout, in all rows.
     is_padded = any(cell != cell.strip() for cell in header.cells)
     rows = []
     padded = set[tuple[int, str]]()
@@ -136,6 +138,7 @@ def _check_named(texts: list[str], columns: list[str], place: str, header_line: 
 def _split_rows(text: str, separator: str, name: str) -> Iterator[Cells]:
     """The rows of a text. A quoted cell may span lines. Raises UsageError."""
     mark = re.escape(separator)
+    # a quoted cell, or one that does not begin with a quote; and then what ends it
     cell_pattern = re.compile(rf'( *"(?:[^"]|"")*+" *|(?! *")[^{mark}\r\n]*)({mark}|\r\n|\r|\n|\Z)')
     position = 0
     number = 1
@@ -198,17 +201,18 @@ def _find_header(text: str, name: str) -> _Header | None:
 
 
 def _possible_headers(rows: list[Cells], separator: str) -> Iterator[_Header]:
-    """Yields the rows of names that are first, or follow only titles and comments, or an empty
-    row."""
+    """Yields the rows of names that follow an empty row, or nothing but titles and comments."""
     filled = [(index, row) for index, row in enumerate(rows) if _width(row[1])]
     only_titles = True
     for rank, (index, (line, cells)) in enumerate(filled[:HEADER_ROWS]):
         if _has_names(cells) and (only_titles or not _width(rows[index - 1][1])):
             below = [row for _, (_, row) in filled[rank + 1 : rank + 1 + SAMPLE_ROWS]]
+            # No row below has more values than there are names, and some row has a cell for each.
             fits = all(_width(row) <= _width(cells) for row in below)
             fits = fits and any(len(row) >= _width(cells) for row in below)
             if fits or rank == 0:
                 yield _Header(separator, line, cells, fits)
+            # The rest is data. Only a comment that looks like a header may precede the real one.
             if fits and not cells[0].startswith("#"):
                 return
         is_title = sum(bool(cell.strip()) for cell in cells) == 1 or cells[0].startswith("#")

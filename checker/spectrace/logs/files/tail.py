@@ -101,6 +101,7 @@ class RotatingFile:
         self._file.close()
 
     def read(self) -> Chunk:
+        """Returns the next bytes, from the next file if the current one is finished."""
         while True:
             data = self._read_on(self._file)
             if data is None:
@@ -124,8 +125,7 @@ class RotatingFile:
             return chunk
 
     def _read_on(self, file: BinaryIO) -> bytes | None:
-        """Returns the next bytes of a file, or None if it does not have those that were read
-        last."""
+        """Returns the next bytes of a file, or None if it lacks those that were read last."""
         known = self._last_bytes
         data = read_at(file.fileno(), len(known) + CHUNK_BYTES, self._offset - len(known))
         return data[len(known) :] if data.startswith(known) else None
@@ -161,8 +161,7 @@ class RotatingFile:
             self.warnings.append(text)
 
     def _open_successor(self) -> BinaryIO | None:
-        """Opens the file that follows the current one. Returns None until there is one with
-        content."""
+        """Opens the file that follows the current one; None until there is one with content."""
         while True:
             current = os.fstat(self._file.fileno())
             try:

@@ -1,11 +1,9 @@
-"""Converts the times in logs to Unix time.
+"""Converts the times in logs to Unix time, so that the logs of several nodes can be merged.
 
 A time is a date with or without a time zone, or a number of seconds, milliseconds, microseconds or
-nanoseconds.
-
-They are used to merge and order the logs of several nodes. The unit of numbers is guessed from the
-size of the first one. Times are rounded to microseconds; `read_exactly` and `tiebreak` recover the
-further digits, so that close events keep their order.
+nanoseconds. Unless a format gives the unit, it is guessed from the size of the first number. Times
+are rounded to microseconds; `read_exactly` and `tiebreak` recover the further digits, so that close
+events keep their order.
 """
 
 from __future__ import annotations
@@ -171,6 +169,7 @@ class AnyTimeReader:
         self.format = " or ".join(formats)
 
     def after(self, x: Any, last: float) -> float | None:
+        # The usual formats are being tried, and they write fractions with a point.
         if len(self.readers) > len(USUAL_FORMATS) and isinstance(x, str):
             x = x.replace(",", ".")
         for reader in self.readers:

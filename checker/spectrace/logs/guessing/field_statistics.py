@@ -98,6 +98,7 @@ class FieldStatistics:
         )
         kinds = [p for p in kinds if 10 * self.count[p] >= 9 * self.n] or kinds
         few = [p for p in texts if len(self.values[p]) <= MAX_REMEMBERED]
+        # `few` differs from `kinds` in that it also has fields with a single value, and rarer ones.
         self.event = (
             self._field_with_steps(few, steps)
             or best_named(kinds, KINDS)
@@ -120,7 +121,10 @@ class FieldStatistics:
         return max(scores, key=scores.__getitem__, default=None)
 
     def _sends(self) -> SentFields | None:
-        """The list of sent messages, if there is one."""
+        """Finds the list of sent messages: the first whose items all name a receiver.
+
+        Their id counts only if lines have a field of that name too, as a receipt would.
+        """
         for p in self.count:
             rows = [x for r in self.rows if isinstance(xs := value_at(r, p), list) for x in xs]
             if rows and all(isinstance(x, dict) for x in rows):
@@ -136,6 +140,7 @@ class FieldStatistics:
     def _receiving(self) -> set[str]:
         """The kinds of events that receive a message."""
         got = {ev for ev in self.events() if RECEIVE_EVENT.fullmatch(ev.strip('"'))}
+        # With ids, these are the kinds whose lines all have one. Otherwise their names decide.
         if self.sent and self.sent.id and self.event:
             rows = [(json_text(value_at(r, self.event)), self.sent.id in r) for r in self.rows]
             with_id = {ev for ev, has in rows if has}
@@ -144,6 +149,7 @@ class FieldStatistics:
         return got
 
     def _add(self, path: str, x: dict[str, Any]) -> None:
+        """Counts the fields of an object at `path`, down to three levels, but not inside clocks."""
         for key, value in x.items():
             p = f"{path}.{key}" if path else key
             self.count[p] += 1
@@ -172,6 +178,7 @@ class FieldStatistics:
         if not wanted or not wanted.isdisjoint(self.values[path]):
             return path
         for candidate, values in self.values.items():
+            # Two names for the same things occur equally often.
             is_alias = sorted(values.values()) == sorted(self.values[path].values())
             if is_alias and candidate not in others and wanted <= values.keys():
                 return candidate
@@ -189,7 +196,7 @@ class FieldStatistics:
 
 
 def best_named(paths: list[str], names: tuple[str, ...]) -> str | None:
-    """The least nested of the fields with one of these names."""
+    """Returns the least nested field with one of these names; `pid` and `id` are a last resort."""
     known = [p for p in paths if _subject(p) in names]
     return min(
         known,

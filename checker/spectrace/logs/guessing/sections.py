@@ -44,8 +44,7 @@ def write_order(stats: FieldStatistics, has_pairs: bool = True) -> list[str]:
 
 
 def join_lines(lines: Iterable[str]) -> str:
-    """Joins the lines of the file. Line breaks in names from the log are escaped, so that they do
-    not end a comment."""
+    """Joins the lines. Line breaks in names from the log are escaped, lest they end a comment."""
     return "".join(line.replace("\n", "\\n") + "\n" for line in lines)
 
 

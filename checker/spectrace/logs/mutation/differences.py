@@ -61,6 +61,8 @@ class DifferenceFinder:
         if self.is_in_file_order:
             added = [self._make_event(line, at + i) for i, line in enumerate(new_lines)]
             return Difference(mutant, at, mutant.span, added)
+        # An event keeps its place if its node, clock and time do. By pairs, the changed field may
+        # be a message id, which orders events too.
         if is_field and self.order.kind != "pairs":
             old = self.events[at]
             new = self._make_event(new_lines[0], old.seq)

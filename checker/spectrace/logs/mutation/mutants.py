@@ -77,9 +77,10 @@ def _put(data: Any, path: Path, value: Any) -> Any:
 
 
 def format_path(path: Path) -> str:
-    """A path as text.
+    """Returns the name of the field at a path, by which mutants are grouped.
 
-    The items of a list share one name, but those of a nested list (a row) have a name each.
+    The items of a list share one name: `("log", 3, "term")` is `log[].term`. A nested list is taken
+    for a tuple, whose items have a name each: `("log", 3, 1)` is `log[][1]`.
     """
     text = ""
     for before, key in zip((None, *path), path, strict=False):

@@ -166,7 +166,7 @@ class Mutation:
         self.checkpoints: list[list[Validator]] = []
         # Otherwise, validators that have taken `_position` events.
         self._running: list[Validator] = []
-        self._position = len(self.events) + 1
+        self._position = len(self.events) + 1  # past the end, so `_advance_to` starts new ones
 
     def run_original(self) -> LogEvent | None:
         """Makes the checkpoints. Returns the event that the last validator rejects, if any."""
@@ -230,6 +230,10 @@ class Mutation:
         return MutantOutcome(mutant, line.place, self.reader.title(event), status)
 
     def _validate(self, difference: Difference, baselines: list[Baseline]) -> MutantOutcome:
+        """Validates a mutant with each baseline in turn, until one accepts or rejects for certain.
+
+        If none does, the whole changed log is searched.
+        """
         changed = self.events[difference.at : difference.at + difference.removed]
         # A line that gives initial values changes where the search starts, so no copy can resume.
         if self.validation and any(e.place in self.validation.initial_places for e in changed):
@@ -287,6 +291,7 @@ class Mutation:
                 return Rejection(
                     new_start + n, event.place, mutated.is_rejection_final(has_restart)
                 )
+        # It is accepted at the horizon, or at the end of the log if no event still waits.
         if start + len(rest) < len(self.events) or mutated.end():
             return None
         last = new_start + len(rest) - 1
@@ -354,4 +359,5 @@ def run_mutants(mutation: Mutation, mutants: list[Mutant], jobs: int) -> Iterato
         return
     with closing(run_in_workers(run_batch, starts, jobs)) as batches:
         for start, batch in batches:
+            # A batch that a worker did not deliver is run here.
             yield from run_batch(start) if isinstance(batch, NoResult) else batch

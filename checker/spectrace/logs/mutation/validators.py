@@ -90,9 +90,11 @@ class LogValidator:
         return LogValidator(self.search, self.frontier, self.acted)
 
     def take(self, event: LogEvent) -> bool:
+        # The search is shared, so it is told which nodes have acted in this copy. The position -1
+        # is before every event.
         self.search.acted = dict.fromkeys(self.acted, -1)
         try:
-            kind = self.search.rules.kind(event)
+            kind = self.search.rules.kind(event)  # the rule of the binding; None if it is ignored
             if kind is None:
                 return True
             self.frontier = self.search.advance(self.frontier, event, kind)

@@ -15,7 +15,10 @@ network there: it marks the search as void, and the validation starts again with
     open        said of a receipt whose message may come from outside the log
     discarded   removed from the network by the spec, as useless to its receiver
     kept        accepted by no handler on arrival, and perhaps handled later (refused.py)
-    attempt     one event of the log in one configuration; `progress` is where its steps have led
+    inferred    said of a duplicate that is made only when it is received (duplicates.py)
+    decoded     an event of the log, with its fields read as values of the spec
+    attempt     one such event in one configuration; `progress` is where its steps have led
+    call        an action with the arguments that the binding gives it
     note        the record of a mismatch, which reasons.py puts into words after a rejection
 
 The search calls `fits` before the steps of an event, `receivable` for each handler, and `after` to
@@ -105,10 +108,11 @@ class Delivery:
         self.statistics = statistics
         self.note = note
         self.instance = rules.instance
-        self.set_network = self.instance.network == "set"
+        self.set_network = self.instance.network == "set"  # a sent message stays in it
         # A rule of the binding duplicates messages, so only the state tracks the copies.
         self.duplicates = any(call.action.kind == "duplication" for call in rules.calls())
         self.inferred: Duplicates | None = None  # duplicates that no rule of the binding makes
+        # the steps that a killed process may have taken without logging them
         self.unlogged_calls = frozenset(calls_in(rules.unlogged.plans if rules.unlogged else ()))
 
     def fits(self, config: Config, decoded: DecodedEvent) -> bool:
@@ -130,6 +134,9 @@ class Delivery:
             return False
         if m is None and self.inferred:
             m = config.in_flight.get(Delivered("id", r.id))
+        # If the spec's message lacks a receiver or sender, those of the sending line were attached
+        # to it (`_with_addresses`). `to` and `sender` below are None unless they contradict this
+        # line.
         if not isinstance(m, AddressedMessage):
             return True
         to = m.to if m.to and receiver is not None and receiver not in m.to else None
@@ -169,7 +176,8 @@ class Delivery:
             yield from ((m, self.machine.with_message(state, m)) for m in candidates)
         else:
             if message_id is MISSING and self.machine.network_outside:
-                # To receive without an id, the network must be in the state.
+                # To receive without an id, the network must be in the state. The last step of a
+                # killed process is exempt: what it takes is noted in `config.consumed`.
                 self.statistics.is_void |= call not in self.unlogged_calls
             candidates = _select(config, wanted, self.in_flight(config, state, wanted, message_id))
             yield from ((m, state) for m in candidates)
@@ -186,6 +194,7 @@ class Delivery:
 
     def with_traffic(self, messages: MessagesInFlight, progress: EventProgress) -> MessagesInFlight:
         """Remembers the messages that were discarded or kept, and those that may arrive again."""
+        # `late` has the kept messages of earlier events that these steps have handled.
         for kept in progress.late:
             messages = self.update(messages.with_kept(kept, is_kept=False), {}, kept.id)
         for kept in progress.kept:
@@ -227,6 +236,7 @@ class Delivery:
             if message_id is MISSING:
                 return dict.fromkeys(m for _, m in config.in_flight.items())
             return [] if known is None else [known]
+        # If sends have ids too, an id that is not in the map is not in flight.
         is_unknown_id = message_id is not MISSING and self.rules.messages.paired and known is None
         if is_unknown_id:
             return []
@@ -244,6 +254,7 @@ class Delivery:
         """
         kind = wanted.kind
         has_receiver = kind.to is not None and wanted.receiver is not None
+        # A pattern has its values by position, and the receiver follows the payload.
         receiver = {len(kind.payload.fields): wanted.receiver} if has_receiver else {}
         patterns = [MessagePattern(kind, receiver | x.known) for x in wanted.patterns]
         messages = [m for x in patterns if (m := x.whole()) is not None]
@@ -291,7 +302,11 @@ class Delivery:
         return {**args, "self": message.values[len(kind.payload.fields)]}
 
     def _with_id(self, config: Config, message_id: Any) -> Rec | None:
-        """The message in flight with this id."""
+        """Returns the message in flight with this id, or None.
+
+        If the binding duplicates messages, ids stay in the map, so the network decides whether one
+        is left.
+        """
         m: Rec | None = config.in_flight.get(message_id)
         if m is None or not self.duplicates:
             return m
@@ -319,6 +334,7 @@ class Delivery:
         }
 
     def _receivers_so_far(self, config: Config, line: SentLine) -> Identities:
+        """Returns the receivers that earlier lines gave this id in a set network (None: any)."""
         old = config.in_flight.get(line.id) if self.set_network else None
         if old is None:
             return frozenset()
@@ -356,7 +372,9 @@ class Delivery:
         self, config: Config, decoded: DecodedEvent, progress: EventProgress
     ) -> Iterator[MessagesInFlight]:
         """The messages in flight after an event, for each assignment of ids to those sent."""
+        # A message that was only kept stays in flight.
         gone = self.gone(decoded, progress.taken and not progress.kept)
+        # The line does not say what it sent, so the new messages get no ids.
         if decoded.sent is None:
             yield self.update(config.in_flight, {}, gone)
             return

@@ -123,6 +123,7 @@ class RejectionDiagram:
         with suppress(UsageError):
             for line in self.rules.messages.sent(e) or ():
                 if line.id is not MISSING and line.patterns:
+                    # `n` numbers the drawn events from 1.
                     self.sent[line.id] = n
                     yield self._text(line.patterns[0]), None
         for m in self._network(after) - self._network(before):

@@ -1,5 +1,4 @@
-"""A shortcut for the ordinary event of a log: one step, whose parameters and message the line
-gives.
+"""A shortcut for the ordinary event of a log: one step, whose arguments and message are given.
 
 To explain an event, the general search (`PlanRunner` in ../validation/) enumerates the sequences of
 steps that the binding allows for it, their open parameters, and the messages that they may receive.
@@ -70,7 +69,8 @@ class DirectSteps:
     def _find_calls(self, rule: EventRule) -> dict[str | None, DirectCall]:
         """The calls that are the only step of the rule, once the received message is known."""
         has_one_item = len(rule.plans) == 1 and len(rule.plans[0]) == 1
-        # A receiver that discards messages could also explain a line without a step.
+        # `sets` gives initial values instead of a step. And a receiver that discards messages could
+        # also explain a line without a step.
         if rule.sets or self.machine.discarding or not has_one_item:
             return {}
         (item,) = rule.plans[0]
@@ -99,7 +99,8 @@ class DirectSteps:
 
     def take(self, config: Config, decoded: DecodedEvent) -> Config | None:
         """The configuration after an event; None if the shortcut does not apply."""
-        # The records of steps that left no line are neither read nor kept here.
+        # These are records of the unlogged last steps of killed processes (unlogged.py). The
+        # shortcut neither reads nor keeps them.
         if config.killed or config.consumed:
             return None
         if self.rules.unlogged and self.rules.is_restart(decoded.event):
@@ -132,12 +133,14 @@ class DirectSteps:
     def _step(
         self, config: Config, decoded: DecodedEvent, direct: DirectCall, message: Rec | None
     ) -> Config | None:
+        """Runs the one step and compares it with the line. Returns None at any mismatch."""
         params = self._find_params(decoded, direct, message)
         if params is None:
             return None
         before = config.state
         action = direct.call.action.origin
         if message is None or action.receive is None:
+            # It takes the state, parameters, message fields, sender, and a source of choices.
             result = direct.run(before, params, (), None, None)
         else:
             fields = message.values[: len(action.receive.fields)]
@@ -155,6 +158,7 @@ class DirectSteps:
         in_flight = self._deliver(config, decoded, after, sent, message)
         if in_flight is None or self.properties.breach(before, after):
             return None
+        # Only now that the step stands are the counts for the report raised.
         for comparison, _ in decoded.before + decoded.after:
             comparison.seen += 1
         self.statistics.actions[action.name] = self.statistics.actions.get(action.name, 0) + 1
@@ -166,6 +170,7 @@ class DirectSteps:
     ) -> list[Value] | None:
         """The parameters of the step, if the event gives all of them."""
         arguments = self.rules.arguments(decoded, direct.call, 0)
+        # The report lists parameters that the log leaves open.
         if len(arguments) < len(direct.params):
             self.rules.note_taken(direct.call, arguments, decoded.event)
         if message is not None and direct.receiver_at is not None:
@@ -187,8 +192,7 @@ class DirectSteps:
         before: State,
         state: State,
     ) -> bool:
-        """Do the expressions have their logged values in `state`? MISSING means "as in
-        `before`"."""
+        """Do the expressions have their logged values in `state`? MISSING means unchanged."""
         for comparison, want in wanted:
             evaluate = comparison.expr.evaluate
             expected = evaluate(before, None, decoded.env) if want is MISSING else want

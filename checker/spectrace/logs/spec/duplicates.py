@@ -48,7 +48,12 @@ class Duplicates:
         return {self._key(m): m for m in received}
 
     def _key(self, m: Rec) -> Delivered:
-        if self.instance.network == "fifo":  # a copy stands next to its original
+        """Returns the key under which a received message is remembered.
+
+        In a fifo channel, a copy directly follows its original. So only the last message of each
+        channel, which its receiver and sender (`values[-2:]`) identify, is remembered.
+        """
+        if self.instance.network == "fifo":
             return Delivered("channel", (self.instance.messages[m.name].var, *m.values[-2:]))
         return Delivered("content", m)
 
@@ -69,11 +74,11 @@ class Duplicates:
         return list(sort_elements([m for m in matching if delivered.get(self._key(m)) == m]))
 
     def with_copy(self, state: State, m: Rec) -> list[State]:
-        """The states in which a copy of the message can be received: one for each fault that has
-        not used up its budget."""
+        """Returns the states with a copy of the message, one for each fault with budget left."""
         states = []
         for counter, target in self.counters.items():
             count = state[counter] + 1
+            # The type of the counter is the range up to the budget.
             if target in ("", m.name) and types.is_member(count, self.instance.vars[counter].type):
                 states.append({**self.machine.with_message(state, m), counter: count})
         return states

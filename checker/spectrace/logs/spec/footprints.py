@@ -88,6 +88,7 @@ class SpecFootprints(Footprints):
         self.instance = rules.instance
         compared = (x.expr.origin for kind in rules.kinds for x in (*kind.before, *kind.after))
         self.compared = variables_in(self.instance, compared)
+        # the variables whose assignments do not count; `unread` are those on which nothing depends
         self.left_out: set[str] = set()
         if not exact:
             ghosts = {v.name for v in self.instance.vars.values() if v.ghost}
@@ -99,9 +100,11 @@ class SpecFootprints(Footprints):
         properties = [
             p for p in rules.instance.properties if p.kind != "reachable" and p.name not in skipped
         ]
+        # the variables that properties read
         self.observed = variables_in(rules.instance, (p.expr for p in properties))
         self.observes_steps = any(p.kind == "step" for p in properties)
         self.of_kept_messages: dict[Any, set[Access]] = defaultdict(set)  # by node
+        # A node that has kept a message may run its handlers during any event.
         for node, receiver, name in (x for x in refusals if isinstance(x, RefusedMessage)):
             arguments = {} if receiver is None else {"self": receiver}
             for action in self.instance.actions:
@@ -136,6 +139,11 @@ class SpecFootprints(Footprints):
         return self.observes_steps or not self.observed.isdisjoint(changes)
 
     def find_conflicts(self, accessed: Iterable[tuple[Hashable, Mode]]) -> Conflicts:
+        """Returns which modes conflict, given all accesses of a log.
+
+        A receipt by id depends only on the send of that id, unless messages can also leave the
+        network without their ids.
+        """
         networks = {message.var for message in self.instance.messages.values()}
         for target, mode in accessed:
             if mode is Mode.RECEIVE or (mode is Mode.WRITE and target in networks):
@@ -144,6 +152,8 @@ class SpecFootprints(Footprints):
         return CONFLICTS
 
     def of_event(self, decoded: DecodedEvent) -> Footprint:
+        """Returns the accesses of an event's steps, the hidden steps before it, its comparisons,
+        the initial values that it `sets`, and its message ids."""
         accesses = set(self._of_plans(decoded.kind.plans, decoded, decoded.received))
         accesses |= self.of_kept_messages[decoded.env.get("self")]
         silent_plans = [
@@ -163,6 +173,7 @@ class SpecFootprints(Footprints):
                 if not isinstance(index, str):
                     accesses.update(_instantiate(self._expression_template(index), decoded.env))
         if decoded.received and decoded.received.id is not MISSING:
+            # Except in a set network, a receipt uses its id up.
             mode = Mode.READ if self.instance.network == "set" else Mode.WRITE
             accesses.add(Access(("id",), decoded.received.id, mode))
         accesses.update(
@@ -173,8 +184,7 @@ class SpecFootprints(Footprints):
         return frozenset(accesses)
 
     def of_last_step(self, restart: DecodedEvent) -> Footprint:
-        """Returns the footprint of the unlogged step that a killed process may have taken before
-        this restart."""
+        """Returns the footprint of a killed process's unlogged step before this restart."""
         assert self.rules.unlogged
         return frozenset(self._of_plans(self.rules.unlogged.plans, restart, None))
 
@@ -189,6 +199,10 @@ class SpecFootprints(Footprints):
     def _of_plans(
         self, plans: list[list[PlanItem]], decoded: DecodedEvent, received: ReceivedLine | None
     ) -> Iterator[Access]:
+        """Yields the accesses of all steps in these plans, the sequences that a binding allows.
+
+        Handlers of other kinds of messages than the `received` one are left out.
+        """
         for call in calls_in(plans):
             handled = call.action.origin.receive.message if call.action.origin.receive else None
             patterns = (
@@ -204,11 +218,13 @@ class SpecFootprints(Footprints):
             message = self.instance.messages[handled]
             sender = ANY
             if message.sender and len(patterns) == 1:
+                # The sender is the last value of a message.
                 sender = patterns[0].known.get(len(message.full.fields) - 1, ANY)
             has_id = received is not None and received.id is not MISSING and not received.open
             by_id = has_id and self.rules.messages.paired
             mode = Mode.RECEIVE_BY_ID if by_id else Mode.RECEIVE
             yield Access(("message", handled), sender, mode)
+            # A message from outside the log is put into the network by its own receipt.
             if received and received.open:
                 yield Access(("message", handled), sender, Mode.SEND)
 
@@ -244,6 +260,7 @@ class SpecFootprints(Footprints):
     def _of_statements(
         self, action: Transition, body: tuple[ir.Stmt, ...], outer_keys: Keys
     ) -> Iterator[Access]:
+        """Yields the accesses of a block. `outer_keys` has the keys that local names stand for."""
         keys = dict(outer_keys)
         for s in body:
             if isinstance(s, ir.Assign):
@@ -251,6 +268,7 @@ class SpecFootprints(Footprints):
                     _removes_discarded(self.instance, action, s) and not self.with_discards
                 ):
                     continue
+                # A string in the path is the field of a record, and no key.
                 index = s.path[0] if s.path else ""
                 key = ANY if isinstance(index, str) else _key(index, keys)
                 yield Access(s.var, key, Mode.WRITE)

@@ -81,6 +81,7 @@ def instance_for(
     try:
         return INSTANCE_CACHE.get(model, identity, bind_instance)
     except BindError as why:
+        # An error without a place in the spec is due to the binding's sizes.
         if why.span or not sizes:
             raise
         key = next((k for k in sizes if re.search(rf"\b{k}\b", why.text)), "[sizes]")
@@ -128,6 +129,7 @@ def _sizes(
     names: dict[str, tuple[str, ...]] = {}
     derived = find_sizes(binding, logs, reader)
     for key, v in binding.sizes.items():
+        # A binding may still give a size that a shipped spec has dropped.
         if key in removed_sizes(model):
             continue
         if key not in model.sorts and key not in model.params:
@@ -139,10 +141,12 @@ def _sizes(
             v = derived[key]
         if key in model.sorts and isinstance(v, list):
             every = [name_of(x) for x in v]
+            # Only a list that the user wrote must not repeat a name.
             if v is binding.sizes[key] and (
                 twice := [x for i, x in enumerate(every) if x in every[:i]]
             ):
                 raise binding.error(f"`{key}` has the name `{twice[0]}` twice", key)
+            # A sort cannot be empty.
             names[key] = tuple(dict.fromkeys(every)) or (f"{key}1",)
             v = len(names[key])
         elif not isinstance(v, int | bool | str):

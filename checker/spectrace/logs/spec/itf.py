@@ -96,6 +96,7 @@ class ItfRules(SpecRules):
         return EventRule(EventSection(name), lambda _: True, [[item]], [], after, [])
 
     def kind(self, e: LogEvent) -> EventRule:
+        """Returns the rule for a state. `e.seq` is its number, and `loop` where the loop begins."""
         if e.seq == 0:
             return self.first
         is_in_loop = self.loop is not None and e.seq > self.loop
@@ -180,6 +181,7 @@ class ItfValidation(SpecValidation):
                 f"{log.name}: {what}: its variables are {', '.join(in_file) or 'none'}; "
                 f"{model.name} has {', '.join(self.instance.vars)}"
             )
+        # The step that closes the loop is checked as one more state.
         self.loop = states.back = loop
         if loop is not None:
             self.states.append(self.states[loop])

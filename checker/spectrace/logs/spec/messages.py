@@ -1,5 +1,4 @@
-"""Reads the messages that an event of a log sent and received, and matches them with those of a
-step.
+"""Reads the messages that an event of a log sent and received, and matches them with a step's.
 
 The binding, the user's TOML file for the log, says in `[send]` and `[receive]` where a line has its
 messages. `[message.M]` says when an object is an M (`when`, over the fields of the object) and
@@ -157,9 +156,11 @@ class MessageReader:
                 known = instance.messages
                 what = f"{instance.model.name} has no message `{name}`"
                 raise binding.error(what, f"message.{name}", suggest_name(name, known))
+        # the name of a message of the spec → how to recognise and read it
         self.kinds = {n: self._kind(n, m) for n, m in instance.messages.items()}
         self.receiver_types = {n: self._receiver_types(n) for n in instance.messages}
         self.process_types = self._receiver_types(None)
+        # Getters for the keys of [send] and [receive], which ../events/binding.py explains.
         s = binding.send
         r = binding.receive
         self.each = self.reader.read_value(s.each)
@@ -215,6 +216,7 @@ class MessageReader:
             )
             text = f"{given.get(field, field)} of {name}"
             fields.append((i, getter, self.decoder.field_reader(t, text)))
+        # a faster form of the default, unless [fields] redefines one of its names
         if when is None and self.binding.fields.keys().isdisjoint(KIND_FIELDS):
             return lambda data: name in map(data.get, KIND_FIELDS), fields
         default = f'"{name}" in [{", ".join(KIND_FIELDS)}]'
@@ -245,6 +247,7 @@ class MessageReader:
         if not self.when(e.data):
             return None
         raw_sender = self.sender(e.data) if self.sender else MISSING
+        # With `message = "missing"`, lines differ only in sender and id, so the rest can be cached.
         is_by_id = self.binding.receive.message == "missing" and (
             raw_sender is MISSING or type(raw_sender) is str
         )
@@ -262,7 +265,7 @@ class MessageReader:
         return ReceivedLine(patterns, message_id, self.binding.receive.open, sender)
 
     def _read_origin(self, e: LogEvent, raw_sender: Any) -> tuple[list[MessagePattern], Identities]:
-        """The patterns of a received message, and its sender if these have none."""
+        """Returns the patterns of a received message, and its sender if they cannot hold it."""
         patterns = self._patterns(e, self.message(e.data), self.binding.receive.message)
         if raw_sender is MISSING:
             return patterns, None
@@ -318,6 +321,7 @@ class MessageReader:
         receivers = self._identities(names, raw)
         if receivers is None and any(self.receiver_types[name] for name in names):
             self._warn(e, raw, str(self.binding.send.to), "a receiver of the message")
+        # Only an id can link them to the line that receives the message.
         return receivers if self.paired else None
 
     def _receiver_types(self, message: str | None) -> set[types.Type]:
@@ -417,12 +421,14 @@ def _assign(
     fits = [[m for m in sent if any(p.fits(m) for p in line.patterns)] for line in lines]
     named: MessagesById = {}
     used = dict.fromkeys(sent, 0)
+    # If messages are `shared`, each counts once, and may have any number of lines.
     free = len(sent) if shared else sum(sent.values())
     # the message of each line, and whether this line is the first with its id
     chosen: list[tuple[Rec, bool]] = []
     ways = [iter(fits[0])]
     while ways:
         line = lines[len(ways) - 1]
+        # A lost message needs a match too, but gets no id, so no line can receive it.
         named_at = MISSING if line.lost else line.id
         # Undo the previous choice for this line.
         if len(chosen) == len(ways):

@@ -93,7 +93,12 @@ def _with_other_faults(of: Same[Instance]) -> Instance:
 
 
 class SpecReasons(Reasons):
-    """Describes the notes of one search."""
+    """Describes the notes of one search.
+
+    A note `n` has its `kind`, the details in `what` (for messages, see delivery.py), the `call` of
+    the action that was tried, and the `state` and `config` where that was. `machine` replaces that
+    of the search when undeclared faults are tried.
+    """
 
     search: SpecSearch
 
@@ -121,6 +126,7 @@ class SpecReasons(Reasons):
         return self.history.lines()
 
     def is_early(self, notes: list[RejectionNote]) -> bool:
+        """Is the event rejected because it receives a message before the line that sends it?"""
         return self.history.is_sent_later and any(n.kind == "received" for n in notes)
 
     def _describe_note(self, n: RejectionNote) -> Iterator[str]:
@@ -157,6 +163,7 @@ class SpecReasons(Reasons):
         return None if is_constant else super()._record_difference(n)
 
     def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
+        """Returns the values of the parts of a compared expression, as a suffix for its reason."""
         env = self.search.rules.phrase_reader.env(self.event)
         pairs = self.explainer.values(
             comparison.expr.origin, env, EvaluationScope(self.instance, n.state or {})
@@ -166,13 +173,13 @@ class SpecReasons(Reasons):
     def _describe_blocked(
         self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State
     ) -> Iterator[str]:
-        """Yields the guards that stop a step, which it finds by running the action in the
-        interpreter."""
+        """Yields the guards that stop a step, found by running the action in the interpreter."""
         label = self._label(call, args)
         seen = False
         for env in _assign_parameters(call.action.origin, args):
             world = EvaluationScope(self.instance, state)
             if message is not None and call.action.origin.receive:
+                # The handler starts with the payload and sender bound, and the message consumed.
                 env.update(zip(call.action.origin.receive.fields, message.values, strict=False))
                 if call.action.origin.receive.sender:
                     env[call.action.origin.receive.sender] = message.values[-1]
@@ -337,6 +344,10 @@ class SpecReasons(Reasons):
             yield step._replace(after=replace(step.after, state=state))
 
     def _messages(self, action: Transition, config: Config, me: Value) -> list[Rec | None]:
+        """Returns a few messages in flight that the process `me` could receive by this action.
+
+        For an action that is no handler, that is `[None]`.
+        """
         if action.receive is None:
             return [None]
         wanted = WantedMessage(self.instance.messages[action.receive.message], me, [])
@@ -346,7 +357,9 @@ class SpecReasons(Reasons):
     def _steps(
         self, action: Action, config: Config, own: dict[str, Value], message: Rec | None
     ) -> Iterator[EnabledStep]:
+        """Yields the first few steps of an action that change the state or send something."""
         in_flight = config.in_flight
+        # The step cannot consume a message that is kept outside the state, so that is done here.
         if self.machine.network_outside and not self.search.delivery.set_network:
             received_id = next((k for k, m in in_flight.items() if m == message), None)
             in_flight = in_flight.changed({}, received_id)

@@ -30,6 +30,8 @@ from spectrace.logs.validation.plans import ActionCall
 
 
 class RefusedMessages:
+    """Decides whether a message is refused, and lists the ways to handle it later."""
+
     def __init__(self, delivery: Delivery) -> None:
         self.delivery = delivery
         self.machine = delivery.machine
@@ -41,7 +43,10 @@ class RefusedMessages:
     def ignore(
         self, attempt: Attempt, progress: EventProgress, call: ActionCall, receiver: Value
     ) -> Iterator[EventProgress]:
-        """The run in which the message of the line has arrived and is refused, if there is one."""
+        """Yields the runs in which the message of the line arrives, and no handler accepts it.
+
+        There are none for a discarded message, which search.py explains without keeping it.
+        """
         delivery = self.delivery
         line = attempt.received
         wanted = delivery.wanted_by(call, receiver, line)
@@ -55,20 +60,22 @@ class RefusedMessages:
         states = [state for m, state in arriving if self.is_refused(m, receiver, state, process)]
         if not arriving and self._is_queued(attempt, progress.state, wanted):
             states = [progress.state]
+        # The message is remembered by what the line says of it, or whole if only one fits. Then no
+        # later message can pass for it.
         known = tuple(wanted.patterns[0].known.items())
-        if len(arriving) == 1:  # then it can be looked up, and no later one passes for it
+        if len(arriving) == 1:
             known = tuple(enumerate(arriving[0][0].values))
         node = attempt.decoded.env.get("self")
         kept = KeptMessage(node, receiver, wanted.kind.name, known, line.id, line.open)
         # To remember a line that also fits an accepted message would double the configurations.
         is_vague = len(states) < len(arriving) and line.id is MISSING
         for state in {id(state): state for state in states}.values():
+            # A message from outside the log was put into the network only to try the handlers.
             state = progress.state if line.open else state
             yield replace(progress, state=state, taken=True, kept=() if is_vague else (kept,))
 
     def is_refused(self, message: Rec, receiver: Value, state: State, process: str | None) -> bool:
-        """Do all handlers of a running process refuse a message? `receiver` is None for any
-        process."""
+        """Do all handlers of some running process refuse a message? `receiver` None means any."""
         compiled = self.machine.compiled
         actions = [
             x.action.origin for x in self.handlers[message.name] if x.action.process == process
@@ -97,6 +104,7 @@ class RefusedMessages:
         in_flight = attempt.config.in_flight
         has_id = line.id is not MISSING and self.delivery.rules.messages.paired
         kept = in_flight.list_kept(attempt.decoded.env.get("self"))
+        # A fifo network maps each sender to a map from receivers to their channels.
         for queue in (q for row in state[wanted.kind.var].values() for q in row.values()):
             patterns = [self._make_pattern(x) for x in kept]
             for message in queue:
@@ -122,6 +130,7 @@ class RefusedMessages:
         config = attempt.config
         own = attempt.decoded.received
         left = Counter(config.in_flight.list_kept(attempt.decoded.env.get("self")))
+        # An id is handled once: not again in this run, and not if the event itself receives it.
         used = {x.id for x in run.late} | {own.id if own else MISSING}
         for kept in left - Counter(run.late):
             if kept.id is not MISSING and kept.id in used:

@@ -15,6 +15,10 @@ else: a step that the binding names.) The `Service` (core/models/requests.py) kn
 changes the open calls. The classes here connect it to the reading of lines, to the search, and to
 the footprints by which the search skips orders of independent events.
 
+A call *waits* until its action is *taken*, and may then be running (`progress`). Its `me` is the
+node that got it, and its *endings* are the replies that it may get. A *configuration* is one of the
+search's candidate states.
+
 The open calls are one more variable of the search's states. So steps without a line, messages that
 are handled late and other orders of events affect them like any variable, and need no case of their
 own.
@@ -96,7 +100,7 @@ class RequestRules(SpecRules):
                 raise binding.error(f"`status` is one of {', '.join(STATUSES)}", reply.status)
             texts += [text for text in (reply.each, reply.value) if text is not None]
         self._getters = {text: reader.read(text) for text in texts}
-        # A line that is only a request or a reply takes no step.
+        # Rules (`kinds`) for lines that are only a request or a reply, and take no step.
         self._stepless = [self._kind(EventSection(x.title, x.when, at=x.at)) for x in sections]
         # Lines of one rule differ in which fields are read if only some are requests or replies.
         branches = reader.read_branches([text for text in texts if text in reader.codes])
@@ -104,8 +108,9 @@ class RequestRules(SpecRules):
         for kind in (*self.kinds, *self._stepless):
             kind.branches += branches
         self._unused_sections = {id(section): section for section in sections}
-        self.supplied: dict[Action, set[str]] = {}  # the parameters that all calls have given
-        self.has_unread_value = False
+        # action → the parameters that all calls have given, which are not reported as left open
+        self.supplied: dict[Action, set[str]] = {}
+        self.has_unread_value = False  # a reply should have a value, but the binding reads none
         self.replied: set[Hashable] | None = None  # from `find_replied`; None while a log grows
 
     def _list_arguments(self, section: RequestSection) -> dict[str, str]:
@@ -298,15 +303,17 @@ class RequestSearch(SpecSearch):
         return RequestFootprints(self.rules, exact, self.refusals) if is_analysed else plain
 
     def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
-        return None  # that shortcut would not tell the calls of its step
+        return None  # the shortcut of direct.py would not update the open calls
 
     def _key(self, config: Config) -> Hashable:
         return super()._key(config), read_calls(config.state)
 
     def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
-        """Drops candidates that have only used up more of the calls that get no reply.
+        """Returns the configurations after an event, without those that others make needless.
 
-        Such a call can explain a later step while it waits, and is of no use once it has ended.
+        A call that never gets a reply can explain a later step while it waits, and is of no use
+        once it has ended. So of two configurations that differ only in such calls, the one in which
+        more still wait suffices.
         """
         plain_key = super()._key
 
@@ -324,7 +331,7 @@ class RequestSearch(SpecSearch):
         return tracker.distinct(super().happen(configs, decoded))
 
     def explain(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
-        """The request of a line comes before its steps, and its replies after them."""
+        """Yields the configurations after a line's request, then its steps, then its replies."""
         arrived = self._apply(config, decoded, [x for x in decoded.calls if isinstance(x, Call)])
         replies = [x for x in decoded.calls if isinstance(x, LoggedReply)]
         for after in super().explain(arrived, decoded) if arrived else ():
@@ -361,6 +368,7 @@ class RequestSearch(SpecSearch):
         arguments that the line lacks."""
         service = self.rules.service
         action = call.action
+        # `called` has the actions that are taken only for a request.
         if (action.process, action.name) not in service.called:
             yield from super()._run_call(attempt, progress, call, args)
             return
@@ -389,6 +397,7 @@ class RequestSearch(SpecSearch):
         steps: Iterator[Step],
         tried: TriedCall,
     ) -> Iterator[EventProgress]:
+        """Continues a run by each of the steps, with its effect on the open calls."""
         followed = (after for step in steps for after in self._follow(config, run.state, step))
         return super()._take(config, run, call, followed, tried)
 
@@ -416,6 +425,7 @@ class RequestFootprints(SpecFootprints):
         if not decoded.calls:
             return footprint
         names_node = any("self" in section.args for section in self.rules.binding.request)
+        # If `args` of a request gives its node, that need not be the `self` of the line.
         node = ANY if names_node else decoded.env.get("self", ANY)
         return footprint | {Access(CALLS, node, Mode.WRITE)}
 

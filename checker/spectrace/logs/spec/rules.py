@@ -31,8 +31,11 @@ class SpecPlanParser(PlanParser):
     """
 
     def find_actions(self, name: str, near: Any) -> list[Action]:
-        """Returns the actions that a name in `do` stands for. A suffix after `#` in an action's
-        name is ignored."""
+        """Returns the actions that a name in `do` stands for.
+
+        Several handlers of one process for a message are called `on M`, `on M#2` and so on, and
+        `on M` stands for all of them.
+        """
         actions = self.machine.actions
         if name == "receive":
             if self.binding.receive.when == "false":
@@ -67,6 +70,8 @@ class SpecPlanParser(PlanParser):
 
 
 class SpecRules(BindingRules):
+    """The compiled binding for a `.spec` file. `kinds` has a rule for each kind of event."""
+
     machine: CompiledMachine
     phrase_reader: SpecExpressionReader
     decoder: Decoder

@@ -18,8 +18,12 @@ Two kinds of steps have no line of their own, and are called *hidden*:
 - A process may be killed after it has sent a message, but before it has logged that. The receipt
   then has an *unsent* id, which is explained by a last step before the restart (unlogged.py).
 
-Both multiply the configurations, so they are tried first only where nothing else fits. After a
-rejection the search is repeated, and tries kept messages for all events from `kept_from` on.
+Both multiply the configurations, so they are tried first only where nothing else fits. If a log
+with kept messages is rejected, the search is repeated, and tries them for all events from the
+position `kept_from` on, shortly before the rejection.
+
+An `Attempt` is one event in one configuration, and `decoded` is that event with its fields read as
+values of the spec. `notes` collects mismatches for a diagnosis, except those of hidden steps.
 """
 
 from __future__ import annotations
@@ -70,8 +74,8 @@ class SpecSearch(LogSearch):
         self.delivery = Delivery(rules, self.statistics, self._note)
         self.direct = DirectSteps(self.delivery, self.machine.checker, self.statistics)
         self.refused = RefusedMessages(self.delivery)
-        self._handles_kept = False
-        self._late_runs = 0
+        self._handles_kept = False  # True within `_run_with_kept`
+        self._late_runs = 0  # those that it has made so far
         # a receipt may need the last step of a killed process
         self.expects_unsent_ids = rules.messages.paired
         self.max_unsent = 1  # how many receipts may do so; the cheap search only guesses
@@ -90,6 +94,7 @@ class SpecSearch(LogSearch):
         return SpecFootprints(self.rules, exact, self.refusals)
 
     def look_ahead(self, lookahead: Lookahead, growing: bool, unexplained: set[int]) -> None:
+        """Also learns from the whole log how many receipts have an id that no line has sent."""
         super().look_ahead(lookahead, growing, unexplained)
         unsent = lookahead.count_unsent(has_copies=not self.delivery.set_network)
         self.max_unsent = max(unsent, 1)
@@ -109,7 +114,8 @@ class SpecSearch(LogSearch):
         it.
         """
         if attempt.received is None or progress.taken:
-            # The rule that [receive] adds by itself explains no line without a message of the spec.
+            # A receiving line that no [[event]] matches gets the implicit rule `receive?`. That
+            # rule must not explain a line whose message the spec does not have.
             is_written = attempt.is_hidden or attempt.decoded.kind.rule in self.binding.event
             return (progress,) if is_written or progress.taken else ()
         runs = [progress]
@@ -152,6 +158,7 @@ class SpecSearch(LogSearch):
         return successors
 
     def _run_whole_plan(self, attempt: Attempt, plan: list[PlanItem]) -> Iterator[EventProgress]:
+        """Yields the runs of a plan. With `_handles_kept`, kept messages may surround it."""
         if not self._handles_kept:
             return super()._run_whole_plan(attempt, plan)
         starts = self._handle_kept(attempt, EventProgress(attempt.config.state))
@@ -170,6 +177,7 @@ class SpecSearch(LogSearch):
                 steps = self.machine.steps(state, call.action, args, message=message)
                 before = replace(run, state=state, late=(*run.late, kept))
                 afters = self._take(attempt.config, before, call, steps, TriedCall(args, message))
+                # A kept message is not that of the event, so it does not make the run `taken`.
                 longer += [replace(after, taken=run.taken) for after in afters]
             if attempt.is_hidden and self.rules.messages.sends:  # a line would have listed them
                 longer = [after for after in longer if not after.sent]
@@ -213,6 +221,7 @@ class SpecSearch(LogSearch):
         lines = attempt.decoded.sent
         if attempt.is_hidden or lines is None or not self.binding.send.complete:
             return runs
+        # a cache: message → the number of listed messages that it fits
         counts = attempt.decoded.line_counts
         for m in {m for run in runs for m in run.sent} - counts.keys():
             counts[m] = sum(fits_any(line.patterns, m) for line in lines)
@@ -241,6 +250,7 @@ class SpecSearch(LogSearch):
         config = attempt.config
         line = attempt.received
         is_handled = False
+        # The message of the line is received only once.
         if line is None or not progress.taken:
             for message, state in delivery.receivable(attempt, progress, call, wanted):
                 before = progress if state is progress.state else replace(progress, state=state)
@@ -261,6 +271,7 @@ class SpecSearch(LogSearch):
             yield replace(progress, taken=True)
 
     def _extend(self, run: EventProgress, step: Step, after: State) -> EventProgress:
+        """Returns the run with one more step, and with the messages that this has moved."""
         sent = dict(run.sent) if step.sent else run.sent
         for m in step.sent:
             sent[m] = sent.get(m, 0) + 1
@@ -301,11 +312,16 @@ class SpecSearch(LogSearch):
         after = self._after_hidden_step(config, progress)
         after.killed += (killed,)
         if self.machine.network_outside and not self.delivery.set_network:
+            # No line says under which id the step received a message, so its content is noted.
             after.consumed += progress.received
         return after
 
     def _keeps_last_states(self) -> bool:
-        """Must a last step be found later, from the line that receives its message?"""
+        """Must a killed process's record keep its states, so that its last step can be found later?
+
+        That is done at the line which receives the step's message. It is needed if the step reads
+        fields of that line, or if no complete search will follow this one.
+        """
         if not self.expects_unsent_ids or self.rules.unlogged is None:
             return False
         return self.rules.unlogged.reads_fields or not self.can_start_again

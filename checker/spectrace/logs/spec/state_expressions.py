@@ -47,11 +47,15 @@ from spectrace.logs.validation.state_expressions import (
 
 
 class SpecExpressionReader(StateExpressionReader):
+    """Compiles the `.spec` expressions of a binding, and the types of its [names]."""
+
     def __init__(
         self, machine: CompiledMachine, binding: Binding, reader: FieldCompiler, decoder: Decoder
     ) -> None:
         self.machine = machine
         self.instance = machine.instance
+        # The binder puts the instance's sizes into types. `model_types` has the types of [names]
+        # without them.
         self.binder = Binder(self.instance.model, self.instance.sizes)
         self.model_types: dict[str, types.Type] = {}
         super().__init__(binding, reader, decoder)
@@ -80,7 +84,7 @@ class SpecExpressionReader(StateExpressionReader):
         return named[text]
 
     def _make_reader(self, name: BoundName) -> FieldReader:
-        """Returns the converter for a name's field, with a check of the range for numbers and
+        """Returns the converter for a name's field, which checks the range of numbers and
         records."""
         read = super()._make_reader(name)
         t = name.type
@@ -98,6 +102,7 @@ class SpecExpressionReader(StateExpressionReader):
         return read_in_range
 
     def applies(self, name: str, parameter: types.Type) -> bool:
+        """Does [names] give the value for a step's parameter of this name and type?"""
         return name in self.names and overlap(parameter, self.names[name].type)
 
     def _compile(self, text: str, parameters: Iterable[str]) -> Expression:
@@ -118,8 +123,7 @@ class SpecExpressionReader(StateExpressionReader):
         return partial(put, self.machine.valuations, self.path(path.origin, text))
 
     def path(self, e: ir.Expr, text: str) -> StatePath:
-        """Converts an expression such as `log[self].term` to a place in the state. Raises
-        UsageError."""
+        """Converts an expression such as `log[self].term` to a `StatePath`. Raises UsageError."""
         steps: list[ir.Expr | str] = []
         inner = e
         while not isinstance(inner, ir.Read):

@@ -93,6 +93,7 @@ def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
     if model:
         out += [_sort_size(name, stats, model) for name in model.sorts]
     for name, param in model.params.items() if model else ():
+        # A parameter such as `max_term` is taken for a bound on the field `term`.
         bounded = name.removeprefix("max_")
         close = similar_field(bounded, stats, MESSAGES) or similar_field(bounded, stats)
         most = f"len({close})" if close and stats.kinds[close]["list"] else close
@@ -101,6 +102,7 @@ def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
         else:
             needed = f"{name} = {_some_value(param.type)}  # ? the log does not say it"
             out.append(needed if param.default is None else f"# {name} = …")
+    # [names] gives each kind of process a name for the line's node, which is null for other nodes.
     process = _self_process(model)
     node = stats.node or (similar_field(process, stats) if process else None)
     which = f"{node} if {node} not in {_format_list(singles)} else null" if singles else node
@@ -173,6 +175,7 @@ def _field_of(name: str, t: types.Type, stats: FieldStatistics) -> str | None:
     """The field for a parameter: one with its name, else with the name of its type, else with a
     similar name or, for a name of one letter, with that first letter.
     """
+    # `extract` adds the fields `i`, `at` and `ts` to its lines.
     usable = (p for p in stats.count if p not in ("i", "at", "ts", stats.event))
     like = [p for p in usable if is_plain_path(p) and _fits(stats.kinds[p], t)]
     kind = types.show(t)
@@ -264,6 +267,7 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
     same values, and the [values.TYPE] tables for what the log spells differently."""
     out = ["[after]"]
     written = dict[str, dict[str, str]]()  # type → spelling in the log → value in the spec
+    # `left` is the spec's side of a line of [after], and `close` the field that is guessed for it.
     kinds = _nodes_by_kind(stats, model)
     singles = _single_processes(stats, model)
     for name, v in (model.vars if model else {}).items():
@@ -275,6 +279,7 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
             left = f"{name}[{_name_for(v.process, kinds)}]"
         if model and not v.process and (key := _key_name(v.type, stats, model)):
             field = similar_field(name, stats, MESSAGES)
+            # Unless the field seems to hold the whole map, it is one entry.
             if not (field and stats.kinds[field]["object"] and not _holds_objects(v.type)):
                 left = f"{name}[{key}]"
         # The right side is a field of a similar name, if its values fit the type.
@@ -287,6 +292,7 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
             or not _fits(stats.kinds[close], t if left != name else v.type)
         ):
             close = None
+        # An enum may also be found by its members, which the log may spell differently.
         if isinstance(t, types.Enum):
             is_cell = left != name or t is v.type
             if is_cell and not close:
@@ -298,6 +304,7 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
                 if normalize(w) in same and w not in t.members
             }
             written.setdefault(t.name, {}).update(others)
+        # The variable of a single process is compared only in the lines of that process.
         whose = next((node for node, process in singles.items() if process == v.process), None)
         if close and whose and _others_have(stats, close, whose):
             close = f"{close} if {stats.node} == '{whose}' else missing"
@@ -306,6 +313,7 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
         if node != process:
             written.setdefault(process, {})[node] = process
     for kind, own in kinds.items():
+        # Processes whose identities are numbers get one for each name in the log.
         if model and kind not in model.sorts and not all(map(str.isdecimal, own)):
             written.setdefault("int", {}).update((node, str(n)) for n, node in enumerate(own))
     for t_name, others in written.items():
@@ -386,6 +394,7 @@ def _sent_and_received(stats: FieldStatistics, model: Model) -> list[str]:
         objects = [x for row in stats.rows if (x := value_at(row, path))]
         return len(_message_kinds(objects, model)[1])
 
+    # The received message is in the field whose objects name the most messages of the spec.
     inside = max(with_message, key=count_kinds, default=None)
     received = [x for r in stats.rows if inside and isinstance(x := r.get(inside), dict)]
     kind, hits = _message_kinds(bodies + received, model)
@@ -496,20 +505,24 @@ def _events(stats: FieldStatistics, model: Model | None) -> list[str]:
     steps: dict[str, str] = {}
     arrivals = bool(stats.receiving)
     kinds = _nodes_by_kind(stats, model)
-    # the steps whose `self` may be of another kind than that of [names]
+    # If there are several kinds of process, `self` of [names] is only for the first. These steps
+    # get the node as an argument instead.
     own = {a.name for a in model.actions if a.process in kinds} if model else set()
     own |= {"receive", "receive?"} if kinds else set()
     received = "receive?" if not model or model.messages else ""
+    # `steps` maps the normalised name of an action, or of a handler's message, to its word in `do`.
     for a in model.actions if model else []:
         steps[normalize(a.receive.message if a.receive else a.name)] = (
             "receive" if a.receive else a.name
         )
     for ev, n in stats.events().most_common():
         when = f"{stats.event} == {ev}".replace('"', "'")
-        # further guesses would multiply the states that explain a log
+        # An event that names a step gets only that, as further guesses would multiply the states
+        # that explain a log.
         named = named_step(ev, [step for step in steps.values() if step != "receive"])
         close = [normalize(named)] if named else get_close_matches(normalize(ev), steps, 3, 0.5)
         do = " | ".join(dict.fromkeys(steps[c] for c in close))
+        # If it is known which events receive a message, the others get no handler.
         if ev in stats.receiving:
             do = received
         elif arrivals:

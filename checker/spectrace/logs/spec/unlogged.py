@@ -49,6 +49,7 @@ def with_restart(config: Config, decoded: DecodedEvent, after: State) -> tuple[K
     Messages of its earlier lives can still arrive, so their records stay.
     """
     killed = last_step_before(config, decoded)
+    # `after` is None in a record whose process has not restarted yet. This node's are replaced.
     others = tuple(
         process
         for process in config.killed
@@ -57,6 +58,7 @@ def with_restart(config: Config, decoded: DecodedEvent, after: State) -> tuple[K
     )
     if killed is None:
         return (*others, KilledProcess.at(config, decoded, after=after))
+    # If the restart directly follows the last step, any step that leads to `after` will do.
     stepped = None if killed.stepped is config.state else killed.stepped
     return (*others, replace(killed, after=after, stepped=stepped))
 
@@ -74,11 +76,13 @@ def after_unlogged_send(
         return
 
     def send(message: Rec, state: State, i: int, sender: KilledProcess) -> Config:
+        """Puts the message in flight under the line's id, and replaces or appends record `i`."""
         killed = (*config.killed[:i], sender, *config.killed[i + 1 :])
         in_flight = config.in_flight.changed({line.id: message})
         return replace(config, state=state, in_flight=in_flight, killed=killed)
 
     for i, sender in enumerate([*config.killed, *_senders_with_truncated_log(config, decoded)]):
+        # the first form of a record, which lists messages
         if sender.sent is not None:
             for m in dict.fromkeys(m for m in sender.sent if fits_any(line.patterns, m)):
                 rest = list(sender.sent)
@@ -89,7 +93,8 @@ def after_unlogged_send(
                 found = _find_last_messages(runner, run_hidden, config, sender, decoded)
                 decoded.last_messages[sender.key] = found
             updated = replace(sender, sent_ids=sender.sent_ids | {line.id})
-            # If the network is part of the state, the step has to put the message there.
+            # A record beyond `config.killed` is for a truncated log, whose last step is taken only
+            # now. If the network is part of the state, that step has to put the message there.
             takes_step = i >= len(config.killed) and not network_outside
             for m, stepped in decoded.last_messages[sender.key].items():
                 yield send(m, stepped if takes_step else config.state, i, updated)
@@ -107,6 +112,7 @@ def _find_last_messages(
     After that step, the restart of the process must lead to the same state as it did.
     """
     assert decoded.received and runner.rules.unlogged
+    # the configuration in which the process was killed
     then = Config(sender.state, sender.in_flight, sender.used, config.waiting)
     # The arguments of the step may be fields of the line that receives the message.
     restart = sender.restart
@@ -134,6 +140,7 @@ def _senders_with_truncated_log(config: Config, decoded: DecodedEvent) -> Iterat
     """Yields a record for the message's sender, if its log ends before the step that the event's
     clock counts."""
     assert decoded.received
+    # The sender is the last value of a message.
     senders = {
         p.known.get(len(p.message.full.fields) - 1)
         for p in decoded.received.patterns
@@ -145,5 +152,6 @@ def _senders_with_truncated_log(config: Config, decoded: DecodedEvent) -> Iterat
         )
         if not any(process.restart.env.get("self") == sender for process in pending):
             event = replace(decoded.event, data={})
+            # A made-up restart stands in for the one that the log lacks.
             dead = replace(decoded, event=event, env={"self": sender}, received=None, args={})
             yield KilledProcess(sender, config.state, config.in_flight, config.used, dead)

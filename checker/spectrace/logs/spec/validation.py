@@ -56,9 +56,12 @@ if TYPE_CHECKING:
 
 
 class SpecValidation(Validation):
+    """Validates logs against a `.spec` model, in the instance that the binding describes."""
+
     instance: Instance
-    _wrong_reply: tuple[int, str] | None = None  # see `RequestSearch`
-    _replied: set[Hashable] | None = None  # see `RequestRules`
+    # the position of a reply that makes the history not linearizable, and the reason
+    _wrong_reply: tuple[int, str] | None = None
+    _replied: set[Hashable] | None = None  # the ids of the requests that the log answers
 
     def __init__(
         self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None
@@ -103,6 +106,10 @@ class SpecValidation(Validation):
         return search
 
     def _make_search(self, order: Ordering, thorough: bool) -> SpecSearch:
+        """Makes a search, with the two choices that the module's docstring describes.
+
+        `self.outside` is False once a search has found that it needs the network in the state.
+        """
         machine = CompiledMachine(self.instance, skip=self.binding.skip)
         machine.phrases = self.phrases
         rules = (RequestRules if self.binding.request else SpecRules)(
@@ -134,6 +141,7 @@ class SpecValidation(Validation):
         states = list(islice(start_states(with_free_parameters(self.instance)), limit + 1))
         if len(states) > limit:
             text = f"{self.instance.model.name} has more than {limit:,} initial states here"
+            # Fixing the parameters leaves fewer states, but makes a rejection inconclusive (`cut`).
             states = list(islice(start_states(self.instance), limit + 1))
             if len(states) > limit:
                 raise UsageError(text)
@@ -168,6 +176,7 @@ class SpecValidation(Validation):
         taken = search.statistics.actions
         out = dict[str, tuple[int | None, int]]()
         steps = {id(s): taken.get(a.name, 0) for a in self.instance.actions for s in a.body}
+        # The sites are the nodes at which generated code can stop, and it reports them by index.
         for i, node in enumerate(machine.compiled.module.sites):
             if isinstance(node, ir.Require) and node.span:
                 text = machine.text(node)

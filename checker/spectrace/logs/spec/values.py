@@ -83,6 +83,7 @@ class Decoder(PlainReader, FieldDecoder):
         return None if is_key else super().list_names(t)
 
     def read_identity(self, t: types.Sort, given: Any) -> Id:
+        """Reads a key. Other sorts have their names in `list_names`, and do not get here."""
         if given is None or isinstance(given, list | dict):
             raise ConversionError(given, f"of type {t.name}")
         self.keys_read.add(name_of(given))
@@ -158,6 +159,7 @@ class Decoder(PlainReader, FieldDecoder):
                 if encoded in cache:
                     return cache[encoded]
                 value = self.field(event, t, encoded, text)
+                # A key must be read each time, so that it is noted in `keys_read`.
                 if len(cache) < MAX_CACHED and not self.keys_read:
                     cache[encoded] = value
                 return value

@@ -85,6 +85,12 @@ def bind_for_watching(
 
 
 class WatchedSpec(WatchedModel):
+    """The `.spec` side of a watcher.
+
+    With `per`, `_stuttering` checks that a key's state allows the steps of other keys, which leave
+    it unchanged, and which its own instance never sees.
+    """
+
     machine: CompiledMachine
     errors_hide_steps = False
 
@@ -97,7 +103,8 @@ class WatchedSpec(WatchedModel):
         self.overflowed = machine.checker.overflowed
         self._sort = sort = options.per
         self._stuttering = StutterCheck(machine, sort, options.skip) if sort else None
-        self._idle_readers: list[ValueReader] = []  # a method of a value may report a step, too
+        # A pool, since reading a value can run the user's code, which may report another step.
+        self._idle_readers: list[ValueReader] = []
 
     def read(
         self, name: str, arguments: Given, variables: Given, key: str, names: Names
@@ -128,6 +135,7 @@ class WatchedSpec(WatchedModel):
         return step, reader.names, not reader.has_read_key
 
     def present(self, key: str, names: Names) -> Presenter:
+        """Returns a presenter that shows identities by the names that the code gave them."""
         by_sort: dict[str, tuple[str, ...]] = {self._sort: (key,)} if self._sort else {}
         for sort, name in names:
             by_sort[sort] = (*by_sort.get(sort, ()), name)
@@ -166,7 +174,7 @@ class WatchedSpec(WatchedModel):
 
 
 class ObservedPart(NamedTuple):
-    """An `Observation` of a part of the state."""
+    """The reported value of a variable, or of a part of it, which a state must have."""
 
     variable: str
     path: tuple[Value, ...]  # indices of maps; for a set, the last may be an element
@@ -227,7 +235,7 @@ class ValueReader(PlainReader):
 
         A dict gives some entries of a map. Another value is the entry that the step is about.
         """
-        if value is ...:
+        if value is ...:  # the code leaves this value open
             return []
         if isinstance(t, types.Set) and is_bool(value):
             return [ObservedPart(variable, (*path, self._subject(t.elem, arguments)), bool(value))]
