@@ -1,5 +1,4 @@
-"""Numbers the `if` statements of a spec, so that compiled actions can report the branches they
-took.
+"""Numbers the `if` statements of a spec, so that compiled actions can report their branches.
 
 Coverage reports use this to list the branches that a test or a log never exercised. A set of
 branches is an integer with two bits for each condition in the source. An `if` in a definition is
@@ -13,7 +12,7 @@ from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.traversal import statements
 
-WRITTEN_KINDS = ("action", "handler")  # the other transitions are faults
+WRITTEN_KINDS = ("action", "handler")  # others, such as crashes, are generated
 
 
 def number_branches(instance: Instance) -> dict[Span, tuple[int, int]]:

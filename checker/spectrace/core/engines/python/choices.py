@@ -1,14 +1,13 @@
-"""Runs an action that was compiled to Python once for each sequence of its nondeterministic
-choices.
+"""Runs an action that was compiled to Python once for each sequence of its choices.
 
-The compiled action is straight-line code. At every `choose` it calls `pick(site, domain, filter)`,
-where the *site* is the number of that statement. The filter, if there is one, yields the options
-that meet the `where` condition. An option whose condition is undefined is a pair (value,
-EvaluationError), and choosing it raises that error.
+One call of the compiled action follows one path, and cannot backtrack. At every `choose` it calls
+`pick(site, domain, filter)`, where the *site* is the number of that statement. The filter, if there
+is one, yields the options that meet the `where` condition. An option whose condition is undefined
+is a pair (value, EvaluationError), and choosing it raises that error.
 
 To enumerate all successors, the action is run again and again from its start. A *trail* records the
-choices; each run repeats them, with the last one advanced to its next option. Two choices from {1,
-2} thus give the runs (1, 1), (1, 2), (2, 1) and (2, 2).
+choices; each run repeats them, with the last one advanced to its next option. Two choices from
+`{1, 2}` thus give the runs (1, 1), (1, 2), (2, 1) and (2, 2).
 """
 
 from __future__ import annotations

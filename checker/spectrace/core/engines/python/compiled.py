@@ -47,7 +47,8 @@ from spectrace.core.spec.typed.model import Property
 from spectrace.core.spec.typed.values import Rec, Value
 
 NamedValues = tuple[tuple[str, Value], ...]
-Assignment = tuple[tuple[Value, ...], NamedValues, Value]  # parameters, the same by name, `self`
+# The values of an action's parameters, the same with their names, and `self`, the acting process.
+Assignment = tuple[tuple[Value, ...], NamedValues, Value]
 
 MAX_COMBINATIONS = 4096  # the most combinations of parameters, and rendered messages, in a cache
 
@@ -125,8 +126,7 @@ class CompiledInstance:
         self._render = lru_cache(maxsize=MAX_COMBINATIONS)(render)
 
     def _write_properties(self) -> list[tuple[str, Property, ExpressionWriter]]:
-        """Adds a function for each property and the bound. Returns their names, each with its
-        writer."""
+        """Adds a function for each property and the bound. Returns their names and writers."""
         instance = self.instance
         properties = {f"property_{i}": prop for i, prop in enumerate(instance.properties)}
         if instance.bound is not None:
@@ -146,7 +146,6 @@ class CompiledInstance:
         return self.module.sites[site]
 
     def initial(self) -> Iterator[State]:
-        """All initial states."""
         return initial_states(self.instance)
 
     # steps
@@ -251,7 +250,7 @@ class CompiledInstance:
         """The messages that a handler can receive."""
         assert handler.receive is not None
         if self.log:
-            return (received,)
+            return (received,)  # the state has no network to take one from
         kind = self.instance.messages[handler.receive.message]
         if received is not None:
             return (received,) if self._is_deliverable(kind, state, me, received) else ()
@@ -270,6 +269,8 @@ class CompiledInstance:
         name = kind.name
         if not kind.to or me is None:
             return [m for m in state[kind.var] if m.name == name]
+        # A message has its payload, then its receiver if it has one (`kind.to`), and then any
+        # sender.
         receiver = len(kind.payload.fields)
         return [m for m in state[kind.var] if m.name == name and m.values[receiver] == me]
 

@@ -3,6 +3,7 @@
 In `len({i for i in indices(log) if log[i].term <= t})`, a loop would make each step of a node
 slower as its log grows. Instead, the terms are kept sorted, which costs only the items that have
 changed since the last count, and a binary search gives the number. loops.py recognises the pattern.
+It is used only in the code of a single process, such as that which a running node executes.
 """
 
 from __future__ import annotations

@@ -56,9 +56,12 @@ def state_key(state: State) -> Key:
 
 
 class ReferenceSearch:
-    """One exploration.
+    """One search of an instance, which is a spec with values for its parameters.
 
-    `states` has every state found, with its parent and the first step that led to it.
+    `states` has every state found, by its key: the parent's key, the first step that led to it, and
+    the state.
+
+    viewed: identify states by the instance's `view`, if it has one, and not by all variables.
     """
 
     def __init__(
@@ -68,8 +71,6 @@ class ReferenceSearch:
         deadlock: bool = True,
         viewed: bool = False,
     ) -> None:
-        """Prepares a search. With `viewed`, states are identified by the instance's view, if
-        any."""
         self.view_parts = view.view_expressions(instance) if viewed and instance.view else []
         instance = view.with_view_check(instance) if self.view_parts else instance
         self.instance = instance
@@ -85,6 +86,8 @@ class ReferenceSearch:
         self.excluded = 0  # initial states outside the bound
         self.depth = 0
         self.exhausted = False
+        # The properties to evaluate in every state, by their rank among findings. They include the
+        # bound and `terminal`, only because these may be undefined.
         self.asked = {index: p for p, index in instance.asked()}
         self.step_properties = [p for p in instance.properties if p.kind == "step"]
         self.reachable = [p for p in instance.properties if p.kind == "reachable"]
@@ -165,7 +168,7 @@ class ReferenceSearch:
         for action in self.instance.actions:
             for outcome in successors(self.instance, action, state):
                 has_no_step = False
-                if outcome.state is None:
+                if outcome.state is None:  # the action has an evaluation error
                     error = outcome.fault
                     assert error
                     step = state, action, outcome
@@ -229,8 +232,12 @@ class ReferenceSearch:
         text: str = "",
         error: EvaluationError | None = None,
     ) -> None:
-        """Notes a failure. `state` is a state, or (state, action, outcome) for the failure of a
-        step."""
+        """Notes a failure. The one with the least (steps, rank of its kind, index) is reported.
+
+        index: the rank of the property, or its position among the step properties.
+        steps: the length of the trace to it.
+        state: a state, or (state, action, outcome) for the failure of a step.
+        """
         location = self.instance.model.place(error.node) if error else None
         error_kind = error.kind if error else None
         rank = Finding.RANKS[kind]
@@ -304,5 +311,4 @@ class ReferenceSearch:
 
 
 def explore(instance: Instance, limits: Limits | None = None, deadlock: bool = True) -> Result:
-    """Explores an instance with the reference engine."""
     return ReferenceSearch(instance, limits, deadlock).run()

@@ -13,8 +13,9 @@ Invariant: values and errors are those of the reference interpreter. There, a qu
 its body fails for any element. So a loop may end early only if the counter `checks`, of the places
 that can raise an error, has not grown while its body was written.
 
-operators.py writes the plain operators, loops.py the domains of loops, and hoisting.py moves
-invariant expressions out of them.
+The IR has no `and`, `or` or `implies`: they are `If` nodes. An *atom* is a text that is a name or a
+number, and so can be used twice (lines.py). operators.py writes the plain operators, loops.py the
+domains of loops, and hoisting.py moves invariant expressions out of them.
 """
 
 from __future__ import annotations
@@ -155,8 +156,10 @@ class ExpressionWriter(FunctionWriter):
     # recursive definitions
 
     def _write_recursive(self, function: LazyFunction) -> str:
-        """Compiles a recursive definition, and returns its name. If that fails, it is
-        interpreted."""
+        """Compiles a recursive definition (recursion.py), and returns its global name.
+
+        If a body enumerates a huge type, that name stands for the interpreter's function instead.
+        """
         module = self.module
         body_names: dict[str, str] = {}
         compiled = CompiledFunction(function, body_names, module.namespace)
@@ -192,6 +195,8 @@ class ExpressionWriter(FunctionWriter):
 
     def _write_quantifier(self, e: ir.Quant) -> str:
         is_forall = e.kind == "forall"
+        # `where` is a condition without which an element cannot decide the result. Its conjuncts
+        # may narrow the loop (loops.py), and over a log so may `sources` (message_fields.py).
         if not is_forall:
             if self.local and (count := self.domains.try_count(e.name, e.domain, e.body)):
                 return f"({count} > 0)"
@@ -216,6 +221,12 @@ class ExpressionWriter(FunctionWriter):
     def _prepare_loop(
         self, name: str, domain: ir.Expr, where: ir.Expr, body: ir.Expr, allow_repeats: bool = True
     ) -> _Comprehension:
+        """Writes what precedes a loop, and returns the loop's parts without writing them.
+
+        allow_repeats: an element may be visited twice, which is harmless for a set, but not for a
+        sum.
+        """
+
         def write_body() -> tuple[str, tuple[list[str], str]]:
             return self.expr(where), self.capture(lambda: self.expr(body))
 
@@ -238,6 +249,7 @@ class ExpressionWriter(FunctionWriter):
 
     def _write_map(self, e: ir.Mapping) -> str:
         assert isinstance(e.type, types.MapOf)
+        # A map with too many keys to list is stored as a default value with exceptions.
         if types.is_sparse(e.type) and e.name not in free_names(e.body):
             return f"Sparse({self.expr(e.body)})"
         keys = ir.Apply(types.Set(e.type.key), "all", (), e.type.key)
@@ -261,6 +273,7 @@ class ExpressionWriter(FunctionWriter):
         values = self.temp("[]")
         loop.write_loop(self, f"{values}.append({loop.value})")
         general = f"find_extreme({self.module.add_node(e)}, {values})"
+        # This is a minimum or maximum. Python's own will do for numbers, unless there are none.
         if not isinstance(e.type, types.Int):
             return self.checked_temp(general)
         self.checks += 1
@@ -285,6 +298,7 @@ class ExpressionWriter(FunctionWriter):
 
     def _write_apply(self, e: ir.Apply) -> str:
         match e:
+            # A `keyed` variable has an entry for each process, and local code has only its own.
             case ir.Apply(op="index", args=(ir.Read(var=var), ir.Local(name="self"))) if (
                 self.local and self.instance.vars[var].keyed
             ):
@@ -297,6 +311,7 @@ class ExpressionWriter(FunctionWriter):
                     return f"{indexed[1]}[{self.env[index]}]"
             case ir.Apply(op="member" | "in_set"):
                 return self._write_membership(e)
+            # `len({x for x in s if p})` is counted without building the set.
             case ir.Apply(op="len", args=(ir.SetOf(body=ir.Local(name=name)) as s,)) if (
                 name == s.name
             ):
@@ -330,7 +345,8 @@ class ExpressionWriter(FunctionWriter):
                 return f"(0 <= {text} < len({self.expr(sequence)}))"
             case ir.SetOf() if can_fail(element):
                 pass  # a loop over an empty domain would not evaluate the element
-            case ir.SetOf() if self._nest.find_level(collection) is None:  # it would be used once
+            # A set that no loop can share would be built for one test, so it becomes an `exists`.
+            case ir.SetOf() if self._nest.find_level(collection) is None:
                 matches: ir.Expr = ir.Apply(e.type, "eq", (collection.body, element))
                 if collection.where != TRUE:
                     matches = ir.If(e.type, collection.where, matches, FALSE)
@@ -339,8 +355,11 @@ class ExpressionWriter(FunctionWriter):
         return f"({self.expr(element)} in {self.expr(collection)})"
 
     def _write_sent(self, e: ir.Sent) -> str:
-        """Writes `sent M(...)`: a lookup in the log of messages, or a search in the network
-        variable."""
+        """Writes `sent M(...)`: a lookup in the log of messages, or a search in the network.
+
+        A message has its arguments, then its receiver and its sender if it has these. A fifo
+        network is a queue for each sender and receiver.
+        """
         message = self.instance.messages[e.message]
         self.queried_messages.add(e.message)
         pattern = list(e.args)  # None matches anything

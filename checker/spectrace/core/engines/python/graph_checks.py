@@ -115,7 +115,7 @@ def check_abstract_fairness(
 
 
 def _find_unfair_lasso(violation: FairnessViolation) -> Lasso:
-    """A short fair behaviour that breaks the condition."""
+    """Returns a short behaviour that is fair here, but breaks an abstract spec's fairness."""
     whole = violation.whole
     ends = set[int]().union(*violation.parts)
     stems = shortest_paths(whole.initial, whole.list_targets, ends.__contains__)
@@ -203,6 +203,7 @@ def find_counterexample(
         return None
     begins, stays, visits, components = violation
     ends = set[int]().union(*components)
+    # For some kinds of property, the stem may reach the cycle first, and the violation begin in it.
     early_ends = ends if liveness.SHAPES[prop.kind].may_begin_in_cycle else set()
     early_stems = shortest_paths(graph.initial, graph.list_targets, early_ends.__contains__)
     return find_shortest_lasso(
@@ -216,6 +217,11 @@ def find_counterexample(
 def _find_nested_counterexample(
     instance: Instance, graph: liveness.ReferenceGraph, prop: Temporal, env: liveness.Env
 ) -> Lasso | None:
+    """Returns a counterexample for a formula with nested temporal operators.
+
+    Its cycle may have to visit several sets of states, and not just one.
+    """
+
     def search_cycle(violation: formulas.FormulaViolation, start: int) -> CycleSearch:
         any_state = range(len(graph.states))
         search = _search_cycle(graph, violation.components, any_state, start)

@@ -114,10 +114,11 @@ class LoopNest:
         return None
 
     def hoist(self, purpose: str, e: ir.Expr, level: int, write: Callable[[], str]) -> str:
-        """Computes `write()`, which depends on the same loops as `e`, once per run of a loop.
+        """Returns text for the value of `write()`, computed once per run of the loop at `level`.
 
-        If it depends on inner loops, it is computed once for each combination of their elements.
-        Calls with the same purpose and expression share the result.
+        The value must depend on the same loops as `e`. If these include inner loops, it is computed
+        once for each combination of their elements. Calls with the same purpose and expression
+        share the result.
         """
         code = self.code
         # Each call of a definition has the same variables, but other Python names for them.
@@ -129,6 +130,8 @@ class LoopNest:
             loop.preheader.append(f"{loop.hoisted[key]} = {'{}' if inner else 'NEW'}")
         name = loop.hoisted[key]
 
+        # The parts of the expression run only when it does, so these loops offer them no further
+        # gain.
         already_left = self._left
         self._left |= frozenset(range(level, len(self.loops)))
         lines, text = code.capture(write)

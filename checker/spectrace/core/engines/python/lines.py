@@ -6,7 +6,7 @@ generated function gets the state as the dict `S`; a property also gets the next
 `LOG`, the messages that a log has sent.
 
 Writers compare `checks` before and after writing something, to learn whether it can raise an
-evaluation error. Only code that cannot may be skipped or moved.
+evaluation error. Only code that cannot may be skipped, or run where the spec would not run it.
 """
 
 from __future__ import annotations
@@ -47,11 +47,13 @@ class FunctionWriter:
         self.writes: set[str] = set()
         self.checks = 0  # the number of places written so far that can raise EvaluationError
         self.name_count = 0
-        self.locals: dict[str, int] = {}  # `name_count` when each was made; 0 for state variables
+        # For each local, `name_count` when it was made, or 0 for a state variable. That tells the
+        # locals from before some code from its own.
+        self.locals: dict[str, int] = {}
         self.log_queries: dict[str, str] = {}  # the names for the results of calls of LOG, by call
 
     def name(self, base: str) -> str:
-        """A new local name."""
+        """Returns a new local name. `base` may be a unique name of the IR, such as "v#3"."""
         self.name_count += 1
         name = f"{_sanitise(base.split('#')[0])}_{self.name_count}"
         self.locals[name] = self.name_count
@@ -96,8 +98,7 @@ class FunctionWriter:
         return lines, result
 
     def try_total(self, write: Callable[[], T]) -> T | None:
-        """Calls `write`, and returns its result. If its lines could raise, drops them and gives
-        None."""
+        """Returns the result of `write`; or drops its lines and returns None if they can raise."""
         checks = self.checks
         lines, result = self.capture(write)
         if self.checks > checks:

@@ -32,7 +32,7 @@ from spectrace.core.spec.typed.operators.table import FALSE, apply, number
 from spectrace.core.spec.typed.traversal import free_names
 
 MAX_TRIED = 8  # for types with more values, properties over a log try only values from messages
-LONG_LOOP = 500  # rounds
+LONG_LOOP = 500  # within more iterations than this, a narrowed loop is estimated as a whole one
 MAX_LISTED = types.MAX_DENSE_KEYS  # the most values of a type that a loop enumerates
 
 MIRRORED = {"lt": "gt", "gt": "lt", "le": "ge", "ge": "le", "eq": "eq"}
@@ -88,8 +88,10 @@ class DomainWriter:
         self.expr = expr
         # For each variable that ranges over the indices of a sequence: that, and its Python name.
         self.indexed: dict[str, tuple[ir.Expr, str]] = {}
-        self.most_rounds = 1  # of nested loops over whole types, which do not depend on the state
-        self._rounds = [1]  # up to each depth
+        # The most iterations of nested loops over whole types. This estimate does not depend on
+        # the state, and decides how often a property can be checked against a log.
+        self.most_rounds = 1
+        self._rounds = [1]  # that estimate for the open loops, up to each depth
 
     def write_all(
         self, e: ir.Expr, allow_repeats: bool = False, lazily: bool = False
@@ -194,8 +196,7 @@ class DomainWriter:
         return positions
 
     def try_count(self, name: str, domain: ir.Expr, where: ir.Expr) -> str | None:
-        """Returns text that counts the items of a sequence which meet a comparison
-        (counting.py)."""
+        """Returns text that counts the items of a sequence that meet a comparison (counting.py)."""
         match domain, where:
             case ir.Apply(op="indices" | "elems" as over, args=(items,)), ir.Apply(
                 op=op, args=(a, b)
@@ -223,7 +224,10 @@ class DomainWriter:
         return "{" + ", ".join(f"*{iterable}" for iterable in iterables) + "}"
 
     def _write_field_values(self, t: types.Type, source: SourceField) -> str:
-        """The values of type t in a field of the messages that meet the constraints."""
+        """Returns the values of type t in one field of the logged messages.
+
+        For `sent Vote(n, v)`, where an outer loop has bound n, only the messages with that n count.
+        """
         code = self.code
         field_type = code.instance.messages[source.message].full.fields[source.position][1]
         test = format_type_test("x", field_type, t, self.module)
@@ -237,8 +241,11 @@ class DomainWriter:
     # subranges
 
     def try_subrange(self, name: str, domain: ir.Expr, where: ir.Expr) -> str | None:
-        """Returns the part of a range that a condition's first comparisons allow, if they narrow
-        it."""
+        """Returns the part of a range that a condition's first conjuncts allow, if they narrow it.
+
+        These may be any number of bounds, and one test `m[x] != value` of a sparse map, which is
+        stored as a default value with exceptions.
+        """
         match domain:
             case ir.Apply(op="all", attr=types.Int(lo, hi)):
                 lower = [str(lo)]
@@ -268,8 +275,7 @@ class DomainWriter:
         return f"range({first}, {last} + 1)" if len(lower) + len(upper) > 2 else None
 
     def _match_sparse_test(self, name: str, cond: ir.Expr) -> tuple[str, str] | None:
-        """Returns the texts of `m` and `value`, if a condition is `m[name] != value` with a sparse
-        m."""
+        """Returns the texts of m and value for a condition `m[name] != value` with a sparse m."""
         match cond:
             case ir.Apply(op="ne", args=(ir.Apply(op="index", args=(mapping, key)), value)):
                 is_sparse = isinstance(mapping.type, types.MapOf) and types.is_sparse(mapping.type)

@@ -88,6 +88,7 @@ def find_source_fields(name: str, e: ir.Expr, outcome: bool) -> Sources | None:
                 return search(e.body, outcome, copies, nonempty)
             case ir.Quant() if not _can_fail(e.domain):
                 may_be_empty = not (isinstance(e.domain, ir.Local) and e.domain.name in nonempty)
+                # Otherwise some element gives the body this outcome, so the body's sources will do.
                 if outcome == (e.kind == "forall") and may_be_empty:
                     return None  # an empty domain gives this outcome
                 if _has_only_nonempty_sets(e.domain):
@@ -99,6 +100,7 @@ def find_source_fields(name: str, e: ir.Expr, outcome: bool) -> Sources | None:
 
 
 def _can_fail(e: ir.Expr) -> bool:
+    """May an expression have an evaluation error? A conversion to a wider type cannot."""
     is_widening = isinstance(e, ir.Fit) and is_subtype(e.value.type, e.type)
     return (is_partial(e) and not is_widening) or any(map(_can_fail, parts(e)))
 

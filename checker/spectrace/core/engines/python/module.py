@@ -41,8 +41,7 @@ class GeneratedModule:
     """The source of the functions of an instance, and the values that it refers to by name."""
 
     def __init__(self, instance: Instance, branches: bool = False) -> None:
-        """Starts an empty module. With `branches`, actions also return the branches that they
-        took."""
+        """Starts an empty module. With `branches`, actions also return the branches they took."""
         self.instance = instance
         self.branch_bits = number_branches(instance) if branches else None
         self.namespace: dict[str, Any] = dict(HELPERS)

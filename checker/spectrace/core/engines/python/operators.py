@@ -111,6 +111,7 @@ class OperatorWriter:
 
     def apply(self, e: ir.Apply, args: list[str]) -> str:
         """The text of an operator applied to the texts of its arguments."""
+        # A sparse map has too many keys to list.
         if e.op == "keys":
             t = e.args[0].type
             if isinstance(t, types.MapOf) and types.is_sparse(t):

@@ -77,6 +77,7 @@ class CompiledFunction(threading.local):
         params = function.bodies[function.name][0]
         args = key[: len(params)]
         variables = key[len(params) :]
+        # Popping and storing again makes this entry the newest, which is evicted last.
         cached = _store(self._cache, variables, self._cache.pop(variables, {}))
         if args in cached:
             return cached[args]
@@ -103,6 +104,7 @@ class CompiledFunction(threading.local):
                 result = context.results[name][args]
                 stack.popitem()
             except PendingCall as call:
+                # The arguments of the exception are (name, args), like the keys of the stack.
                 if call.args in stack or len(stack) * MAX_DIRECT_DEPTH > MAX_NESTED:
                     body = self.function.bodies[name][1]
                     raise EvaluationError(body, TABLE["endless"].fault) from None

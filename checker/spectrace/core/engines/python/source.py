@@ -12,8 +12,8 @@ increments x becomes roughly
         return {**S, 'x': v0_x}, SENT
 
 It returns the next state and the messages that it sent, or the *site*, the number of the statement
-that disables it. FIELDS and SENDER belong to the message that a handler receives. The code is
-straight-line and calls `pick` at each `choose`, so its caller decides how to choose (choices.py).
+that disables it. FIELDS and SENDER belong to the message that a handler receives. The code follows
+one path, and calls `pick` at each `choose`, so its caller decides how to choose (choices.py).
 
 With `local`, the code is that of one process, whose variables hold only its own values. With `log`,
 the network is not a variable of the state.
@@ -40,7 +40,8 @@ from spectrace.core.spec.typed.subtyping import max_elements
 class StatementWriter(ExpressionWriter):
     """Writes the function of an action.
 
-    The code of one process (`local`) leaves out assignments to ghosts and to the network.
+    The code of one process (`local`) leaves out assignments to the network, and to *ghosts*, the
+    variables that exist only for checking.
     """
 
     def write_block(self, body: tuple[ir.Stmt, ...]) -> None:
@@ -139,7 +140,7 @@ class StatementWriter(ExpressionWriter):
         variable = self.instance.vars[s.var]
         path = s.path
         t = variable.type
-        if self.local and variable.keyed:
+        if self.local and variable.keyed:  # a map over all processes, of which this has one entry
             if not (path and isinstance(path[0], ir.Local) and path[0].name == "self"):
                 raise NotLocal(s, f"`{s.var}` of other processes")
             assert isinstance(t, types.MapOf)
@@ -154,11 +155,10 @@ class StatementWriter(ExpressionWriter):
         self.out.append(f"{name} = {updated}")
 
     def _record_prefix(self, e: ir.Expr, new: str) -> None:
-        """Writes a call that notes which prefix a new sequence shares with the one it was made
-        from.
+        """Writes a call that notes which prefix a new sequence shares with its origin.
 
-        The common prefix of the two can then be found without comparing their items
-        (spec/typed/sequences.py).
+        After `log += [entry]`, the common prefix of the old and the new log can then be found
+        without comparing their items (spec/typed/sequences.py).
         """
         while isinstance(e, ir.Fit) or (isinstance(e, ir.Apply) and e.op == "concat"):
             e = e.value if isinstance(e, ir.Fit) else e.args[0]
@@ -179,7 +179,10 @@ class StatementWriter(ExpressionWriter):
     def _write_update(
         self, s: ir.Assign, old: str, t: types.Type, path: tuple[ir.Expr | str, ...], new: str
     ) -> str:
-        """The old value with the part at `path` replaced."""
+        """Returns the text of the old value with the part at `path` replaced by `new`.
+
+        A step of the path is the name of a record's field, or the expression for a key or index.
+        """
         if not path:
             return new
         if isinstance(path[0], str):
@@ -227,6 +230,8 @@ class StatementWriter(ExpressionWriter):
             return
         network = self.var(message.var)
         self.writes.add(message.var)
+        # These are only for a fifo network, whose messages end with their receiver and their
+        # sender.
         sender = f"{record}.values[-1]"
         receiver = f"{record}.values[-2]"
         if self.instance.network == "set":

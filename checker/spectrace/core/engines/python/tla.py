@@ -86,8 +86,7 @@ class TlaSearchResult:
 
     @property
     def depth(self) -> int:
-        """The greatest number of steps from an initial state, which is one less than TLC's
-        depth."""
+        """The greatest number of steps from an initial state: one less than TLC's depth."""
         return max(len(self.levels) - 1, 0)
 
     @property
@@ -95,6 +94,7 @@ class TlaSearchResult:
         return [number for number in range(self.distinct) if self.parents[number] < 0]
 
     def list_levels(self) -> list[int]:
+        """Returns the level of each state, which is 1 for an initial one, as in TLC."""
         levels: list[int] = []
         for parent in self.parents:
             levels.append(1 if parent < 0 else levels[parent] + 1)
@@ -105,8 +105,7 @@ class TlaSearchResult:
         return nlargest(count, zip(self.states, self.list_levels()), key=lambda pair: pair[1])
 
     def keep_expanded(self) -> TlaSearchResult:
-        """Returns a copy with only the expanded states. `parents` stays whole, as it gives the
-        queue."""
+        """Returns a copy with only the expanded states. `parents` stays whole, for the queue."""
         count = len(self.edges)
         edges = [[edge for edge in row if edge[0] < count] for row in self.edges]
         return replace(self, states=self.states[:count], edges=edges)
@@ -122,18 +121,24 @@ class _Stop(Exception):
 
 
 class _Search:
+    """One search. A state's number is its position in `result.states`.
+
+    `context` has what the spec can read with `TLCGet`. Levels count from 1 there, and depths from 0
+    here.
+    """
+
     def __init__(self, evaluator: Evaluator, options: TlaSearchOptions) -> None:
         self.evaluator = evaluator
         self.context = evaluator.context
         self.model = evaluator.model
         self.options = options
         self.result = TlaSearchResult()
-        self.numbers: dict[Hashable, int] = {}
+        self.numbers: dict[Hashable, int] = {}  # of the states, by their view or canonical form
         self.arrivals: list[Step] = []  # the step that first reached each state
         self.queue: deque[int] = deque()  # the states that are not expanded yet
         self.depths: list[int] = []  # of each state
-        self.expanded: list[int] = []  # only of a depth-first search
-        self.source = -1  # the state that is being expanded
+        self.expanded: list[int] = []  # the order of expansion; only for a depth-first search
+        self.source = -1  # the state that is being expanded; -1 for the initial predicate
         self.depth = -1  # its depth
         self.step: Step | None = None  # the step from it that is being checked
         self.started = time.monotonic()
@@ -202,6 +207,7 @@ class _Search:
         self._update_statistics()
         self.context.intermediate_states = 0
         self.evaluator.visit_successors(result.states[source], self._visit)
+        # TLC also counts the states in the middle of compositions, but they are no steps.
         result.generated += self.context.intermediate_states
         if self.context.exit_requested:
             self._stop_at_limit(StopCause.EXIT)
@@ -272,6 +278,7 @@ class _Search:
         return True
 
     def _require(self, outcome: str, formulas: Iterable[Formula], *states: State) -> None:
+        """Ends the search if a formula is false, unless `on_violation` takes the violation."""
         if self._all_hold(formulas, *states):
             return
         if self.options.on_violation is None or outcome == "initial_property":

@@ -80,7 +80,7 @@ class BitSpace(StateSpace):
             for bit, members in enumerate(self._bits)
             if members[0].kind == "reachable"
         }
-        """The `reachable` properties that are evaluated, by their bits."""
+        """The names of the `reachable` properties, by their bits. Hitting one is no failure."""
         self._features = self._describe_features()
 
     def make_fields(self) -> Fields:
@@ -144,6 +144,8 @@ class BitSpace(StateSpace):
         return reporter.report(result, [event])
 
     def _describe_features(self) -> Fields:
+        """Returns the kernels' tables of features. A feature is *relevant* if an invariant or a
+        step property reads its variable."""
         properties = [p.expr for p in self.program.predicates if p.kind == "invariant"]
         properties += [step.expr for step in self.program.steps]
         relevant = set[str]().union(*map(reads, properties))
@@ -202,7 +204,11 @@ def _split(t: Type, slot: Slot, field: str, group: int) -> Iterator[tuple[str, l
 
 
 def _list_parts(t: Type, slot: Slot, name: str, group: int) -> Iterator[list[int]]:
-    """The parts of a value within one feature. Facts are equal only under the same `name`."""
+    """Yields the parts of a value within one feature. Facts are equal only under the same `name`.
+
+    The entries of a map (an "array") have names with their index. The items of a sequence, bag or
+    large set ("counted") share one name, so an item gives the same fact at any position.
+    """
     shape = layout(t)
     array = shape.array
 
@@ -212,6 +218,7 @@ def _list_parts(t: Type, slot: Slot, name: str, group: int) -> Iterator[list[int
     if not shape.bits:
         return
     if array and array.n <= MAX_ITEMS:
+        # `per` is the number of items in a word, or 0 if an item takes whole words.
         item_bits = array.bits if array.per else WORD * array.words
         for index in range(array.n if item_bits else 0):
             place = _offset(slot, array.at(index))

@@ -41,8 +41,9 @@ class Pace:
     end: float | None = None
     """The time limit, as a time of `perf_counter`."""
     pause: Callable[[], None] = lambda: None
-    """Is called by each thread between two slices of work, and may block."""
+    """A function that each thread calls between two slices of work. It may block."""
     halt: HaltFlag = field(default_factory=HaltFlag)
+    """The flag that Ctrl-C and the time limit set. Machine code polls it, in `cell[0]`."""
 
     @property
     def stopped_by(self) -> StopCause | None:
@@ -70,7 +71,7 @@ class Crew:
         self._threads = pace.threads if space.is_parallel else 1
         self._idle: list[Walker] = []
         self._cancelled = threading.Event()
-        space.release()  # the walkers of the previous crew
+        space.release()  # frees what the walkers of the previous crew had borrowed
 
     def may_continue(self) -> bool:
         """Returns whether a task should run its next slice. Blocks while the walks are paused."""

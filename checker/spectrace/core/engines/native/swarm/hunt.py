@@ -28,8 +28,8 @@ from spectrace.core.engines.native.swarm.walker import Tally, Walker, WalkSettin
 
 RUN_WALKS = 4000  # of the shortest runs
 RUN_FACTORS = (1, 1, 2, 1, 1, 2, 4)  # repeated (Luby et al., 1993)
-SLICE_WALKS = 32
-SATURATION_STEPS = 1_000_000  # walks that have found no new state for as long may end
+SLICE_WALKS = 32  # between two chances to pause or cancel a run
+SATURATION_STEPS = 1_000_000  # the least steps without a new state that end `until_saturated`
 # The search for counterexamples that can be made shorter than the first one.
 FURTHER_PATHS = 6
 FURTHER_STEPS = 300_000  # at a `step_cost` of 1
@@ -76,12 +76,13 @@ class Hunt:
         """The statistics of the run that a halt has cut short. It is repeated or skipped."""
         self._last_growth = 0  # the steps until the last new state
         self.deepest: Rows | None = None
-        """The longest among the last walks of its runs."""
+        """The longest among the final walks of the runs in the last call of `search`."""
         self.is_halted = False
         """Did the halt flag or the state space end the last call of `search`?"""
         self.is_paused = False
+        """Did `should_pause` end the last call of `search`?"""
         self.stopped_by: StopCause | None = None
-        """"interrupt" or "time", once that has happened."""
+        """INTERRUPT or TIME, once Ctrl-C or the time limit has ended the hunt."""
 
     @contextmanager
     def _halting(self, space: StateSpace) -> Iterator[None]:
@@ -132,6 +133,8 @@ class Hunt:
                     self.progress(self.tally.walks, self.tally.steps)
                 if self.deepest is None or len(outcome.rows) > len(self.deepest):
                     self.deepest = outcome.rows
+                # The hunt is saturated if it has gone without a new state for longer than it took
+                # to find the last one. A walk counts as a step, in case it has none.
                 idle_steps = self.tally.steps + self.tally.walks - self._last_growth
                 patience = max(self._last_growth, SATURATION_STEPS // space.step_cost)
                 if self.until_saturated and idle_steps > patience:
@@ -218,14 +221,14 @@ def _run(crew: Crew, failures: list[RunOutcome], walker: Walker, walks: range) -
     which = int(walker.q[f.WHICH])
     tally = walker.take_tally(status)
     outcome = RunOutcome(status, tally, None if status == f.HALTED else walker.retrace(), which)
+    # The statuses from PREDICATE on are failures of the spec; overflows come before them.
     if status >= f.PREDICATE and outcome.rows is not None:
         failures.append(outcome)
     return outcome
 
 
 def _find_failures(crew: Crew) -> list[FailingPath]:
-    """Returns up to FURTHER_PATHS failing paths, each from another run, within a budget of
-    steps."""
+    """Returns up to FURTHER_PATHS failing paths, each from another run, within FURTHER_STEPS."""
     paths: list[FailingPath] = []
     steps_left = FURTHER_STEPS // crew.space.step_cost
     with closing(crew.map(partial(_run, crew, []), _divide(None))) as outcomes:

@@ -36,7 +36,7 @@ PATIENT_LENGTH = 100  # longer paths get no more patience
 
 @dataclass(frozen=True)
 class FailingPath:
-    """States from an initial one to one that fails, or has a step that does."""
+    """A path from an initial state to a state that fails, or that has a step which does."""
 
     rows: Rows
     """The packed states."""
@@ -55,9 +55,11 @@ class FailingPath:
 
 
 class Shortener:
-    """One local search, which runs in the buffers of a thread's walker.
+    """One local search, which runs in the buffers of a thread's walker (walker.py).
 
     `records` has the current path: for each step its action, its changes and the state after it.
+    The kernels shorten it in place, and keep its length in `walker.q`, the array of their
+    arguments. They raise nothing, but return a status.
     """
 
     def __init__(self, walker: Walker, rows: Rows, seed: int) -> None:
@@ -77,6 +79,7 @@ class Shortener:
 
     def run(self, crew: Crew, patience: int) -> FailingPath | None:
         """Returns the shortest failing path that the search finds, or None if it was halted."""
+        # This fills in the action and the changes of each record, which has only its state so far.
         self._call("label_path")
         idle_steps = 0
         while idle_steps < patience * min(self.length, PATIENT_LENGTH) ** 2 and crew.may_continue():
@@ -86,6 +89,7 @@ class Shortener:
             idle_steps = 0 if self.length < length else idle_steps + SLICE_STEPS
         rows = self.records[: self.length + 1, f.RECORD_ROW :].copy()
         status = self._call("examine", address_of(rows[-1]))
+        # The statuses from PREDICATE on are failures of the spec.
         if status < f.PREDICATE:
             return None
         return FailingPath(rows, status, int(self.walker.q[f.WHICH]))

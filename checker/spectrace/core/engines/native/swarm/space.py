@@ -72,13 +72,12 @@ class StateSpace(ABC):
         """Frees what `make_fields` has handed out so far, which is no longer used."""
 
     def get_functions(self) -> Mapping[int, int]:
-        """Returns the fields with the addresses of the compiled functions, which `optimise`
-        changes."""
+        """Returns the fields with the addresses of compiled functions, which `optimise` changes."""
         return {}
 
 
 def limit_features(features: Sequence[Feature]) -> list[Feature]:
-    """Merges features until their number is one that the kernels take."""
+    """Returns at most MAX_FEATURES features, by merging some, since sets of them are bit masks."""
     count = max(1, min(len(features), f.MAX_FEATURES))
     return [
         Feature(
@@ -90,7 +89,7 @@ def limit_features(features: Sequence[Feature]) -> list[Feature]:
 
 
 def describe_features(features: Sequence[Feature], groups: int) -> Fields:
-    """The fields from which the kernels read features."""
+    """Returns the fields that describe the features to the kernels."""
     sizes = [len(feature.parts) for feature in features]
     return {
         f.FEATURES: len(features),

@@ -7,9 +7,10 @@ which are variables or their fields, and as *groups*, which stand for processes
 from the first initial state. Each field of a record is a feature, and the keys of the outermost
 other function are the groups.
 
-So `node = [n \in Node |-> [term |-> 0, log |->
-<<>>]]` has the features `node[_].term` and `node[_].log`, with a group for each n. A poor guess
-only steers the walks less well.
+    node = [n \in Node |-> [term |-> 0, log |-> <<>>]]
+
+This has the features `node[_].term` and `node[_].log`, with a group for each n. A poor guess only
+steers the walks less well.
 
 The kernels find a feature by its *part*: the index of the variable, and a path of positions in
 nested functions, padded with END. On that path, EACH stands for the `[_]`.
@@ -74,9 +75,13 @@ class TlaSpace(StateSpace):
         self._contexts = ExitStack()
 
     def _list_initial(self) -> Rows:
+        """Returns up to MAX_INITIAL initial states, and sets `has_initial_failure`.
+
+        The kernel returns -1 after an error, and more than `cap` if the buffer is too small.
+        """
         cap = first_cap(self.words)
         with self.machine.borrow() as context:
-            context.words[h.UNCHECKED] = 0
+            context.words[h.UNCHECKED] = 0  # evaluate the properties too
             while True:
                 rows = np.zeros((cap, self.words), np.uint64)
                 count = STEPS.list_steps(context.address, 0, address_of(rows), cap)
@@ -137,7 +142,7 @@ class TlaSpace(StateSpace):
         first = self.initial[0] if len(self.initial) else np.zeros(self.words, np.uint64)
         ids = first[self.machine.key_words :].view(np.uint32).tolist()
         features = []
-        self._groups = 2
+        self._groups = 2  # the common group, and at least one process; `_split` raises this
         for index, variable in enumerate(model.variables):
             for path in self._split(ids[index], []):
                 part = [index, *path, *[f.END] * (MAX_PATH + 1 - len(path))]
@@ -145,8 +150,12 @@ class TlaSpace(StateSpace):
         return describe_features(limit_features(features), self._groups)
 
     def _split(self, value: int, path: list[int]) -> Iterator[list[int]]:
-        """The paths to the fields of records, through at most one other function."""
+        """Yields the path to each feature in the value with this id, which is itself at `path`.
+
+        A path goes through any records, but through at most one other function.
+        """
         heap = self.machine.heap
+        # The three lowest bits of an id give the kind of its value.
         is_function = value & 7 == h.FUNCTION and len(path) < MAX_PATH
         items = heap.items(value) if is_function else ()
         if items and self._is_record(value):

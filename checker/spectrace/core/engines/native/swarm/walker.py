@@ -103,7 +103,11 @@ class Tally:
 
 
 class Walker(KernelArguments):
-    """The arguments of one thread's kernels. They return at once when `halt` is set."""
+    """The arguments of one thread's kernels, which return at once when `halt[0]` is set.
+
+    `set` gives fields numbers or the addresses of arrays, and `allocate` gives them buffers of so
+    many words. A kernel returns a status: FINE, HALTED, BUFFER_FULL, an overflow or a failure.
+    """
 
     def __init__(self, space: StateSpace, settings: WalkSettings, halt: Cells) -> None:
         super().__init__(len(f.FIELDS))
@@ -119,7 +123,7 @@ class Walker(KernelArguments):
                 f.ACTIONS: actions,
                 f.INITIAL: space.initial,
                 f.INITIALS: len(space.initial),
-                f.SEED: (settings.seed + (1 << 63)) % (1 << 64) - (1 << 63),
+                f.SEED: (settings.seed + (1 << 63)) % (1 << 64) - (1 << 63),  # as an int64
                 f.DEPTH: min(settings.depth, f.NEVER),
                 f.GIVEN_WEIGHTS: scale_weights(
                     [settings.weights.get(a, 1.0) for a in space.actions]
@@ -176,7 +180,11 @@ class Walker(KernelArguments):
         KERNELS.begin_run(self.q, first)
 
     def continue_run(self, last: int) -> int:
-        """Runs the walks before number `last`, or up to one that fails. Returns a status."""
+        """Runs the walks before number `last`, or up to one that fails. Returns a status.
+
+        If a state has more successors than fit, the whole run starts again with a larger buffer, so
+        its result does not depend on the size of that buffer.
+        """
         self.set(self.space.get_functions())
         while (status := KERNELS.continue_run(self.q, last)) == f.BUFFER_FULL:
             self.enlarge()
@@ -186,6 +194,7 @@ class Walker(KernelArguments):
     def take_tally(self, status: int) -> Tally:
         """The statistics of the run, which has ended with this status."""
         tally = self._tally
+        # WALK has not moved past a walk that has failed or was halted.
         tally.walks = int(self.q[f.WALK]) - self._first + (status != f.FINE)
         tally.steps = int(self.q[f.STEPS])
         tally.restarts = int(self.q[f.RESTARTS])
@@ -194,7 +203,7 @@ class Walker(KernelArguments):
         return tally
 
     def retrace(self) -> Rows | None:
-        """The states from an initial one to the end of the last walk; None after a halt."""
+        """Returns the states from an initial one to the end of the last walk; None after a halt."""
         rows = np.zeros((self.buffers[f.SPAN][f.DISTANCE] + 1, self.space.words), np.uint64)
         status = KERNELS.retrace(self.q, address_of(rows))
         if status not in (f.FINE, f.HALTED):

@@ -30,7 +30,7 @@ The modules, from values to searches:
 - registers.py, chance.py: `TLCSet` and random values. walker.py, simulator.py: random walks.
 - machine.py: all of these for one model.
 - search.py, saving.py, run.py: the search. graph.py: its graph, for temporal properties.
-- witnesses.py: finds the predicates that no stored state satisfies.
+- witnesses.py: finds the predicates that no stored state satisfies. profiling.py: `--profile`.
 - sequential.py: the search that goes depth first, or gives the spec exact statistics.
 - archive.py: the values of stored states, where collections grow in each step.
 - disk.py, levels.py, serialiser.py: the search from disk in which values leave memory too.

@@ -1,5 +1,4 @@
-r"""Static analysis of TLA+ terms for the compiler to machine code: what they cost and what they
-read.
+r"""Static analysis of TLA+ terms for the compiler to machine code: their costs and inputs.
 
 Above all, the answers decide which terms get a *memo*, a cache of their values, and under which
 keys. The keys are *paths* such as `log[i].term`. `Len(log[i])` reads only the path `log[i]`, so
@@ -15,12 +14,16 @@ the first conjunct is a *precondition*: it does not depend on m, so it is tested
 The second *narrows* the set to a *selection*, the messages of that type. Only leading conjuncts
 are used, since skipping an earlier one could hide an evaluation error that TLC would report.
 
-Three more terms are used here:
+Three more words are used here:
 
     lazy set  a set that may be too large to list, such as `Nat` or `SUBSET S`
     missing   the variables to which an action has not yet assigned a value
     ways      TLC branches on a disjunction in an action even if it assigns nothing. So the guard
               `a \/ b` may be true in two ways, and each generates a successor (steps.py)
+
+Equal terms are one object (core/tla/semantics/terms.py). `term.free` are the variables and bound
+names that a term mentions. A binder has its name as `data`, and the operands (set, formula). A
+term that `has_effects`, such as `Print`, must be evaluated exactly as often as in TLC.
 """
 
 from __future__ import annotations
@@ -53,6 +56,7 @@ MAX_ENTRIES_AS_KEYS = 3  # a term that reads more entries of a variable has it w
 # Costs, in units of about one comparison.
 LOOP_COST = 30
 MAX_COST = 1000
+# The cost of each operator without its operands. Any other operator costs LOOP_COST.
 _COSTS: dict[Kind | str, int] = {
     **dict.fromkeys((Kind.NOT, Kind.AND, Kind.OR, Kind.IF, Kind.ACTION, Kind.FAIL), 0),
     **dict.fromkeys((Kind.EQUAL, Kind.EQUIVALENT, Kind.DOMAIN), 1),
@@ -110,7 +114,10 @@ def is_constant(term: Term) -> bool:
 
 
 class Analysis:
-    """Answers questions about terms, and caches the answers. `rank` gives the order of fields."""
+    """Answers questions about terms. The public names are cached forms of the private methods.
+
+    rank: gives the position of a string in TLC's order, which is that of a record's fields.
+    """
 
     def __init__(self, rank: Callable[[str], int]) -> None:
         self._rank = rank
@@ -166,6 +173,7 @@ class Analysis:
         if term.kind in (Kind.IN, Kind.SUBSETEQ) and self.is_lazy(term.operands[1]):
             is_simple = term.kind is Kind.IN and not term.operands[1].operands
             own = own if is_simple else LOOP_COST
+        # In the next two cases the code builds no tuple or record, so only the parts count.
         if find_written_part(term):
             return min(MAX_COST, sum(map(self.cost, term.operands[0].operands)))
         if term.kind is Kind.EQUAL and are_parallel_tuples(*term.operands):
@@ -200,6 +208,7 @@ class Analysis:
         name = binder.data
         if binder.kind is Kind.FORALL:
             formula = _premise(formula)
+        # These have no condition, so every element matters.
         if binder.kind in (Kind.MAP, Kind.FUNCTION) or binder.has_effects:
             return elements
         for test in dropwhile(passed.__contains__, conjuncts(formula)):
@@ -214,12 +223,13 @@ class Analysis:
         return elements
 
     def _preconditions(self, binder: Term, missing: frozenset[Term]) -> tuple[Term, ...]:
-        """Returns tests to make before a binder's loop. If one is false, no element matters or
-        fails.
+        r"""Returns the tests to make before a binder's loop, which is skipped if one is false.
 
         They are the first conjuncts that do not depend on the element, also those of nested
-        quantifiers. To reach these, a test that the nested set is not empty is added. Comparisons
-        of numbers are skipped over, since they cannot fail.
+        quantifiers. To reach these, a test that the nested set is not empty is added, since TLC
+        would not evaluate them otherwise. So `\E x \in S : \E y \in T : P /\ Q(x, y)` gives
+        `0 < Cardinality(T)` and `P`. Comparisons of numbers are skipped over, since they cannot
+        fail.
 
         missing: variables without a value.
         """
@@ -227,7 +237,8 @@ class Analysis:
             return ()
         formula = binder.operands[1]
         pending = conjuncts(_premise(formula) if binder.kind is Kind.FORALL else formula)
-        varying = {*missing, binder.data}
+        varying = {*missing, binder.data}  # the names that have no value before the loop
+        # The bound names that range over an interval.
         numbers = {binder.data} if operator_of(binder.operands[0]) == INTERVAL else set()
         tests: list[Term] = []
         wanted = 0  # a test of a nested set is there only for the tests after it
@@ -268,7 +279,7 @@ class Analysis:
             if elements.kind is Kind.POWERSET and self._limits_elements(guard, name):
                 allowed = make(Kind.FILTER, *elements.operands, guard.operands[1], data=guard.data)
                 elements = make(Kind.POWERSET, allowed)
-            elif self.has_ways(guard):
+            elif self.has_ways(guard):  # a filter would lose the number of ways
                 break
             else:
                 elements = make(Kind.FILTER, elements, guard, data=name)
@@ -285,7 +296,11 @@ class Analysis:
         return subset not in guard.operands[1].free and not self.has_ways(guard.operands[1])
 
     def _reads(self, term: Term) -> Paths:
-        """Returns paths whose values decide the value of a term."""
+        r"""Returns paths whose values decide the value of a term.
+
+        A path with a name that the term binds is cut short: `\A i \in S : P(log[i])` reads `S` and
+        `log`. Of the set of a binder or of `\in`, only a selection counts, if there is one.
+        """
         if self.is_path(term):
             return frozenset((term,))
         if not term.free:
@@ -300,7 +315,7 @@ class Analysis:
             paths[1] = frozenset((_narrow_to_record(element, elements, self._rank),))
         elif term.kind in (Kind.LAMBDA, Kind.ENABLED):
             paths[0] = _without_names(paths[0], set(term.data))
-        elif term.kind is Kind.CALL:
+        elif term.kind is Kind.CALL:  # the body of a recursive operator is not among the operands
             paths.append(term.data.free)
         elif term.kind is Kind.COMPOSE:
             return term.free
@@ -313,7 +328,7 @@ class Analysis:
         paths = self.reads(term)
         while (fewer := _merge_paths(paths)) != paths:
             paths = fewer
-        if len(paths) > MAX_KEYS:
+        if len(paths) > MAX_KEYS:  # whole names may be fewer
             paths = term.free
         return sort_terms(paths) if len(paths) <= MAX_KEYS else None
 
@@ -387,9 +402,11 @@ def _is_field_of(term: Term, name: Term) -> bool:
 
 
 def _narrow_to_record(element: Term, elements: Term, rank: Callable[[str], int]) -> Term:
-    """The part of a set in which to look for an element.
+    r"""Returns the part of a set in which `\in` has to look for an element.
 
-    Only the first field selects: a record that differs in a later one may be incomparable.
+    For `[type |-> "vote", ...]` that is the selection of the votes, if `type` is the first field
+    in TLC's order. Only the first field selects: a record that differs in a later one may be
+    incomparable, which is an error.
     """
     if element.kind is not Kind.RECORD:
         return elements
@@ -430,6 +447,8 @@ def _merge_paths(paths: Paths) -> Paths:
         by_name.setdefault(prefixes[0], []).append(prefixes)
     merged = set()
     for name, chains in by_name.items():
+        # Each group becomes one key. A chain is a path with its prefixes, so `chain[1]` is an
+        # entry.
         groups = [chains]
         if name.kind is not Kind.BOUND and name not in paths:
             entries = {chain[1] for chain in chains}

@@ -55,8 +55,10 @@ class Archive:
     ) -> None:
         self.empty_heap = empty_heap
         self._heap = heap
+        # The bytes of the objects that always stay, and the heap's size after it was last emptied.
         self._kept_bytes = self._emptied_top = heap.close_blocks()
         limit = heap.words[h.LIMIT]
+        # The archive is itself a heap. TOP is the bytes in use, and LIMIT the most there may be.
         self._lists = Heap(order, limit)
         self._lists.words[h.TOP] = self._kept_bytes  # so that its ids differ from the kept ones
         self._own_context = Context(self._lists, 0, 0, 0, is_thrifty=True)
@@ -65,9 +67,9 @@ class Archive:
         self._tables = [reserve(limit // 2, huge_pages=False) for _ in range(2)]
         self._fields = fields = np.zeros(a.WORDS, np.int64)
         fields[a.CONTEXT] = self._own_context.address
-        fields[a.FIRST_ID] = self._kept_bytes // 2
+        fields[a.FIRST_ID] = self._kept_bytes // 2  # an object's id is half its offset
         fields[a.ARCHIVED_IDS], fields[a.RESTORED_IDS] = (table.address for table in self._tables)
-        fields[a.ROW_IDS] = 2 * words
+        fields[a.ROW_IDS] = 2 * words  # a word holds two ids
         fields[a.SUCCESSORS] = STEPS.address("successors")
         fields[a.SCREEN] = STEPS.address("screen")
         self.address = address_of(fields)
@@ -113,6 +115,11 @@ class Archive:
             rest = rest[count:]
 
     def _convert(self, table: int, rows: Rows, max_top: int) -> int:
+        """Translates the ids of the first rows in place, and returns how many rows it has done.
+
+        table: the field with the cache for the wanted direction.
+        max_top: the size of the heap beyond which it takes no further row.
+        """
         count: int = ARCHIVE.convert_rows(self._context.address, self.address, table, rows, max_top)
         if not count:
             raise MemoryLimitExceeded

@@ -28,6 +28,7 @@ from spectrace.core.tla.semantics.terms import Kind, Term
 
 
 def _read_bag(code: Emitter, term: Term) -> Operand:
+    """Emits the id of a bag, with a doubt unless it is a function."""
     return list_values(code, term)[0]
 
 
@@ -49,10 +50,12 @@ def _from_set(code: Emitter, term: Term) -> Operand:
 
 
 def _combine(code: Emitter, kernel: str, left: Operand, right: Operand, key: Operand) -> Operand:
+    """Emits the sum or difference of the numbers of copies of `key` in two bags."""
     return code.call(kernel, _count(code, left, key), _count(code, right, key))
 
 
 def _read_positive_bag(code: Emitter, term: Term) -> Operand:
+    """Emits the id of a bag, with a doubt unless all its counts are positive."""
     bag, size = list_values(code, term)
 
     def check_count(index: Operand) -> None:
@@ -70,9 +73,10 @@ def _add(code: Emitter, term: Term) -> Operand:
 
 
 def _subtract(code: Emitter, term: Term) -> Operand:
+    """The rule for `a (-) b`, which has the elements of a that keep a positive count."""
     left = _read_bag(code, term.operands[0])
     right, size = list_values(code, term.operands[1])
-    # every count must be a number
+    # Every count must be a number: adding 0 raises a doubt otherwise, which also ends the loop.
     code.loop(
         size, lambda index: code.negate(code.check("add", code.call("item", right, index), ZERO))
     )

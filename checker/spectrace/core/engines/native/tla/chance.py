@@ -42,8 +42,13 @@ class Population(NamedTuple):
 
 
 def _evaluate_population(code: Emitter, term: Term) -> Population:
+    """Emits the evaluation of the parts of a set, and returns the ways to draw from it.
+
+    The kernel `scale_size(n, base, exponent)` gives `n * base**exponent`, saturated.
+    """
     operator = operator_of(term)
     parts = term.operands
+    # Listing the set evaluates its parts again, which would repeat their side effects.
     build: Code = partial(code.call, "doubt") if term.has_effects else partial(code.value, term)
     if operator == INTERVAL:
         low, high = map(code.value, parts)
@@ -68,7 +73,8 @@ def _evaluate_population(code: Emitter, term: Term) -> Population:
     if operator in (Kind.PRODUCT, Kind.RECORD_SET):
         return _evaluate_product(code, term, build)
     listed = _from_elements(code, code.value(term))
-    if operator in (Kind.IF, *DEFINED_SETS) and code.analysis.is_lazy(term):  # its form is hidden
+    # The evaluator would draw from such a set by a form that is not visible in the term.
+    if operator in (Kind.IF, *DEFINED_SETS) and code.analysis.is_lazy(term):
         return listed._replace(draw=partial(code.call, "doubt"))
     return listed
 
@@ -89,6 +95,7 @@ def _get_item(code: Emitter, elements: Operand, position: Operand) -> Operand:
 
 
 def _evaluate_product(code: Emitter, term: Term, build: Code) -> Population:
+    r"""Returns the population of `S \X T` or `[a : S, b : T]`, which draws in key order."""
     keys = keys_of(term)
     by_rank = dict(zip(map(code.units.encode_constant, keys.operands), term.operands, strict=True))
     factors = [_evaluate_population(code, by_rank[rank]) for rank in sorted(by_rank)]
@@ -114,7 +121,11 @@ def _draw_part(code: Emitter, whole: Operand, numerator: Operand, denominator: O
 
 
 def _read_count(code: Emitter, number: Operand, most: Operand) -> Operand:
-    """The plain number for an id, with a doubt unless it is between 0 and `most`."""
+    """Emits the plain number for an id, with a doubt unless it is between 0 and `most`.
+
+    The number n is computed as the size of `0..n` minus 1. For a negative n that is -1, which the
+    unsigned comparison refuses.
+    """
     count = code.compute(f"sub i64 {code.call('count_interval', encode_number(0), number)}, 1")
     return code.choose(code.compare("ule", count, most), lambda: count, partial(code.call, "doubt"))
 
@@ -169,6 +180,7 @@ def shuffle_positions(code: Emitter, size: int, visit: Callable[[Operand], None]
         visit(code.call("continue_shuffle", first, code.compute(f"sub i64 {size}, {index}")))
         return code.check("has_stopped")
 
+    # The positions that remain are on the stack from `first` on, and are popped at the end.
     first = code.call("begin_shuffle", size)
     code.loop(size, step)
     code.store(code.word(heap_fields.STACK), first)
@@ -183,6 +195,8 @@ def shuffle_elements(code: Emitter, term: Term, visit: Callable[[Operand], Opera
     population = _evaluate_population(code, term)
     size = population.size
     is_small = code.compare("sle", size, MAX_SHUFFLED)
+    # The loop has `draws` rounds that draw an element, and then `size` rounds that take a listed
+    # one.
     draws = code.select(is_small, 0, size)
     listed = code.cell(0)
 

@@ -26,6 +26,7 @@ def expand_composition(term: Term, variables: tuple[Variable, ...]) -> tuple[Ter
         return None
     current = [make(Kind.VARIABLE, data=variable) for variable in variables]
     following = [make(Kind.NEXT, data=variable) for variable in variables]
+    # The index -1 makes these no part of a state, so they are stored like bound names.
     between = [make(Kind.NEXT, data=Variable(variable.name, -1)) for variable in variables]
     return (
         make(Kind.COMPOSE, *between, data=BEGIN),

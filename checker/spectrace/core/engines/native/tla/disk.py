@@ -9,6 +9,9 @@ is only a workspace, and is emptied when it grows large.
 The visited states are a `KeySet` on disk. The *key* of a state is the serialised part of its row
 that tells it from others: under VIEW or SYMMETRY its view or canonical form, and else all of it.
 
+A state's id is its position in the order of discovery, and `_ends` has the number of states up to
+the end of each level.
+
 A level is explored in *rounds* of a few *chunks* of states for each thread. A thread expands a
 chunk in its `Partition`, a table of rows in memory that filters out recent duplicates. It drops the
 successors whose keys are stored, and checks and serialises the others: a *batch*. Meanwhile the
@@ -83,7 +86,7 @@ UNKNOWN_PARENT = -1  # sorted levels have no parents
 
 @dataclass
 class Batch:
-    """What a thread has made of the states first..last-1."""
+    """A thread's result for the chunk of the states first..last-1."""
 
     first: int
     last: int
@@ -91,10 +94,11 @@ class Batch:
     successors: tuple[Records, Cells, Rows] | None = None
     """The state, parent and action for each key; None if the keys are those of the chunk."""
     counters: Cells | int = 0
+    """The steps from these states, in the layout of `TlaDiskSearch._sum_counters`."""
     events: dict[int, int] = field(default_factory=dict)
     """For each kind of event (an index of EVENT_STATES), the first state that has one."""
     violation: int = -1
-    """The position of the first successor in which an invariant is not true."""
+    """The position of the first successor in which an invariant is not true, or -1."""
 
 
 class _ParentFound(Exception):
@@ -102,6 +106,7 @@ class _ParentFound(Exception):
 
 
 Work = Callable[[Partition, int, int], Batch]
+"""What a thread does with a chunk: `_list_keys`, `_expand` or `_seek_parent`."""
 
 
 class SortedSearch(DiskSearch):
@@ -124,7 +129,7 @@ class SortedSearch(DiskSearch):
         counters = self._sum_counters()
         super()._expand(level)
         if failed := self._event_rows.get(int(k.FAULTS)):
-            self._base_counters += counters - self._sum_counters()
+            self._base_counters += counters - self._sum_counters()  # takes back this level's
             self._findings.add(int(k.FAULTS), self._new_id(failed, level), level)
             raise LimitReached(StopCause.EVENT)
 
@@ -163,7 +168,7 @@ class TlaDiskSearch(SpilledSearch):
         self._serialiser = levels.serialiser
         self._began, self._cpu, self._end = clock.began, clock.cpu, clock.end
         self._continue_counting(counters)
-        self._at_level_end = counters
+        self._at_level_end = counters  # a checkpoint has only finished levels
         self._keys: KeySet | None = None
         self._events: dict[int, int] = {}  # of this level
         self._unexpanded = 0  # the states of this level that remain
@@ -178,8 +183,7 @@ class TlaDiskSearch(SpilledSearch):
     # -- running
 
     def take_over(self, search: MemorySearch | DiskSearch) -> StopCause | None:
-        """Serialises the levels of the search that has run out of memory. Returns a limit, if
-        hit."""
+        """Serialises the levels of the search whose memory is full. Returns any limit hit."""
 
         def store() -> None:
             parents = search.list_parents() if isinstance(search, MemorySearch) else None
@@ -214,6 +218,7 @@ class TlaDiskSearch(SpilledSearch):
             self._copy_rows(half, all_parents, context)
 
     def run(self) -> SearchOutcome:
+        # Ids change when the heap is emptied, so canonical forms must not depend on them.
         self._machine.heap.words[h.EXACT_ORDER] = 1
         self._start_afresh()
         with self._halt(self._end):
@@ -233,6 +238,7 @@ class TlaDiskSearch(SpilledSearch):
     def _explore_levels(self) -> StopCause:
         ends = self._ends
         self._keys = KeySet(self.levels.folder, int(KEY_SHARE * self._memory), ends[-1])
+        # The visited set is not saved or taken over, so it is built from the stored states.
         self._run_rounds(self._list_keys, 0, ends[-1])
         while self.limits.max_depth is None or len(ends) <= self.limits.max_depth:
             if self.levels.due():
@@ -282,12 +288,16 @@ class TlaDiskSearch(SpilledSearch):
     def _plan_round(self, first: int, last: int) -> list[int]:
         """Returns the bounds of the chunks of the next round."""
         chunks = 1 if self.threads == 1 else CHUNKS_PER_THREAD * self.threads
-        size = min(self._chunk, max(MIN_CHUNK, -((first - last) // chunks)))
+        size = min(self._chunk, max(MIN_CHUNK, -((first - last) // chunks)))  # rounded up
         last = min(last, first + chunks * size)
         return [*range(first, last, size), last]
 
     def _run_round(self, work: Work, bounds: list[int]) -> tuple[int, bool]:
-        """Returns the first state that is not done, and whether memory ran out there."""
+        """Returns the first state that the round has not done, and whether memory ran out there.
+
+        It also ends early if a batch has to be made again. The caller then clears the partitions,
+        which have seen successors that were never stored.
+        """
         shared = self._machine.heap.words
         top = shared[h.TOP]
         disk_bytes = self._disk_bytes
@@ -296,7 +306,9 @@ class TlaDiskSearch(SpilledSearch):
         try:
             with closing(self._make_batches(work, bounds)) as batches:
                 for batch in batches:
-                    # Only in the first batch are all states sure to be new.
+                    # The id of a violating state follows from its position only if all states of
+                    # the batch are new. An earlier batch of this round may have stored some, so the
+                    # chunk is done again as the first of a round.
                     is_unsure = batch.violation >= 0 and reached > bounds[0]
                     if is_unsure or not self._store(batch):
                         return reached, False
@@ -350,6 +362,7 @@ class TlaDiskSearch(SpilledSearch):
         self._unexpanded = self._ends[-1] - batch.last
         if batch.violation >= 0:
             batch.events[int(k.PREDICATES)] = first + batch.violation
+        # Of each kind, the earlier event stays.
         self._events = batch.events | self._events
         if self.limits.max_states is not None and self._distinct > self.limits.max_states:
             raise LimitReached(StopCause.STATES)
@@ -378,8 +391,9 @@ class TlaDiskSearch(SpilledSearch):
             self._machine.context_of(part).words[h.REPORTED] = 0
 
     def _clear(self, part: Partition) -> None:
+        """Empties a partition, and reserves its first `_max_chunk` rows for a chunk's states."""
         part.clear(self._max_chunk, part.bits)
-        part.recent[:] = 0  # no state has this row
+        part.recent[:] = 0  # its cache of recent successors; no state has a row of zeros
 
     # -- the work of a thread. It raises MemoryLimitExceeded, also if the code is halted.
 
@@ -388,7 +402,11 @@ class TlaDiskSearch(SpilledSearch):
         return Batch(first, last, self._write_keys(self._read_rows(first, last, context), context))
 
     def _list_successors(self, part: Partition, first: int, last: int) -> tuple[Rows, Cells]:
-        """The successors of some states that the partition has not seen, and their parents."""
+        """Returns a chunk's successors that the partition has not seen, and their parents' ids.
+
+        The chunk is read into the partition's first rows, and the general search expands these as
+        if they were a level.
+        """
         context = self._machine.context_of(part)
         if part.count * 8 * (part.words + 3) > EMPTIED_FROM * part.memory:
             self._clear(part)
@@ -403,6 +421,7 @@ class TlaDiskSearch(SpilledSearch):
         return part.rows()[known:], first + part.parent_ids()[known:].astype(np.int64)
 
     def _expand(self, part: Partition, first: int, last: int) -> Batch:
+        """Returns the successors of a chunk that are not stored yet, checked and serialised."""
         assert self._keys
         context = self._machine.context_of(part)
         counters = part.counters
@@ -419,6 +438,7 @@ class TlaDiskSearch(SpilledSearch):
         return batch
 
     def _seek_parent(self, state_id: int, part: Partition, first: int, last: int) -> Batch:
+        """Raises `_ParentFound` if a state of the chunk has `state_id` as a successor."""
         wanted = self._read_rows(state_id, state_id + 1, self._machine.context_of(part))
         rows, parents = self._list_successors(part, first, last)
         for parent in parents[(rows == wanted).all(axis=1)]:
@@ -426,6 +446,7 @@ class TlaDiskSearch(SpilledSearch):
         return Batch(first, last)
 
     def _require_running(self) -> None:
+        """Abandons a chunk if the machine code was halted, since its results are then invalid."""
         if self._halt.cell[0] or self._machine.heap.words[h.HALT]:
             raise MemoryLimitExceeded
 
@@ -436,7 +457,10 @@ class TlaDiskSearch(SpilledSearch):
         return self._serialiser.write(rows[:, self._machine.key_words :], context)
 
     def _list_actions(self, rows: Rows) -> Rows:
-        """The word that names the action, if rows have one."""
+        """Returns for each row the word that names the action which reached it, if rows have one.
+
+        That word lies between the compared words and the state (layout.py).
+        """
         return rows[:, self.kernel.compared : self._machine.key_words].copy()
 
     def _read_rows(self, first: int, last: int, context: Context, stride: int = 1) -> Rows:
@@ -448,7 +472,11 @@ class TlaDiskSearch(SpilledSearch):
     # -- figures
 
     def _sum_counters(self) -> Cells:
-        """Returns the counts of the stored batches. The partitions also count discarded ones."""
+        """Returns the counts of the stored batches. The partitions also count discarded ones.
+
+        They are: all steps, those that a constraint cuts, the states in the middle of compositions,
+        and then the steps of each action.
+        """
         return self._base_counters
 
     @property
@@ -542,8 +570,7 @@ class TlaDiskSearch(SpilledSearch):
         return self._find_all(rows) >= 0
 
     def sample(self, count: int) -> Rows:
-        """Returns `count` random states, or fewer if their values would fill a quarter of the
-        heap."""
+        """Returns `count` random states, or fewer if their values would fill 1/4 of the heap."""
         heap = self._machine.heap
         length = 1 + min(count, self._distinct) // self.sample_runs
         starts = range(0, self._distinct, length)

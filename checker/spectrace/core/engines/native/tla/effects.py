@@ -1,5 +1,4 @@
-"""Compiles the TLA+ operators for text, output and time, such as `ToString`, `Print` and
-`JavaTime`.
+"""Compiles the TLA+ operators for text, output and time, such as `Print` and `JavaTime`.
 
 Each *rule* in VALUES writes LLVM IR through `code` (emitter.py), and returns the register with the
 id of an interned value. What is rare or hard is left to the reference evaluator in Python, which
@@ -34,8 +33,7 @@ def _ask_reference(code: Emitter, term: Term) -> Operand:
 
 
 def apply_by_reference(code: Emitter, term: Term, *operands: Operand) -> Operand:
-    """Has the reference evaluator apply a term's operator to operands that the code has
-    computed."""
+    """Has the reference evaluator apply a term's operator to operands that are computed already."""
     names = [code.units.name_for((term, index)) for index in range(len(operands))]
     call = with_operands(term, names)
     code.units.origins[call] = term
@@ -54,17 +52,16 @@ def _show(code: Emitter, term: Term) -> Operand:
     """The rule for `ToString`, `Print` and `PrintT`."""
     if any(_shows_form(code, operand) for operand in term.operands):
         return _ask_reference(code, term)
-    if term.kind is Kind.BUILTIN:
+    if term.kind is Kind.BUILTIN:  # `ToString`; the two others are of the kind EFFECT
         return code.call("to_string", code.value(term.operands[0]))
     if term is not code.unit.term:  # or a doubt about the operand would repeat earlier output
         return code.recall(code.units.get(Mode.VALUE, term))
-    output, result, *_ = *map(code.value, term.operands), 0
+    output, result, *_ = *map(code.value, term.operands), 0  # `PrintT` has no result
     return code.call("print_line", output, result)
 
 
 def _write_row(code: Emitter, term: Term) -> Operand:
-    """The rule for `CSVWrite`. Its operands are compiled, as simulations write costly
-    statistics."""
+    """The rule for `CSVWrite`. Its operands are compiled, as they are often costly statistics."""
     if any(_shows_form(code, operand) for operand in term.operands):
         return _ask_reference(code, term)
     if term is not code.unit.term:  # as for printing
@@ -73,6 +70,7 @@ def _write_row(code: Emitter, term: Term) -> Operand:
 
 
 def _assert_equal(code: Emitter, term: Term) -> Operand:
+    """The rule for `AssertEq`. If the values differ, the reference evaluator takes over."""
     if any(operand.has_effects or _shows_form(code, operand) for operand in term.operands):
         return _ask_reference(code, term)
     is_equal = code.compare("eq", *map(code.value, term.operands))
@@ -84,6 +82,7 @@ def _read_recent(code: Emitter, term: Term) -> Operand:
 
     The cached value is a number, so its id stays valid when the heap of values is emptied.
     """
+    # Three words of the thread: the reads so far, the read that refreshes the value, and the value.
     counter, due, last = (
         code.word(code.units.word_of(code.units.name_for((term, purpose))))
         for purpose in ("reads", "due", "value")

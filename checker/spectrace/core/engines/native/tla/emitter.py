@@ -17,6 +17,11 @@ other units and the reference evaluator find them. Whoever binds a name restores
 needs nothing more. A variable may be *split* into several ids, its *columns* (partition.py); this
 class joins them when it reads the variable, and splits what it assigns.
 
+The methods return *operands*: the name of a register, or an int that is known at compile time
+(writer.py). `call` and `check` emit a call of a kernel by its name (../kernels/heap/), and
+`word(h.X)` points to a field of the context. No id is 0, so 0 stands for "no value". A *binder*,
+such as a quantifier, has its bound name as `data`, and the operands (set, formula).
+
 The code works for values of any shape. Some methods are trivial here, and exist for flat.py and
 flat_parts.py to override, which write specialised code.
 """
@@ -97,8 +102,7 @@ class Emitter(Writer):
         return result
 
     def test(self, term: Term) -> Operand:
-        """Writes the code for a formula, and returns its condition: 0 or 1 if it is known
-        already."""
+        """Writes the code for a formula, and returns its condition; 0 or 1 if that is constant."""
         known = self.units.encode_constant(term) if is_constant(term) else 0
         if known in (h.FALSE, h.TRUE):
             return int(known == h.TRUE)
@@ -118,8 +122,7 @@ class Emitter(Writer):
         self.value(term)
 
     def compare_later(self, left: Term, right: Term, kernel: str = "equal") -> Code:
-        """Evaluates two terms, and returns a function that writes the test whether they are
-        equal."""
+        """Evaluates two terms now, and returns a function that writes their equality test."""
         partitions = self.units.partitions
         if (partition := partitions.of_name(left)) and partition is partitions.of_name(right):
             addresses = self._locate(left), self._locate(right)
@@ -134,6 +137,7 @@ class Emitter(Writer):
             return self._read(term)
         if self.analysis.hides_draws(term):
             return self.recall(self.units.get(Mode.REFERENCE, term))
+        # Operands with side effects are bound to names, which the rule may read in any order.
         if term.has_effects and (values := self._evaluate_effects(term)):
             names = {position: self.units.name_for((term, position)) for position in values}
             operands = [names.get(*pair) for pair in enumerate(term.operands)]
@@ -162,8 +166,10 @@ class Emitter(Writer):
         }
 
     def expand(self, call: Term) -> Term:
-        """Returns the definition of a built-in operator, and evaluates its operands, as any may
-        fail."""
+        """Returns the TLA+ definition of a built-in operator, with the call's operands in it.
+
+        It also evaluates these operands, since any may fail, even one that the definition ignores.
+        """
         definition = self.units.expand_builtin(call)
         assert definition
         if definition not in self.units.uses:
@@ -188,6 +194,7 @@ class Emitter(Writer):
         return self.recall(self.units.get(Mode.VALUE, term))
 
     def is_separate(self, term: Term) -> bool:
+        """Is a term kept out of this function, as a constant or as a unit of its own?"""
         return is_constant(term) or term.kind is Kind.ENABLED or self.deserves_unit(term)
 
     def deserves_unit(self, term: Term) -> bool:
@@ -196,7 +203,7 @@ class Emitter(Writer):
         It must be costly. It must also have other memo keys than this unit, so that its memo can
         hit where this one misses, or have been written before.
         """
-        # A negation shares the unit of its operand.
+        # A negation shares the unit of its operand, and a call has that of the operator's body.
         if self.analysis.cost(term) < MEMO_COST or term.kind in (Kind.CALL, Kind.NOT):
             return False
         keys = self.units.list_keys(term)
@@ -207,7 +214,10 @@ class Emitter(Writer):
         return not is_first or term in self.written
 
     def _ask_reference(self, term: Term) -> Operand:
-        """Leaves an operator to the reference evaluator, but not its operands, if possible."""
+        """Leaves an operator to the reference evaluator, but not its operands, if possible.
+
+        They are computed here and bound to names, so the memo of the call is keyed by their values.
+        """
         if term.kind is not Kind.BUILTIN or term.has_effects:
             return self.recall(self.units.get(Mode.REFERENCE, term))
         operands = list(term.operands)
@@ -251,6 +261,7 @@ class Emitter(Writer):
     def _peek(self, path: Term) -> Operand:
         """Emits the value of a path as a key of a memo. An undefined path gives 0, and no doubt."""
         is_selection = operator_of(path) == SELECTION
+        # `Units.list_keys` replaces a split variable by its columns.
         if path.kind in NAMES and isinstance(path.data, Column):
             return self._read(path)
         if (
@@ -259,7 +270,9 @@ class Emitter(Writer):
             or not (is_selection or self.analysis.is_path(path))
         ):
             return self.value(path)
-        alias = make(Kind.ACTION, path, data="peek")  # only a key that has the same free names
+        # The result may be 0, so it must not be known as the path's value. It is entered under a
+        # dummy term with the same free names, which is forgotten when one of these is assigned.
+        alias = make(Kind.ACTION, path, data="peek")
         if alias not in self.known:
             value = self._peek_anew(path)
             self.known[alias] = value
@@ -267,7 +280,7 @@ class Emitter(Writer):
 
     def _peek_anew(self, path: Term) -> Operand:
         operands = [self._peek(operand) for operand in path.operands]
-        if operator_of(path) == SELECTION:
+        if operator_of(path) == SELECTION:  # the kernel must know if it selects from a selection
             operands.append(int(operator_of(path.operands[0]) == SELECTION))
         return self.call(_PEEKS[operator_of(path)], *operands)
 
@@ -276,8 +289,10 @@ class Emitter(Writer):
         return self.call("count_elements", self.value(term))
 
     def list_elements(self, term: Term) -> Operand:
-        """Emits a set's elements for `each`, `make_subset` or the kernel `item`; not always an
-        id."""
+        """Emits a set's elements for `each`, `make_subset` or the kernel `item`.
+
+        Here that is the set's id, but flat_parts.py may give a buffer that is no value.
+        """
         return self.value(term)
 
     def list_entries(self, function: Term) -> tuple[Operand, Operand]:
@@ -291,8 +306,7 @@ class Emitter(Writer):
         return elements, self.call("count_elements", elements)
 
     def divide(self, binder: Term, write: Callable[[Term], Operand]) -> list[Code]:
-        """Returns writers for a binder over each part of a split set, or none if that is not
-        faster."""
+        """Returns a writer of a binder's code for each part of a split set; here, none."""
         return []
 
     def list_candidates(
@@ -307,7 +321,7 @@ class Emitter(Writer):
         as `m.type = "vote"` leaves only the elements with that field (analysis.py).
 
         missing: variables without a value. An equation that assigns one selects nothing.
-        passes: tests a guard as the loop would, if that is not by `test`.
+        passes: writes the test of such a conjunct, if the loop does not use `test` for it.
         """
         if binder.has_effects:  # its set must be evaluated once, and nothing is left out
             return self.list_items(binder.operands[0])
@@ -333,6 +347,7 @@ class Emitter(Writer):
     # names
 
     def _read(self, name: Term) -> Operand:
+        """Emits the value of a bound name, which is in the context, or of a variable of a state."""
         if not is_in_state(name):
             return self.load(self.word(self.units.word_of(name)))
         if partition := self.units.partitions.of_name(name):
@@ -342,6 +357,7 @@ class Emitter(Writer):
         return self.compute(f"zext i32 {stored} to i64")
 
     def _slot(self, name: Term) -> Operand:
+        """Emits a pointer to a variable's id in the current or the next state."""
         field = h.CURRENT if name.kind is Kind.VARIABLE else h.NEXT
         pointer = self.compute_once(f"getelementptr i64, ptr %p, i64 {field}")
         state = self.compute_once(f"load ptr, ptr {pointer}")
@@ -349,9 +365,11 @@ class Emitter(Writer):
         return self.compute(f"getelementptr i32, ptr {state}, i64 {place}")
 
     def _locate(self, name: Term) -> Operand:
+        """Emits the address of a variable's ids as a number, which a kernel can take."""
         return self.compute(f"ptrtoint ptr {self._slot(name)} to i64")
 
     def assign_term(self, name: Term, term: Term) -> None:
+        """Assigns a term's value to a name. In `x' = x` with a split x, it copies the columns."""
         partitions = self.units.partitions
         if partitions.of_name(name) and partitions.of_name(name) is partitions.of_name(term):
             for columns in zip(*map(partitions.list_columns, (name, term)), strict=True):
@@ -410,6 +428,8 @@ class Emitter(Writer):
 
         def visit(index: Operand) -> Operand | None:
             self.assign(name, self.call("item", collection, index))
+            # In a loop over `DOMAIN f`, `f[name]` is the value at the same position, with no
+            # search.
             if entries:
                 self.known[make(Kind.APPLY, entries[0], name)] = self.call(
                     "item", entries[1], index
@@ -420,7 +440,7 @@ class Emitter(Writer):
             return self.loop(size, visit)
 
     def _find_entries(self, collection: Operand, name: Term) -> tuple[Term, Operand] | None:
-        """The function and its values, if a loop over its domain applies it to the name."""
+        """Returns the term and value of f, if `collection` is `DOMAIN f` and `f[name]` is used."""
         function, values = self.domains.get(collection, (name, 0))
         is_read = name not in function.free and make(Kind.APPLY, function, name) in self.units.uses
         return (function, values) if is_read and self.known.get(function) == values else None
@@ -434,7 +454,11 @@ class Emitter(Writer):
         kernel: str,
         argument: Operand,
     ) -> Operand:
-        """Calls a kernel that makes an object of the image of each item."""
+        """Pushes `image` for each item, and has a kernel intern these as a set or function.
+
+        argument: the kernel's last one, which is the domain for "make_function", and 0 for
+        "make_set".
+        """
 
         def visit(_: Operand) -> None:
             self.call("push", self.value(image))
@@ -475,7 +499,7 @@ class Emitter(Writer):
         return first
 
     def build(self, kernel: str, items: list[Operand], argument: Operand) -> Operand:
-        """Calls a kernel that makes an object of these items."""
+        """Pushes ids, and has a kernel intern them. `argument` is as for `map_items`."""
         return self.call(kernel, self.push_all(items), argument)
 
     def push_all(self, values: list[Operand]) -> Operand:

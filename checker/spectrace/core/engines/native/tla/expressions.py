@@ -6,6 +6,10 @@ interned value. Most only call a *kernel*, a precompiled function in ../kernels/
 of their operands: `S \cap T` calls `intersection`. A collection is built by *pushing* its items on
 a stack, and interning them.
 
+A *binder*, such as a quantifier, has its bound name as `data`, and the operands (set, formula).
+`code.divide` gives its code for each part of a set that is stored in parts (flat_parts.py), and
+usually nothing. `code.known` maps terms to the operands that already have their values.
+
 The special cases avoid interning values that are needed only for a moment. `S \cup {x}` inserts x
 without making `{x}`, `<<a, b>> = <<c, d>>` compares the parts, and nested EXCEPTs intern only the
 last function. They still evaluate every operand in which TLC could find an error. For an error,
@@ -62,6 +66,7 @@ def _test_equal(code: Emitter, term: Term) -> Operand:
     left, right = term.operands
     if are_parallel_tuples(left, right):
         return code.all_of(_compare_parts(code, left, right))
+    # The special kernels take the empty value or the atom as their second operand.
     if _choose_equality(left) != "equal":
         left, right = right, left
     return code.compare_later(left, right, _choose_equality(right))()
@@ -154,6 +159,7 @@ def _evaluate_function(code: Emitter, term: Term) -> Operand:
 
 
 def evaluate_call(code: Emitter, term: Term, mode: Mode = Mode.VALUE) -> Operand:
+    """The rule for a call of a recursive operator, whose body is a unit: a function of its own."""
     function = term.data
     arguments = [code.value(operand) for operand in term.operands]
     with code.bind(dict(zip(function.parameters, arguments, strict=True))):
@@ -193,7 +199,7 @@ def keys_of(term: Term) -> Term:
 
 
 def _list_fields(code: Emitter, term: Term) -> tuple[list[Operand], Operand]:
-    """The operands in the order of their keys, and the keys."""
+    """Evaluates the operands. Returns them in the order of their keys, and the set of the keys."""
     keys = keys_of(term)
     # the ids of strings, and those of positive numbers, are in their order
     ranks = map(code.units.encode_constant, keys.operands)
@@ -202,6 +208,7 @@ def _list_fields(code: Emitter, term: Term) -> tuple[list[Operand], Operand]:
 
 
 def _evaluate_product(code: Emitter, term: Term) -> Operand:
+    r"""The rule for `S \X T` and `[a : S, b : T]`, where all their elements are needed."""
     factors, keys = _list_fields(code, term)
     return code.call("product", code.push_all(factors), keys)
 
@@ -220,12 +227,14 @@ def _evaluate_domain(code: Emitter, term: Term) -> Operand:
     (function,) = term.operands
     values = code.value(function)
     domain = code.call("domain", values)
-    if not function.has_effects and isinstance(domain, str):  # other sets may equal a constant
+    # Only a register identifies this function's domain. A constant id may be that of another set.
+    if not function.has_effects and isinstance(domain, str):
         code.domains[domain] = function, values
     return domain
 
 
 def _evaluate_apply(code: Emitter, term: Term) -> Operand:
+    """The rule for `f[k]`. For `<<a, b>>[2]` it gives b without building the tuple."""
     part = find_written_part(term)
     if part is None:
         return strict("apply")(code, term)
@@ -236,7 +245,10 @@ def _evaluate_apply(code: Emitter, term: Term) -> Operand:
 
 
 def _evaluate_updates(code: Emitter, term: Term) -> Operand:
-    """Nested EXCEPT terms, without interning the functions in between."""
+    """Emits nested EXCEPT terms, without interning the functions in between.
+
+    For a key outside the domain, `locate` gives a negative position, which `set_pushed` ignores.
+    """
     original, updates = list_updates(term)
     function = code.value(original)
     changes = []
@@ -257,6 +269,7 @@ def _evaluate_except(code: Emitter, term: Term) -> Operand:
     The position of k is found once, and also serves to read the old entry `@`.
     """
     earlier = term.operands[0]
+    # An inner EXCEPT is built by itself if it is at hand anyway, or if `@` may read it.
     is_needed = earlier in code.known or make(Kind.APPLY, *term.operands[:2]) in code.units.uses
     if earlier.kind is Kind.EXCEPT and not is_needed:
         return _evaluate_updates(code, term)

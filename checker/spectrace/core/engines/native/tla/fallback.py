@@ -1,5 +1,4 @@
-"""The callbacks through which the machine code of a TLA+ model asks the reference evaluator in
-Python.
+"""The callbacks from the machine code of a TLA+ model to the reference evaluator in Python.
 
 Machine code handles only the usual case. On anything else, such as `f[k]` with a missing key, it
 sets the status DOUBT in its thread's *context*. At the end of the running *unit*, a term that was
@@ -106,6 +105,7 @@ class Fallback:
         self._layout = units.layout
         self._partitions = units.partitions
         self._actions = {action.term: index for index, action in enumerate(model.actions, 1)}
+        # The heap holds only the addresses of the callbacks, so this keeps them alive.
         self._callbacks = _EVALUATE(self._evaluate), _EXPAND(self._expand), _EVALUATE(self._print)
         for field, callback in zip((h.EVALUATE, h.EXPAND, h.PRINT), self._callbacks, strict=True):
             heap.words[field] = ctypes.cast(callback, ctypes.c_void_p).value or 0
@@ -116,6 +116,8 @@ class Fallback:
         unit = self._units.by_number[number]
         context.words[self._culprit] = context.words[self._culprit] or number
         self.doubts[number] += 1
+        # A unit that generates steps or counts ways has no value that the evaluator could supply,
+        # so its doubt passes outwards. A FORMULA, such as an invariant, is the outermost unit.
         is_term = unit.mode in (Mode.VALUE, Mode.REFERENCE)
         if unit.mode is not Mode.FORMULA and not (is_term and context.failures < MAX_FAILURES):
             context.words[h.STATUS] = h.DOUBT
@@ -134,6 +136,7 @@ class Fallback:
         return self._serve(context, partial(self.emit_steps, context))
 
     def _print(self, first: int, end: int) -> int:
+        """Prints a line that machine code has formatted between two addresses, as UTF-32."""
         try:
             with self.lock:
                 self._lines += 1
@@ -149,6 +152,7 @@ class Fallback:
         return 0
 
     def _measure(self, context: Context, work: Callable[[], int], started: float) -> int:
+        """Runs `work`, and charges its time to the culprit, or else to the unit of `Next`."""
         culprit = context.words[self._culprit] or self.heap.words[h.STEPS]
         self.synchronise()
         result = work()
@@ -188,6 +192,7 @@ class Fallback:
         ctypes.c_int64.from_address(self.heap.words[h.SEARCH_HALT]).value = 1
 
     def _evaluate_unit(self, context: Context, unit: Unit) -> int:
+        """Returns the id of a unit's value and clears the status, or returns 0 and sets it."""
         self.evaluations += 1
         is_final = unit.mode is Mode.FORMULA
         try:
@@ -204,7 +209,7 @@ class Fallback:
         return result
 
     def _read_names(self, context: Context, term: Term) -> dict[Term, Value]:
-        """The values that a term may read. Also tells the evaluator the level."""
+        """Returns the values of a term's free names. Also tells the evaluator the level."""
         states = {
             Kind.VARIABLE: context.read_ids(h.CURRENT, self._layout.size + bool(self._level)),
             Kind.NEXT: context.read_ids(h.NEXT, self._layout.size),
@@ -237,7 +242,7 @@ class Fallback:
         return self._layout.arrange([self._partitions.encode(*pair, context) for pair in pairs])
 
     def _emit_steps(self, context: Context) -> int:
-        """Emits all steps from the source, or all initial states."""
+        """Emits all steps from the state at SOURCE; if that is 0, all initial states."""
         self.expansions += 1
         context.failures = 0
         context.words[h.STATUS] = 0
@@ -267,10 +272,12 @@ class Fallback:
 
         evaluator.context.intermediate_states = 0
         evaluator.visit_successors(self.read_state(context, h.SOURCE), visit)
+        # The counter before those of the actions is for the states in the middle of compositions.
         counter = ctypes.c_int64.from_address(context.words[h.FIRED])
         counter.value = evaluator.context.intermediate_states
 
     def _emit(self, context: Context, state: State) -> None:
+        """Hands a state to the kernel that counts and checks it, just as generated code does."""
         context.write_ids(h.SUCCESSOR, self.encode_state(state, context))
         self.emit(context.address)
         self.synchronise()

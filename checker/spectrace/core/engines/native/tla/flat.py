@@ -16,6 +16,11 @@ linker.py has it written again by the same rules, but with this emitter, which i
 Each assumption is tested. If one fails, the function jumps to its block `miss`, and the general
 code of the unit runs instead. A unit that generates steps may have emitted some already, so then
 the general code starts the whole state again. A wrong guess thus costs only time.
+
+An operand is a register's name, or an int if it is known at compile time, and `known` has the
+operands of the terms that are evaluated already (writer.py). Values are 32-bit *ids*, where 0 is
+none. `word(h.X)` points to a field of the running thread (../kernels/heap/heap_fields.py). A unit
+for an action has a `goal` (units.py), which `is_test` if it belongs to an ENABLED.
 """
 
 from __future__ import annotations
@@ -58,6 +63,9 @@ class Profile:
 
 class FlatEmitter(Emitter, ShapeWriter):
     """Writes the flat function of one unit, the root. `unit` changes while another is inlined.
+
+    Inlining is an *attempt*, which is taken back if the code gets too long (speculation.py). An
+    attribute that it may leave changed must be listed in `_revocable`.
 
     write_body: writes the code of a unit with this emitter.
     """
@@ -106,7 +114,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         return h.TRUE
 
     def read_first_top(self) -> Operand:
-        """The top of the stack at the start of the function."""
+        """Emits the top that the stack of ids had at the start of the function."""
         field = self.compute_once(f"getelementptr i64, ptr %p, i64 {h.STACK}")
         return self.compute_once(f"load i64, ptr {field}")
 
@@ -123,6 +131,7 @@ class FlatEmitter(Emitter, ShapeWriter):
             return self._read(name)
 
     def _save(self, names: list[Term]) -> dict[Term, Operand]:
+        """Reads names that are about to be bound, and notes them for early exits to restore."""
         self._overwritten |= dict.fromkeys(names)
         saved = super()._save(names)
         self._saved = saved | self._saved
@@ -161,6 +170,8 @@ class FlatEmitter(Emitter, ShapeWriter):
     # kernels
 
     def call(self, kernel: str, *arguments: Operand) -> Operand:
+        """Emits a kernel's result: by its shortcut, or else through a cache, or else by a call."""
+        # `row_constraint` is None if a step needs more checks than the state constraint.
         if kernel == "emit" and self.units.row_constraint:
             return self._emit(self.units.row_constraint)
         shortcut = shortcuts.VALUES.get(kernel)
@@ -170,12 +181,15 @@ class FlatEmitter(Emitter, ShapeWriter):
         if result is not None:
             return result
         result = super().call(kernel, *arguments)
+        # LLVM inlines the kernels that have a name with "@". The others are called by address.
         self.add_work(KERNEL_WORK if self._name_kernel(kernel).startswith("@") else CALL_WORK)
         if kernel == "stop":
             self._stop_if(1)
         return result
 
     def check(self, kernel: str, *arguments: Operand) -> Operand:
+        # This test only ends a loop early after a doubt or a halt, which a short loop can do
+        # without. An ENABLED that has found a step leaves by `_stop_if`.
         if kernel == "has_stopped" and self._is_unrolled:
             return 0
         shortcut = shortcuts.TESTS.get(kernel)
@@ -183,12 +197,13 @@ class FlatEmitter(Emitter, ShapeWriter):
         return super().check(kernel, *arguments) if result is None else result
 
     def build(self, kernel: str, items: list[Operand], argument: Operand) -> Operand:
+        """Emits a set or function. A small one is a constant, or is looked up by its items."""
         write = partial(super().build, kernel, items, argument)
         if len(items) > shortcuts.MAX_BUILT:
             return write()
         if folded := self.fold(kernel, items, [argument]):
             return folded
-        # Without items, the operands may be the zeros of an unused entry.
+        # Without items, the key could be all zeros, which would match an unused entry of the cache.
         return self.look_up(kernel, [argument, *items], write) if items else write()
 
     def map_items(
@@ -235,7 +250,11 @@ class FlatEmitter(Emitter, ShapeWriter):
     # steps
 
     def _emit(self, constraint: Term) -> Operand:
-        """Inlines the kernel `emit`. A step that violates the constraint still goes to a kernel."""
+        """Inlines the kernel `emit`, which takes a finished step.
+
+        A step that violates the constraint is *cut*, and still goes to a kernel. A stuttering step
+        leads to a stored state, so the constraint is not tested for it.
+        """
         changes = self._list_changes()
         different: Operand = 0
         for column, value in changes.items():
@@ -251,7 +270,11 @@ class FlatEmitter(Emitter, ShapeWriter):
         return self.choose(is_cut, by_kernel, partial(self._write_row, changes, is_step))
 
     def _list_changes(self) -> dict[Term, Operand]:
-        """The values of the columns of the next state that may differ from the current one."""
+        """Returns the ids of the next state that may differ from those of the current one.
+
+        They are given by *column*: a variable, or a part of a split one (partition.py). A column is
+        left out if it was assigned the very register of its old value, as by UNCHANGED.
+        """
         changes = {}
         for variable in self.units.variables:
             for column in self.units.partitions.list_columns(make(Kind.NEXT, data=variable)):
@@ -267,6 +290,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         goes to a spare state, which needs no branch.
         """
         layout = self.units.layout
+        # WEIGHT is how often TLC generates this step, and FIRED has a counter for each action.
         weight = self.load(self.word(h.WEIGHT))
         action = self.load(self.word(h.ACTION))
         fired = self.compute(f"getelementptr i64, ptr {self._read_pointer(h.FIRED)}, i64 {action}")
@@ -298,22 +322,29 @@ class FlatEmitter(Emitter, ShapeWriter):
 
     @contextmanager
     def repetition(self) -> Iterator[None]:
+        """A block for one copy of an unrolled loop's body, in which terms count as written anew.
+
+        Otherwise `deserves_unit` would take each further copy of a term for a second use.
+        """
         written = set(self.written)
         with self.scope():
             yield
         self.written = written
 
     def recall(self, unit: Unit) -> Operand:
+        """Emits the value of a unit: as a constant, once for a whole loop, or else as usual."""
         if not unit.term.free and unit.keys is not None:
             value = self.shapes.recall_constant(unit.number)
             if value and self.shapes.embed(value):
                 return value
+        # A unit that reads the current state, and otherwise only names with constant values, is the
+        # same in each round of a loop. It may fail, so it is not moved before the loop: the first
+        # round that needs it fills a cell, which is 0 until then.
         names = sort_terms(name for name in unit.term.free if name not in self._state)
         values = [self.known.get(name) for name in names]
         is_fixed = all(isinstance(value, int) for value in values) and not unit.term.has_effects
         if not (self._open_loops and is_fixed and len(names) < len(unit.term.free)):
             return self._recall_anew(unit)
-        # It is the same in each round of the loop, but the first that needs it has to evaluate it.
         if (unit, *values) not in self._cells:
             with self.at_start(has_tests=False):
                 self._cells[unit, *values] = self.cell(0)
@@ -323,6 +354,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         return self.load(cell)
 
     def _recall_anew(self, unit: Unit) -> Operand:
+        """Emits a unit's code in place if that beats its memo, and else the lookup in the memo."""
         if unit.mode in (Mode.VALUE, Mode.WAYS, Mode.FORMULA):
             work = self._estimate_saving(unit)
             result = self._inline(unit, min(self.max_unrolled_lines, LINES_PER_WORK * work), work)
@@ -332,7 +364,10 @@ class FlatEmitter(Emitter, ShapeWriter):
         return super().recall(unit)
 
     def _estimate_saving(self, unit: Unit) -> float:
-        """The most work with which a unit's code is faster than its memo."""
+        """Returns the work below which a unit's code in place is faster than its memo.
+
+        That is the overhead of all lookups and misses so far, divided by the runs that hits saved.
+        """
         if not unit.keys or unit.skips_memo:
             return float("inf") if unit.term.free else 0
         paths = [key for key in unit.keys if key.kind not in NAMES]
@@ -341,13 +376,16 @@ class FlatEmitter(Emitter, ShapeWriter):
         return (lookup * (runs + hits + 1) + MISS_WORK * runs) / (hits + 1)
 
     def _count(self, unit: Unit) -> tuple[int, int]:
+        """Returns a unit's runs and the hits of its memo; zeros for a unit that is new."""
         if unit.number >= len(self._profile.runs):
             return 0, 0
         return self._profile.runs[unit.number], self._profile.hits[unit.number]
 
     def enter(self, unit: Unit) -> None:
-        """Emits the steps of a unit, in place if it runs often and starts with a guard or is a
-        test."""
+        """Emits the steps of a unit, as a call or in place.
+
+        It is inlined if it runs often, and either starts with a guard or belongs to an ENABLED.
+        """
         assert unit.goal
         is_guarded = conjuncts(unit.term)[0].free.isdisjoint(unit.goal.missing)
         share = self._count(unit)[0] / (1 + self._count(self._root)[0])
@@ -366,8 +404,7 @@ class FlatEmitter(Emitter, ShapeWriter):
             self.skip_if_stopped()
 
     def _inline(self, unit: Unit, lines: float, work: float) -> Operand | None:
-        """Writes a unit's code in place. Returns None if it may not, or exceeds `lines` or
-        `work`."""
+        """Writes a unit's code in place. Returns None if it may not, or if it exceeds a limit."""
 
         def write() -> Operand:
             outer = self.unit, self.written

@@ -17,7 +17,11 @@ the messages with `m.type = "vote"` (analysis.py); it is taken from each part, a
 
 The methods write LLVM IR, and `Parts` are the operands with the ids. `require` emits the test of
 an assumption, for example that a value *fits*: that it is a set or function which can be split. If
-a test fails, the unspecialised code runs instead.
+a test fails, the unspecialised code runs instead. An operand that is an int is known at compile
+time, and `known` has the operands of the terms that are evaluated already. The *pivots* of a
+`Partition` are the keys at which its ranges begin, and a *column* is the name for one part of a
+variable. A *binder*, such as a quantifier, has its bound name as `data`. The kernels that are
+called by name are in ../kernels/heap/, mostly in parts.py.
 """
 
 from __future__ import annotations
@@ -59,12 +63,12 @@ class PartsEmitter(FlatEmitter):
         return result
 
     def _find_buffer(self, number: int) -> Operand:
+        """Emits the address of a list's buffer, aligned to 16 bytes."""
         above = self.compute(f"add i64 {self.read_first_top()}, {h.LIST_BYTES * number + 15}")
         return self.compute(f"and i64 {above}, -16")
 
     def _find(self, term: Term) -> Partition | None:
-        """Returns the partition by which to compute a term; None if it has none, or is known
-        whole."""
+        """Returns a term's partition; None if it has none, or its whole value is at hand."""
         return None if term in self.known else self.units.partitions.find(term)
 
     def _keep(self, term: Term, purpose: Hashable, write: Callable[[], Parts], count: int) -> Parts:
@@ -86,10 +90,15 @@ class PartsEmitter(FlatEmitter):
         return self._keep(term, partition, partial(self._split, term, partition), partition.width)
 
     def _split(self, term: Term, partition: Partition) -> Parts:
+        """Emits the parts of a term by the rule for its operator, or else by splitting its value.
+
+        `Partitions.find` has decided which operators can work part by part.
+        """
         partitions = self.units.partitions
         operator = operator_of(term)
         if partitions.of_name(term) is partition:
             columns = list(map(self.value, partitions.list_columns(term)))
+            # A value that does not fit is whole in the first column, and the others are UNSPLIT.
             self.require(self.compare("ne", columns[1], h.UNSPLIT))
             return columns
         is_filter = operator is Kind.FILTER and partitions.find(term.operands[0]) is partition
@@ -128,7 +137,7 @@ class PartsEmitter(FlatEmitter):
     def _split_if(self, term: Term, partition: Partition) -> Parts:
         condition = self.test(term.operands[0])
         if isinstance(condition, int):
-            return self.split(term.operands[2 - condition], partition)
+            return self.split(term.operands[2 - condition], partition)  # 1 is THEN, 2 is ELSE
         cells = [self.cell(0) for _ in range(partition.width)]
 
         def fill(branch: Term) -> Operand:
@@ -154,7 +163,7 @@ class PartsEmitter(FlatEmitter):
                 part = self._pick(parts, index)
                 if single.kind is Kind.SET and term.kind in (Kind.CUP, Kind.DIFFERENCE):
                     change = "insert" if term.kind is Kind.CUP else "remove"
-                    if change == "insert" or not is_first:
+                    if change == "insert" or not is_first:  # `{x} \ S` is no removal from S
                         return self._put(parts, index, self.call(change, part, self.value(key)))
                 elif single.kind is not Kind.SET and kernel == "override":
                     operands = [part, self.value(single)][:: -1 if is_first else 1]
@@ -162,6 +171,7 @@ class PartsEmitter(FlatEmitter):
         pairs = zip(self.split(left, partition), self.split(right, partition), strict=True)
         if kernel:
             return [self.call(kernel, *pair) for pair in pairs]
+        # The bag operators have no kernel, so their ordinary rule is applied to each pair of parts.
         names = [self.units.name_for(("part", side)) for side in range(2)]
         call = make(term.kind, *names, data=term.data)
         self.units.origins.setdefault(call, term)
@@ -173,19 +183,23 @@ class PartsEmitter(FlatEmitter):
     def _write_with(
         self, write: Callable[[Term], Operand], term: Term, values: dict[Term, Operand]
     ) -> Operand:
+        """Writes one of several copies of a term's code, with some names bound to parts."""
         with self.repetition(), self.bind(values):
             return write(term)
 
     def _split_except(self, term: Term, parts: Parts, partition: Partition) -> Parts:
+        """Emits the parts of `[f EXCEPT ![k] = v]`, given those of f. It requires that f has k."""
         function, key, value = term.operands
         slot = self._find_slot(parts, self.value(key), partition)
         if slot is None:
             index = self._find_part(self.value(key), partition)
             part = self._pick(parts, index)
-            self.require(self.compare("ne", self.read_length(part), 0))  # it would be a sequence
+            # An empty part counts as a sequence, in which `locate` accepts only numbers.
+            self.require(self.compare("ne", self.read_length(part), 0))
             slot = index, part, self.call("locate", part, self.value(key))
             self.require(self.compare("sge", slot[2], 0))
         index, part, position = slot
+        # This is the old entry `@`, which the new value may read.
         self.known.setdefault(make(Kind.APPLY, function, key), self.call("item", part, position))
         return self._put(parts, index, self.call("replace", part, position, self.value(value)))
 
@@ -204,6 +218,8 @@ class PartsEmitter(FlatEmitter):
 
         if all(isinstance(part, int) for part in parts):
             return list(map(build, parts))
+        # A loop over the parts needs the body's code only once. Its results are collected on the
+        # stack.
         first = self.mark()
         self.loop_plainly(len(parts), lambda index: self._push(build(self._pick(parts, index))))
         built = [self.call("get_pushed", first, index) for index in range(partition.width)]
@@ -231,8 +247,9 @@ class PartsEmitter(FlatEmitter):
         if is_inside == 0:
             return None
         self.require(is_inside)
+        # The position in the whole domain gives the part, and the position within that.
         starts = list(accumulate(map(len, map(self.shapes.heap.items, domains)), initial=0))
-        if starts[-1] == len(parts):
+        if starts[-1] == len(parts):  # each part has one key
             index, position = position, 0
         else:
             index = 0
@@ -240,6 +257,8 @@ class PartsEmitter(FlatEmitter):
                 index = self.select(self.compare("uge", position, start), own, index)
             position = self.compute(f"sub i64 {position}, {self._pick(starts[:-1], index)}")
         part = self._pick(parts, index)
+        # The guessed domain must be tested: for a variable of the state once, by `fix_domain` at
+        # the start of the function, and otherwise here.
         pairs = [(parts[index], domains[index])] if isinstance(index, int) else zip(parts, domains)
         if not all(own in self.variables and self.fix_domain(own) == keys for own, keys in pairs):
             self.require_domain(part, self._pick(domains, index))
@@ -277,6 +296,7 @@ class PartsEmitter(FlatEmitter):
 
     def assign(self, name: Term, value: Operand) -> None:
         super().assign(name, value)
+        # The kernel has written new columns, so the registers with the old ones are stale.
         for column in self.units.partitions.list_columns(name):
             if column is not name:
                 self.known.pop(column, None)
@@ -311,18 +331,26 @@ class PartsEmitter(FlatEmitter):
     def _read_entry(
         self, kernel: str, function: Term, key: Operand, partition: Partition
     ) -> Operand:
+        """Emits `function[key]` from the part with that key. `kernel` is "apply" or "peek".
+
+        "peek" is for the key of a cache: it gives 0 for a missing entry, and does not fail. Such a
+        result is in `self.partial`.
+        """
         parts = self.split(function, partition)
         if key not in self.partial and (slot := self._find_slot(parts, key, partition)):
             return self.read_item(*slot[1:])
         return self.call(kernel, self._pick(parts, self._find_part(key, partition)), key)
 
     def _peek_anew(self, path: Term) -> Operand:
+        """Emits a path into a split value, such as `log[n]`, as the key of a cache."""
         base = _find_base(path.operands[0])
         partition = self._find(base)
         if partition is None:
             return super()._peek_anew(path)
         if operator_of(path) == SELECTION:
             parts = self._select(path, partition)
+            # `select` sets a low bit of its result if it cannot test some element. The ids of sets
+            # have none of these, so one test of their bitwise or serves for all parts.
             flags = reduce(lambda left, right: self.compute(f"or i64 {left}, {right}"), parts)
             is_decided = self.has_bits(flags, h.KIND_BITS, h.SET)
             if not path.operands[2].free:
@@ -336,6 +364,7 @@ class PartsEmitter(FlatEmitter):
         return self._read_entry("peek", base, self._peek(path.operands[1]), partition)
 
     def _select(self, path: Term, partition: Partition) -> Parts:
+        """Emits the parts of a set, or of a selection from it."""
         if operator_of(path) != SELECTION:
             parts = self.split(path, partition)
             self.require(self.has_class(parts[0], h.SET))
@@ -366,8 +395,10 @@ class PartsEmitter(FlatEmitter):
         return kept or [empty]
 
     def _hoist(self, term: Term, purpose: str, write: Callable[[], Parts]) -> Parts:
-        """Moves code that depends only on the state to the function's start, if it may run
-        often."""
+        """Moves code that depends only on the state to the function's start, if it may run often.
+
+        That is assumed in a loop, and in the function for all of `Next`.
+        """
         if (term, purpose) in self._hoisted:
             return self._hoisted[term, purpose]
         is_frequent = self._open_loops or self._root.number == self.shapes.heap.words[h.STEPS]
@@ -443,17 +474,18 @@ class PartsEmitter(FlatEmitter):
         return self._keep(term, kind, partial(self._hoist, term, f"list {kind}", write), 1)[0]
 
     def divide(self, binder: Term, write: Callable[[Term], Operand]) -> list[Code]:
-        """Returns a writer of the binder's code for each part of its set, or none if that is no
-        gain.
+        r"""Returns a writer of a binder's code for each part of its set; none if that is no gain.
 
-        Each part has few values, so a cache usually has the result for it, unless the formula also
-        reads a whole variable.
+        For `\A k \in DOMAIN f : P(f[k])`, each evaluates `\A k \in DOMAIN p : P(p[k])` with p
+        bound to one part. Each part has few values, so a cache usually has the result for it,
+        unless the formula also reads a whole variable.
         """
         elements, formula = binder.operands
         whole = elements.operands[0] if elements.kind is Kind.DOMAIN else elements
         partition = self._find(whole)
         if partition is None or whole.kind not in NAMES or binder.has_effects:
             return []
+        # A quantifier that has a selection loops over that instead.
         if binder.kind is not Kind.FILTER and self.analysis.narrow(binder) is not elements:
             return []
         name = self.units.name_for(("part", partition))
@@ -461,6 +493,7 @@ class PartsEmitter(FlatEmitter):
         own = name if elements is whole else make(Kind.DOMAIN, name)
         divided = make(binder.kind, own, replace_part(formula, *entries), data=binder.data)
         keys = self.units.list_keys(divided)
+        # The name is taken if an enclosing binder was divided too. `keys` are those of the cache.
         if name in formula.free or whole in divided.free or keys is None:
             return []
         if any(key.kind in (Kind.VARIABLE, Kind.NEXT) for key in keys):
@@ -473,11 +506,14 @@ class PartsEmitter(FlatEmitter):
         return [partial(self._write_with, write, divided, {name: part}) for part in parts]
 
     def make_subset(self, first: Operand, whole: Operand) -> Operand:
+        # The kernel returns `whole` if nothing was left out, but a list is no value. FALSE is no
+        # set, so it makes the kernel intern the items.
         return super().make_subset(first, h.FALSE if whole in self._lists else whole)
 
     # tests
 
     def apply_test(self, term: Term) -> Operand:
+        r"""Emits `\in`, `\subseteq` or `=` on the parts of a split operand, if possible."""
         if term.kind not in (Kind.IN, Kind.SUBSETEQ, Kind.EQUAL) or term.has_effects:
             return super().apply_test(term)
         left, right = term.operands
@@ -506,6 +542,7 @@ class PartsEmitter(FlatEmitter):
             keys, values = right.operands
             if self.analysis.is_lazy(keys):
                 return []
+            # The domain is tested once for the whole, and each part only for its values.
             self.count_elements(keys)
             domain = self.value(make(Kind.DOMAIN, left))
             self.require(self.compare("eq", domain, self.value(keys)))

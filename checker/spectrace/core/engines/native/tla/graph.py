@@ -56,10 +56,13 @@ def _allocate(dtype: type[np.integer], count: int) -> Array:
 class TlaGraph:
     """A `StateGraph` (../liveness/graph.py).
 
-    state_atoms, action_atoms: formulas without free bound names, each list numbered from 0.
-    searched: if it was stopped, the edges end before the first state with an unknown successor.
+    States are numbered as the search has stored them, and edges by their positions in `targets`.
 
-    Everything raises EvaluationError, TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt.
+    state_atoms, action_atoms: formulas without free bound names, each list numbered from 0.
+    searched: the search's outcome. If it was stopped, the edges end before the first state with an
+        unknown successor.
+
+    All methods raise EvaluationError, TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt.
     """
 
     def __init__(
@@ -75,9 +78,9 @@ class TlaGraph:
         self._since_optimising = 0  # states and steps
         self._atoms = [*state_atoms, *action_atoms]
         self._first_action = len(state_atoms)
-        self._units: dict[Term, int] = {}
+        self._units: dict[Term, int] = {}  # the number of each atom's compiled function
         self._compile(state_atoms)
-        self._partition = search.plain_partition
+        self._partition = search.plain_partition  # the search's table of rows, uncompressed
         self._rows = self._partition.rows()
         self._arrivals: Rows | None = None  # the successor of each edge, if a view may hide it
         max_edges = searched.transitions
@@ -109,6 +112,7 @@ class TlaGraph:
         self._units.update(zip(atoms, self._machine.add_formulas(atoms), strict=True))
 
     def _locate_successors(self, edges: Edges) -> NDArray[np.int64]:
+        """Returns for each edge the address of the ids of its next state."""
         machine = self._machine
         if self._arrivals is not None:
             return address_of(self._arrivals) + 8 * machine.state_words * edges.astype(np.int64)
@@ -116,9 +120,13 @@ class TlaGraph:
         return address_of(self._rows) + 8 * machine.key_words + 8 * machine.words * targets
 
     def _collect_edges(self, max_edges: int, is_whole: bool) -> Numbers:
+        """Fills `ends` and the arrivals, and returns the targets. Threads take chunks of states.
+
+        is_whole: the search was exhaustive, so every successor must be a stored state.
+        """
         targets = _allocate(np.int32, max_edges + 1)
         columns = [targets] if self._arrivals is None else [targets, self._arrivals]
-        degree = 1 + 2 * max_edges // len(self.ends)
+        degree = 1 + 2 * max_edges // len(self.ends)  # the room for each state: twice the mean
 
         def collect(_thread: int, states: range) -> EdgeChunk:
             empty = [column[:0] for column in columns]
@@ -133,8 +141,11 @@ class TlaGraph:
         return targets[: self.ends[-1]]
 
     def _collect_chunk(self, states: range, columns: list[Array]) -> EdgeChunk:
-        """Returns the edges of some states. The kernel stops at a full buffer, which is then
-        grown."""
+        """Returns the edges of some states, in `columns`: the targets, and perhaps the arrivals.
+
+        The kernel stops at a full buffer, which is then grown. It also stops at an error or an
+        unknown successor, and the result then has fewer states.
+        """
         ends = np.zeros(len(states) + 1, np.int64)
         buffer = np.empty((self._partition.cap, self._machine.words), np.uint64)
         done = 0
@@ -191,8 +202,7 @@ class TlaGraph:
         return done
 
     def _watching(self, count: int) -> AbstractContextManager[object]:
-        """Returns a block that Ctrl-C and limits can halt. Small work gets none: it costs a
-        thread."""
+        """Returns a block that Ctrl-C and limits can halt, if the work is worth its thread."""
         return self._search.halting() if count > SAMPLE else nullcontext()
 
     def _end_round(self, items: int = ROUND) -> None:

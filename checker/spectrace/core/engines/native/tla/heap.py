@@ -16,6 +16,10 @@ reference evaluator.
 
 The heap's memory never moves, since machine code holds its address. It is reserved at its full
 size, and may be *paged*: backed by files, if it does not fit in memory.
+
+The heap and each context begin with 64-bit fields that kernels read, as `words[h.NAME]`. TOP is the
+heap's bytes in use, and LIMIT the most that it may have. An object is a header with its length, a
+word for the domain or the class of its elements, and the ids of its items.
 """
 
 from __future__ import annotations
@@ -137,7 +141,7 @@ class AtomTable:
         self._fields[h.ATOM_CAPACITY] = capacity
         signature = ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 2, ctypes.c_char_p, ctypes.c_int64)
         self._find_rank = signature(SCALARS.address("rank_atom"))
-        self._surplus: dict[bytes, int] = {}
+        self._surplus: dict[bytes, int] = {}  # the ranks of the atoms that did not fit
 
     @property
     def count(self) -> int:
@@ -148,7 +152,7 @@ class AtomTable:
         return self._fields[h.ATOM_TOP] - self._first_entry + 8 * self.count
 
     def add(self, words: bytes) -> int:
-        """Adds an atom, and returns its rank.
+        """Returns the rank of an atom, given as 32-bit words, and adds it if it is new.
 
         In a full table the rank is too great for an id, but still orders the atom.
         """
@@ -182,6 +186,8 @@ def _share_texts(order: Order) -> AtomTable:
 class Context:
     """What one thread needs to run machine code: its stack, memos and buffers.
 
+    A *unit* is a compiled term, and its *memo* is a cache of its values.
+
     is_thrifty: it is one of many, and keeps its memory small.
     """
 
@@ -193,6 +199,7 @@ class Context:
         self._memory = reserve(end, huge_pages=not is_thrifty)
         self._stack = reserve(STACK_BYTES + STACK_SLACK_BYTES)
         self._states = allocate_private(2 * (state_words + 1)).reshape(2, -1)
+        # The first counter is for the states in the middle of compositions. `actions` includes it.
         self._fired = allocate_private(actions + 1)
         self.fired = self._fired[1:actions]
         """The steps of each action from the state that was expanded last."""
@@ -203,7 +210,7 @@ class Context:
         """The fields of heap_fields.py, and the bound names."""
         records = self._memory.view(np.int64, h.CACHE // 8)[h.UNITS // 8 :]
         self.records = records.reshape(h.MAX_UNITS, -1)
-        """The record of each unit."""
+        """For each unit, where its memo is, and how often it has run and hit."""
         self.failures = 0
         """How many units in a row the reference evaluator has failed to evaluate."""
         fields = {
@@ -242,7 +249,11 @@ class Context:
         ctypes.memmove(self.words[field], array("I", ids).tobytes(), 4 * len(ids))
 
     def intern(self, operator: str, ids: Sequence[int], argument: int = 0) -> int:
-        """Calls a kernel that builds a value from these ids. Raises MemoryLimitExceeded."""
+        """Calls a kernel that builds a value from these ids. Raises MemoryLimitExceeded.
+
+        argument: for "make_function" the domain; for "make_set", whether incomparable elements are
+        allowed.
+        """
         words = self.words
         first = words[h.STACK]
         self.write_ids(h.STACK, ids)
@@ -273,7 +284,7 @@ class Heap:
         self._order = order
         limit = max(MIN_HEAP_BYTES, min(memory, h.MAX_HEAP_BYTES - SLACK_BYTES))
         self._tables = Region(2 * limit + SLACK_BYTES, scattered=True)
-        while not self._tables.fixed and limit > MIN_HEAP_BYTES:
+        while not self._tables.fixed and limit > MIN_HEAP_BYTES:  # too little address space
             limit //= 2
             self._tables = Region(2 * limit + SLACK_BYTES, scattered=True)
         self._objects = reserve(limit + SLACK_BYTES)
@@ -287,7 +298,7 @@ class Heap:
         self.words = self._objects.view(np.int64, h.FIRST_OBJECT // 8).data
         """The shared fields of heap_fields.py."""
         self._ids = self._objects.view(np.uint32, limit // 4).data
-        self._unused_flag = np.zeros(1, np.int64)
+        self._unused_flag = np.zeros(1, np.int64)  # until a search gives its own flag for halting
         self.words[h.SEARCH_HALT] = address_of(self._unused_flag)
         self.words[h.TABLES] = self._tables.address
         self.words[h.TABLE_BITS] = h.FIRST_TABLE_BITS
@@ -319,6 +330,7 @@ class Heap:
         return self.words[h.TOP] + sum(8 << bits for bits in set(self._shard_bits.tolist()))
 
     def count_objects(self) -> int:
+        """Returns the number of sets and functions. Each shard counts its own, beside its lock."""
         return int(self._locks[:, 0].sum())
 
     @property
@@ -365,7 +377,10 @@ class Heap:
         self._decoded.clear()
 
     def end_of(self, value: int) -> int:
-        """The offset up to which a value needs the heap."""
+        """Returns the offset up to which a value needs the heap.
+
+        For a set or function that is the end of its object, since its items were added before it.
+        """
         if value & 3 or not value:
             return h.FIRST_OBJECT
         return 2 * value + h.ITEMS + (4 * len(self.items(value)) + 7 & -8)

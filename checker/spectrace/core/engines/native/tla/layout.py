@@ -65,6 +65,8 @@ def plan_layout(
     view: a TUPLE with a term for each id of the view. A view that only lists variables needs no
     key.
     """
+    # The view must have each id of the shown variables once. The level has an index beyond the
+    # variables, so a view with it gets a key.
     if view and view.operands and not has_symmetry:
         shown = {part.data.index for part in view.operands if part.kind is Kind.VARIABLE}
         shown &= set(range(len(widths)))
@@ -74,13 +76,13 @@ def plan_layout(
     if view:
         key_words = max(1, _count_words(len(view.operands)))
     else:
+        # The key is the canonical state, or the state without its level.
         key_words = _count_words(sum(widths)) if has_symmetry or has_level else 0
     return _keep_order(widths, has_level, key_words, key_words)
 
 
 def plan_layout_with_action(widths: tuple[int, ...], view: Term, has_level: bool) -> Layout:
-    """Returns a layout whose key ends with an uncompared word: the action that reached the
-    state."""
+    """Returns a layout whose key ends with an uncompared word: the action that led to the state."""
     compared = _count_words(len(view.operands))
     return _keep_order(widths, has_level, compared + 1, compared)
 

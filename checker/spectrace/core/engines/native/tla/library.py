@@ -54,11 +54,13 @@ Combine = Callable[[Operand, Operand], Operand]
 
 
 def _list_sequence(code: Emitter, term: Term) -> tuple[Operand, Operand]:
+    """Emits the id of a sequence and its length, with a doubt if the value is no sequence."""
     sequence = code.value(term)
     return sequence, code.call("count_entries", sequence)
 
 
 def list_values(code: Emitter, term: Term) -> tuple[Operand, Operand]:
+    """Emits the id of a function and its size, with a doubt if the value is no function."""
     function = code.value(term)
     return function, code.call("count_values", function)
 
@@ -69,7 +71,8 @@ def list_values(code: Emitter, term: Term) -> tuple[Operand, Operand]:
 def _calculate(code: Emitter, term: Term, flags: int = 0) -> Operand:
     """The rule for arithmetic.
 
-    The product in `(a * b) % c` is marked as intermediate: however big it is, it is not interned.
+    A number from 2^30 on does not fit into an id, and is interned for good. So an operand that only
+    this term uses, like the product in `(a * b) % c`, is marked INTERMEDIATE, which avoids that.
     """
 
     def evaluate(part: Term) -> Operand:
@@ -99,6 +102,7 @@ def _count_matches(code: Emitter, matches: Term) -> Operand:
     total = code.cell(ZERO)
 
     def visit(_: Operand) -> None:
+        # The ids of consecutive numbers differ by ONE - ZERO.
         step = code.select(code.test(matches.operands[1]), ONE - ZERO, 0)
         code.store(total, code.compute(f"add i64 {code.load(total)}, {step}"))
 
@@ -107,6 +111,7 @@ def _count_matches(code: Emitter, matches: Term) -> Operand:
 
 
 def _test_finite(code: Emitter, term: Term) -> Operand:
+    """The rule for `IsFiniteSet`. A set with an id is finite; anything else raises a doubt."""
     code.count_elements(term.operands[0])
     return 1
 
@@ -187,12 +192,12 @@ def _search(code: Emitter, term: Term) -> Operand:
     with code.bind(dict(zip(names, values, strict=True))):
         result = code.value(code.expand(call))
     join = partial(code.call, "join_code_points", result)
+    # `IndexFirstSubSeq` gives a number. The others give code points, which become a string again.
     return result if "Index" in term.data else code.choose(is_text, join, lambda: result)
 
 
 def _sort(code: Emitter, term: Term) -> Operand:
-    """Emits an insertion sort from the right, which decides the result for ties and partial
-    orders."""
+    """Emits an insertion sort from the right. The method matters for ties and partial orders."""
     collection, precedes = term.operands
     items, length = (_list_sequence if term.data == "TLC!SortSeq" else list_set)(code, collection)
     first = code.mark()
@@ -228,7 +233,7 @@ def _set_to_sequence(code: Emitter, term: Term) -> Operand:
 
 
 def _select_in_sequence(code: Emitter, term: Term) -> Operand:
-    """The position of the first or the last match, or 0."""
+    """The rule for `SelectInSeq` and `SelectLastInSeq`: the position of the match, or 0."""
     sequence, length = _list_sequence(code, term.operands[0])
 
     def position(index: Operand) -> Operand:
@@ -288,6 +293,7 @@ def _fold(
 
 
 def apply_operator(code: Emitter, operator: Term, *arguments: Operand) -> Operand:
+    """Emits the body of an operator argument, a LAMBDA whose `data` are its parameters."""
     with code.bind(dict(zip(operator.data, arguments, strict=True))):
         return code.value(operator.operands[0])
 

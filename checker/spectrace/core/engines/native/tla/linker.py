@@ -1,5 +1,4 @@
-"""The tiered JIT compiler for TLA+: compiles all code quickly, and the hot code again with more
-care.
+"""The tiered JIT compiler for TLA+: compiles all code quickly, and hot code again with care.
 
 A *unit* is a term with a function of its own (units.py). Most run too rarely to repay LLVM's
 optimiser. So each counts its runs, and goes through these levels:
@@ -13,7 +12,9 @@ Flat code that meets another shape falls back on the general code, which counts 
 written again for a new sample. After MAX_FAILURES such wrong guesses, or if it has side effects, a
 busy unit gets lightly optimised general code instead.
 
-Units are called through a table, so their code can be replaced while threads run.
+Units are called through a table, so their code can be replaced while threads run. Each thread
+counts in a *record* for each unit its RUNS, its RETRIES, and the HITS of its *memo*, the cache of
+its values. A unit *joins* if it rebuilds a variable that is stored in parts (partition.py).
 """
 
 from __future__ import annotations
@@ -86,11 +87,12 @@ WALKS = get_kernels("walks/tla_walks")
 # Optimising a unit takes about as long as it saves in this many runs, whatever its length.
 BUSY_RUNS = 200_000
 LOOP_FACTORS = (1, 8, 20)  # a run counts as so many, by the depth of the unit's loops
+# A run that joins counts as so many, by whether the unit generates steps, which add to the heap.
 JOIN_FACTORS = {
     False: 10,
     True: 40,
-}  # and if it joins a variable, by whether it may add to the heap
-FLAT_FACTOR = 3  # and at least as so many for flat code, which gains more and compiles faster
+}
+FLAT_FACTOR = 3  # a run's least weight if flat code is possible: it gains more and compiles faster
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
 LEVEL_FACTOR = 100  # so many times these runs pay for the second level of flat code
 LEVEL_RATIO = 60  # the check must also have run this many times as long as LLVM for the first level
@@ -124,9 +126,10 @@ class _Tier:
 
 
 class Linker:
-    """The tables of the functions of a model's units.
+    """Compiles a model's units, and holds the tables of their functions, by the units' numbers.
 
-    shapes: None if it must not write flat code.
+    rules: how to write the code for each operator.
+    shapes: the guesses for flat code; None if there must be no flat code.
     in_background: optimise in a thread of its own, so that those of the search need not wait.
     """
 
@@ -176,8 +179,10 @@ class Linker:
         return bool(self._list_busy(records, 2 * busy_runs))
 
     def _list_busy(self, records: NDArray[np.int64], busy_runs: int) -> list[Unit]:
-        """Returns the units that have earned their next level, or whose flat code has to be
-        replaced."""
+        """Returns the units that have earned their next level, or whose flat code must be replaced.
+
+        A unit's runs since it last got code are weighted by how much optimising would save in each.
+        """
         runs: list[int] = records[:, h.RUNS].tolist()
         retries = records[:, h.RETRIES].tolist()
         least_seconds = LEVEL_RATIO * self._first_level_seconds * min(busy_runs / BUSY_RUNS, 1)
@@ -205,11 +210,16 @@ class Linker:
         return tier.level > 0 and lost > MIN_RETRIES + (runs - tier.runs) // RUNS_PER_RETRY
 
     def _count_doubts(self, unit: Unit) -> int:
-        """The number of a unit's doubts. Doubts in steps are counted at the first unit only."""
+        """Returns a unit's doubts. Those in steps are all counted at the unit of `Next`."""
         number = self._heap.words[h.STEPS] if unit.emits_steps else unit.number
         return self._fallback.doubts[number]
 
     def _may_flatten(self, unit: Unit) -> bool:
+        """May a unit get flat code?
+
+        When flat code gives up, the general code repeats its work, so it must have no side effects.
+        In a unit that generates steps, the code gives up just before an effect.
+        """
         if not self._shapes or self._tiers[unit].failures >= MAX_FAILURES:
             return False
         if not (unit.goal and unit.emits_steps):
@@ -265,6 +275,7 @@ class Linker:
         install()
 
     def _install(self, module: _Module) -> None:
+        """Compiles a module, and switches the tables to its functions."""
         started = time.thread_time()
         engine = _compile(module.write(), module.effort)
         if module.effort is _EFFORTS[1]:
@@ -344,11 +355,12 @@ def _compile(ir: str, effort: Effort) -> Any:
 
 
 def _write_body(code: Emitter, unit: Unit) -> Operand:
+    """Writes the code of a unit according to its mode (units.py), and returns its result."""
     term = unit.term
     if unit.mode is Mode.VALUE:
         is_known = is_constant(term) and code.units.encode_constant(term)
         return is_known or code.evaluate(term)
-    if unit.mode is Mode.FORMULA:
+    if unit.mode is Mode.FORMULA:  # it has no memo itself, but `value` may use one
         return code.evaluate(term) if term.kind is Kind.AND else code.value(term)
     if unit.mode is Mode.WAYS:
         return steps.count_ways_here(code, term)
@@ -361,6 +373,7 @@ def _write_body(code: Emitter, unit: Unit) -> Operand:
 
 
 def _evaluate_alone(code: Emitter, term: Term) -> Operand:
+    """Emits a part of a VIEW as a unit of its own, which the reference evaluator can take over."""
     if term.kind in (Kind.VARIABLE, Kind.BOUND):
         return code.value(term)
     return code.recall(code.units.get(Mode.FORMULA, term))

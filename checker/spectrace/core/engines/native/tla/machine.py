@@ -90,7 +90,7 @@ FORMAT_VERSION = 3  # of ids, objects and rows; saved searches are valid only un
 SPLIT_AFTER = 20_000  # states, after which a search considers splitting variables (splitting.py)
 ADDRESS_SHARE = 10  # under `ulimit -v`; the heap reserves three times what it may use
 MEMO_SHARE = 16  # the memos of all threads get one part in this many of the memory
-MANY_INITIAL_STATES = 1 << 20
+MANY_INITIAL_STATES = 1 << 20  # the room that is asked for once the first buffer is too small
 MAX_MEMO_BYTES = 1 << 29  # of one thread
 GENEROUS_CONTEXTS = 2  # further ones are thrifty, and rely on the shared memo
 SHARED_MEMO_BYTES = 1 << 19  # for each thread
@@ -134,12 +134,15 @@ class Machine:
 
     memory: the bytes that the whole search may use.
     names_actions: each row also has the number of the action that has reached its state.
+    partitions: the variables to store in several parts, each a *column* of the row (partition.py).
     """
 
+    # The subclasses in sequential.py and walker.py replace these.
     make_rewriter: Callable[[Analysis, Term], Rewriter] = Rewriter
     emit_kernel = "emit"
+    """The kernel that the code calls with each finished step."""
     may_flatten = True
-    """Are its steps taken only by the kernel `generate`, which can start a state again?"""
+    """Is flat code allowed? It needs the kernel `generate`, which can start a state again."""
 
     def __init__(
         self,
@@ -170,6 +173,7 @@ class Machine:
         self.failed_initial: State | None = None
         """An initial state that violates a property, though a constraint may exclude it."""
         analysis = Analysis(evaluator.order.rank)
+        # `TLCGet("level")` becomes a hidden last variable, but 0 in the initial predicate.
         level = make(Kind.VARIABLE, data=Variable("level", len(model.variables)))
         # The formulas: `_roots` has a rewritten term for each entry point, such as h.INIT.
         self._rewriter = self.make_rewriter(analysis, level)
@@ -234,7 +238,8 @@ class Machine:
             self._shapes if self.is_flat else None,
             in_background,
         )
-        # the states in the middle of compositions, and then the steps of each action
+        # The number of counters: one for the states in the middle of compositions, and one for the
+        # steps of each action.
         self._counters = 1 + len(model.actions)
         # The ids of the terms that were evaluated at compile time.
         self._known_constants: dict[Term, int] = {}
@@ -260,8 +265,7 @@ class Machine:
     # compiling
 
     def _rewrite_model(self, for_init: Rewriter) -> dict[int, Term]:
-        """Returns the rewritten formulas, by the field of the heap that will name each one's
-        unit."""
+        """Returns the rewritten formulas, each by the field of the heap that will name its unit."""
         model = self.model
         assert model.init and model.next
         roots = {
@@ -291,8 +295,7 @@ class Machine:
         return [column for term in terms for column in self.partitions.list_columns(term)]
 
     def _fill_view(self) -> Term:
-        """Returns the view, padded to whole words. Without one in the model, it lists the
-        variables."""
+        """Returns the view, or else all variables, padded so that the action starts a new word."""
         view = self._roots.get(h.VIEW)
         variables = (make(Kind.VARIABLE, data=variable) for variable in self.model.variables)
         parts = view.operands if view else self._list_columns(variables)
@@ -319,7 +322,7 @@ class Machine:
         return ranked
 
     def _list_key_places(self) -> NDArray[np.int64] | None:
-        """Where a state has the ids of its key; None if the view has to compute them."""
+        """Returns where a state has the ids of its key; None if the view has to compute them."""
         view = self._roots.get(h.VIEW)
         if view is None:
             return np.arange(self.layout.size, dtype=np.int64)
@@ -328,8 +331,7 @@ class Machine:
         return np.array(list(map(self.layout.place_of, view.operands)), np.int64)
 
     def _may_defer_keys(self) -> bool:
-        """May the keys of a state's successors be computed together, after the last is
-        generated?"""
+        """May the keys of a state's successors be computed together, after the last one?"""
         is_pure = not (self.units.is_stateful or self._roots.get(h.VIEW, TRUE).has_effects)
         return is_pure and self.may_flatten and not self._names_actions
 
@@ -469,6 +471,7 @@ class Machine:
             start = [first] if kernel in ("make_set", "make_function", "join_pushed") else []
             result = getattr(find_kernel(kernel), kernel)(context.address, *start, *arguments)
             is_valid = not words[h.STATUS] and result >= 0
+        # These kernels return a position or a truth value, which needs nothing in the heap.
         is_id = kernel not in ("search", "contains", "is_subset", "check_pair", "find_part")
         return result if is_valid and (not is_id or self._shapes.embed(result)) else None
 
@@ -528,7 +531,8 @@ class Machine:
     def optimise(self, share: float = 1) -> None:
         """Optimises the code that has been busy, if there is enough of it.
 
-        share: the part of the certain work that has been done.
+        share: if the runs so far are only a sample of work that is sure to come, their fraction of
+        it. A unit then counts as busy that much earlier.
         """
         busy_runs = int(share * self.tuning.busy_runs)
         count = len(self.units.by_number) + 1
@@ -538,6 +542,7 @@ class Machine:
             if self._linker.is_due(records, busy_runs):
                 started = time.thread_time()
                 states = np.concatenate([context.samples for context in contexts]).view(np.uint32)
+                # These are samples of the expanded states. An unused row has zeros, and no id is 0.
                 self._shapes.observe(states[states[:, self.layout.places[0]] != 0].tolist())
                 self._linker.optimise(records, busy_runs)
                 self.optimising_seconds += time.thread_time() - started
@@ -586,7 +591,11 @@ class Machine:
             self._idle.append(context)
 
     def _attach(self, part: Worker) -> None:
-        """Gives a worker a context for as long as it lives."""
+        """Gives a worker of the search a context for as long as it lives.
+
+        The search passes the worker's `memo` array to the kernels, so that array gets the addresses
+        of the context and the archive.
+        """
         if part not in self._leases:
             context = self._leases[part] = self._take_context()
             context.words[h.REPORTED] = 0
@@ -639,6 +648,10 @@ class Machine:
     # running
 
     def make_kernel(self, check_deadlock: bool) -> Kernel:
+        """Returns the entry points for the general search (../searching/).
+
+        All invariants are one predicate to it, and all evaluation errors are one fault.
+        """
         initial, expand = (ctypes.cast(call, ctypes.c_void_p).value for call in self._callbacks)
         assert initial and expand
         return Kernel(
@@ -669,8 +682,11 @@ class Machine:
         return _GENERATE(call)
 
     def _list_initial(self, _row: int, out: int, cap: int, _stats: int, event: int) -> int:
-        """Writes the initial states to `out`, and returns their number. This is
-        `Kernel.initial`."""
+        """Writes the initial states to `out`, and returns their number, as `Kernel.initial`.
+
+        The two words at `event` get the number of states that a constraint excludes, and whether
+        there is an error or a violation.
+        """
         with self.borrow() as context:
             context.words[h.UNCHECKED] = 0
             rows = STEPS.list_steps(context.address, 0, out, cap)
@@ -725,7 +741,7 @@ class Machine:
 
 
 def _flatten(view: Term) -> list[Term]:
-    """The parts of nested tuples. A row holds these, since the tuples would fill the heap."""
+    """Returns the parts of a view's nested tuples, which would fill the heap as a whole."""
     if view.kind not in (Kind.TUPLE, Kind.RECORD):
         return [view]
     return [part for operand in view.operands for part in _flatten(operand)]

@@ -42,6 +42,7 @@ def _test_in(code: Emitter, term: Term) -> Operand:
     if operator_of(elements) == INTERVAL:
         value = code.value(element)
         return code.check("is_between", value, *map(code.value, elements.operands))
+    # A constant `{a, b}` is built only once, so it takes the next case.
     if elements.kind is Kind.SET and elements.free and not term.has_effects:
         return _test_listed(code, code.value(element), elements)
     if not code.analysis.is_lazy(elements):
@@ -51,7 +52,7 @@ def _test_in(code: Emitter, term: Term) -> Operand:
     _evaluate_parts(code, elements)
     if code.analysis.is_path(element):
         return _FORMS[operator_of(elements)](code, element, elements)
-    name = code.units.name_for(elements)
+    name = code.units.name_for(elements)  # a bound name that only tests for this set use
     with code.bind({name: value}):
         return code.test(make(Kind.IN, name, elements))
 
@@ -150,6 +151,7 @@ def _in_sequences(code: Emitter, element: Term, elements: Term) -> Operand:
 
 
 def _in_product(code: Emitter, element: Term, elements: Term) -> Operand:
+    r"""Tests membership in `S \X T` or `[a : S, b : T]`, component by component in TLC's order."""
     keys = keys_of(elements)
     fields = sorted(
         zip(keys.operands, elements.operands, strict=True),
@@ -160,7 +162,8 @@ def _in_product(code: Emitter, element: Term, elements: Term) -> Operand:
     if elements.kind is Kind.PRODUCT:
         has_domain = partial(code.check, "has_domain", value, code.value(keys))
         return code.all_of([partial(code.check, "is_any_sequence", value), has_domain, *members])
-    # TLC tests each field before it looks at the name of the next
+    # TLC tests each field before it looks at the name of the next. `common` is the number of
+    # leading names that are right.
     common = code.call("count_common_fields", value, code.value(keys))
     tests: list[Code] = []
     for position, member in enumerate(members):
@@ -169,13 +172,15 @@ def _in_product(code: Emitter, element: Term, elements: Term) -> Operand:
 
 
 def _in_union(code: Emitter, element: Term, elements: Term) -> Operand:
+    r"""Tests membership in `S \cup T`, `UNION {S, T}` or `UNION {F(i) : i \in I}`."""
     family = elements.operands[0]
     if elements.kind is Kind.UNION and family.kind is Kind.MAP:
-        if family.data in element.free:
+        if family.data in element.free:  # the quantifier below would capture that name
             return code.check("doubt")
         is_member = make(Kind.IN, element, family.operands[1])
         return code.test(make(Kind.EXISTS, family.operands[0], is_member, data=family.data))
     parts = elements.operands if elements.kind is Kind.CUP else family.operands
+    # TLC looks into a listed set first, so `1 \in Nat \cup {"none"}` is an error.
     listed_first = sorted(parts, key=code.analysis.is_lazy)
     return code.any_of([_member(code, element, part) for part in listed_first])
 
@@ -204,6 +209,7 @@ def _in_if(code: Emitter, element: Term, elements: Term) -> Operand:
 
 
 def _in_definition(code: Emitter, element: Term, elements: Term) -> Operand:
+    """Tests membership in a set such as `Injection(S, T)` by its definition in TLA+."""
     return code.test(make(Kind.IN, element, code.expand(elements)))
 
 

@@ -54,7 +54,10 @@ class Partition:
     pivots: frozenset[Value]
     """The elements or keys at which the second and later parts begin."""
     by_prefix: bool
-    """Does a pivot count only up to its first entry that a symmetry could permute?"""
+    """Does a pivot count only up to its first entry that a symmetry could permute?
+
+    The keys are then records or tuples, and no permutation moves one to another part.
+    """
 
     @property
     def width(self) -> int:
@@ -72,8 +75,10 @@ class Partition:
 
 @dataclass(eq=False, slots=True)
 class Column(Variable):
-    """One part of a split variable, as a variable for the compiler. `index` is that of the
-    whole."""
+    """One part of a split variable, as a variable for the compiler.
+
+    `index` is that of the whole variable, and `offset` is the number of the part.
+    """
 
     offset: int = 0
 
@@ -126,6 +131,7 @@ class Partitions:
         if self.of_name(term) or not any(map(self.of_name, term.free)) or term.has_effects:
             return self.of_name(term)
         operator = operator_of(term)
+        # These are the operands whose parts give the parts of the result.
         sources: Sequence[Term] = ()
         if operator in (*DOMAINS, Kind.EXCEPT, Kind.FUNCTION, Kind.DIFFERENCE, "Bags!(-)"):
             sources = term.operands[:1]
@@ -161,6 +167,7 @@ class Partitions:
 
 
 def _write_value(value: Value) -> Any:
+    """Returns a value as JSON data, in an order that is the same in every run."""
     if type(value) is ModelValue:
         return {"model": value.name}
     if type(value) is frozenset:

@@ -1,5 +1,4 @@
-"""Measures for `check --profile` where the search of a TLA+ model has spent its time and its
-states.
+"""Measures for `check --profile` which parts of a TLA+ model cost the most time and states.
 
 The search itself has no timers. Instead, after it has finished, each *part* (an action, a property,
 the symmetry) is run alone on a sample of the stored states, and its time is scaled to one state.
@@ -78,6 +77,7 @@ def _mask_variables(machine: Machine) -> dict[str, list[int]]:
 
 
 def _quantify(action: Action) -> Term:
+    """Returns an action within the quantifiers that `Next` puts around it."""
     term = action.term
     for name, domain in reversed(action.binders):
         term = make(Kind.EXISTS, domain, term, data=name)
@@ -93,8 +93,8 @@ class _Timer:
         self._search = exploration.search
         self._machine = exploration.machine
         self._context = self._machine.make_context(has_memos=False)
-        self._context.words[h.UNCHECKED] = 1
-        # Flat code would not notice that the constraint is replaced.
+        self._context.words[h.UNCHECKED] = 1  # taking steps evaluates no property
+        # Specialised code (flat.py) inlines the constraint, and would not notice its replacement.
         self._context.words[h.CODE] = self._machine.heap.words[h.GENERAL_CODE]
         self.states = self._search.sample(SAMPLE)
         self._fields = self._search.describe_rows(self.states)
@@ -137,6 +137,7 @@ class _Timer:
                 shared[field] = value
 
     def _expand(self, count: int) -> None:
+        """Takes the steps from the first `count` states of the sample, and stores none."""
         buffer = np.zeros((1, self._machine.words), np.uint64)
         edges = np.zeros(count + 1, np.int64), np.zeros(1, np.int32)
         STEPS.collect_edges(self._context.address, self._fields, buffer, 0, *edges, 0)
@@ -156,6 +157,7 @@ class _Timer:
     def _time_formula(
         self, term: Term, sources: np.ndarray, successors: Rows | None = None
     ) -> float:
+        """Returns the seconds for a formula in one state, or with `successors` on one step."""
         machine = self._machine
         (unit,) = machine.add_formulas([term])
         results = np.zeros(len(sources), np.bool_)
@@ -171,8 +173,7 @@ class _Timer:
         return self._time(evaluate, len(sources))
 
     def _time_keys(self, rows: Rows) -> float:
-        """Returns the seconds that canonicalising one row takes, without the overhead of the
-        call."""
+        """Returns the seconds that canonicalising one row takes, less the overhead of the call."""
         addresses = [address_of(row) for row in rows]
 
         def write_keys(count: int) -> None:

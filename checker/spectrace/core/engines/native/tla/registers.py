@@ -63,8 +63,11 @@ class Bank(MutableMapping[Value, Value]):
         self._context.words[fields.BANK] = self.address
 
     def locate(self, key: Value) -> int:
-        """Returns the index of a key's word, or NO_REGISTER. It must match the kernels'
-        `find_word`."""
+        """Returns the index of a key's word, or NO_REGISTER, just as the kernels' `find_word`.
+
+        A string is numbered by its *rank*, the upper bits of its id. The registers end where the
+        undo log begins, at LOG.
+        """
         word = fields.LOG
         if type(key) is str:
             word = fields.FIRST_REGISTER + 2 * (self._encode(key) >> RANK_SHIFT)
@@ -93,6 +96,7 @@ class Bank(MutableMapping[Value, Value]):
 
     def __iter__(self) -> Iterator[Value]:
         for index in np.flatnonzero(self._view_ids()).tolist():
+            # An odd index is itself the id of its number, and an even one is twice a string's rank.
             yield self._heap.decode(index if index % 2 else index // 2 << RANK_SHIFT | STRING)
 
     def __len__(self) -> int:
@@ -104,6 +108,7 @@ class Bank(MutableMapping[Value, Value]):
     def list_collections(self) -> list[int]:
         """The indices of the registers whose values are objects of the heap."""
         ids = self._view_ids()
+        # The id of a set or function ends in two zero bits.
         return list(np.flatnonzero((ids != 0) & (ids % 4 == 0)).tolist())
 
     def save(self) -> SavedBank:
@@ -138,7 +143,11 @@ class Bank(MutableMapping[Value, Value]):
 
 
 def decode_register(heap: Heap, word: int) -> Value:
-    """Returns the value of a register's word: an id, and above it the number of appended links."""
+    """Returns the value of a register's word.
+
+    Its lower half is an id, and its upper half the number of appended items. If there are any, the
+    id is that of a link: the triple of the previous id, the last item, and the first sequence.
+    """
     count, link = divmod(word, fields.ONE_APPENDED)
     appended = []
     for _ in range(count):
@@ -163,6 +172,7 @@ def savepoint(code: Emitter) -> Iterator[None]:
 
 
 def _get(code: Emitter, term: Term) -> Operand:
+    """The rule for `TLCGet`. A key without a value in the bank goes to the reference evaluator."""
     key = code.value(term.operands[0])
     value = code.call("get_register", key)
     is_set = code.compare("ne", value, 0)
@@ -218,6 +228,7 @@ def _get_or_default(code: Emitter, term: Term) -> Operand:
 
 
 def _get_and_set(code: Emitter, term: Term) -> Operand:
+    """The rule for `TLCGetAndSet(key, Op, value, default)`. It leaves an unset key to Python."""
     combine = term.operands[1]
     key, value, _ = (code.value(part) for part in term.operands if part is not combine)
     old = code.call("get_register", key)

@@ -54,6 +54,7 @@ _SEARCH_OPERATORS = frozenset(
 )
 # The operators that only return their first argument.
 _IDENTITIES = frozenset({"TLC!TLCEval", "TLCExt!TLCNoOp", "TLCExt!TLCCache"})
+# The formulas that may branch or assign a variable when they are a part of an action.
 _ACTION_FORMS = frozenset({Kind.AND, Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.EQUAL, Kind.IN})
 _MIRRORED = {"Naturals!>": "Naturals!<", "Naturals!>=": "Naturals!<="}
 _BOOLEAN_FORMS = frozenset({*_ACTION_FORMS, *_MIRRORED.values(), Kind.NOT, Kind.SUBSETEQ})
@@ -82,6 +83,7 @@ class Rewriter:
         self.may_exit = False
 
     def rewrite(self, term: Term) -> Term:
+        """Returns a term without locations, simplified from its operands upwards."""
         # `TLCGet("stats").generated` is read as `TLCGet("generated")`, without building the record.
         if term.kind is Kind.APPLY and _has_register(term.operands[0], GET, string("stats")):
             key = term.operands[1]
@@ -90,6 +92,7 @@ class Rewriter:
         result = self._done.get(term)
         if result is None:
             data = self._rewrite_function(term.data) if term.kind is Kind.CALL else term.data
+            # The further operands of an ACTION are only the arguments that a trace shows.
             operands = term.operands[:1] if term.kind is Kind.ACTION else term.operands
             plain = make(term.kind, *map(self.rewrite, operands), data=data)
             try:
@@ -114,6 +117,7 @@ class Rewriter:
         return make(Kind.ACTION, self.rewrite(term), data=next(numbers))
 
     def _rewrite_function(self, old: Function) -> Function:
+        """Rewrites a recursive operator. It is cached first, since its body refers to it."""
         if old not in self._functions:
             new = Function(old.name, old.parameters, old.free, old.level, old.has_effects)
             self._functions[old] = new
@@ -138,13 +142,14 @@ class Rewriter:
             return make(Kind.BUILTIN, operands[1], data=FACTORIAL_AT)
         if kind is not Kind.BUILTIN:
             return term
-        if term.data in _MIRRORED and term.has_effects:  # which must keep their order
+        if term.data in _MIRRORED and term.has_effects:  # swapping would reorder the effects
             opposite = "Naturals!<=" if term.data == "Naturals!>" else "Naturals!<"
             return make(Kind.NOT, make(kind, *operands, data=opposite))
         if term.data in _MIRRORED:
             return make(kind, operands[1], operands[0], data=_MIRRORED[term.data])
         if term.data in _IDENTITIES and not operands[0].has_effects:
-            # An action only tests such a formula. A double negation neither branches nor assigns.
+            # Inside such an operator, an action only tests a formula. A double negation keeps it
+            # from branching or assigning.
             is_formula = operands[0].kind in _ACTION_FORMS
             return make(Kind.NOT, make(Kind.NOT, operands[0])) if is_formula else operands[0]
         if term.data == "TLC!Assert":
@@ -170,6 +175,7 @@ class Rewriter:
         return make(Kind.IF, make(Kind.SUBSETEQ, make(Kind.SET), right), filtered, left)
 
     def _simplify_effect(self, term: Term) -> Term:
+        """Simplifies an operator with side effects, and notes what it needs from the search."""
         if term.data in _SEARCH_OPERATORS:
             raise NotCompilable(f"{term.data} needs the reference search")
         self.sets_registers |= term.data in (SET, "TLCExt!TLCGetAndSet", "_Possible!_Track")
@@ -177,12 +183,14 @@ class Rewriter:
             return term
         register = term.operands[0]
         self.may_exit |= register is EXIT
+        # `TLCSet("exit", P)` becomes `IF P THEN TLCSet("exit", TRUE) ELSE TRUE`, so that Python is
+        # called only for the exit.
         if _has_register(term, SET, EXIT) and operator_of(term.operands[1]) in _BOOLEAN_FORMS:
             return make(Kind.IF, term.operands[1], with_operands(term, (EXIT, TRUE)), TRUE)
         if _has_register(term, GET, string("duration")):
             return make(Kind.EFFECT, register, data=GET_RECENT)
         if register.kind is not Kind.STRING:
-            self.uses_level |= term.data == GET  # it might be that
+            self.uses_level |= term.data == GET  # a computed key might be "level"
             return term
         if register.data in self.refused or (term.data == SET and register.data in STATISTICS):
             raise NotCompilable(f'the register "{register.data}" needs the reference search')
@@ -230,8 +238,9 @@ def _is_string(term: Term) -> bool:
 def _merge_updates(term: Term) -> Term:
     """Lets an EXCEPT with several clauses do without the functions in between.
 
-    Its `@` reads the first function if no earlier clause has that key, and `![k].a = x, ![k].b = y`
-    replaces the entry for k once.
+    Each clause is an EXCEPT term around the earlier ones, and its `@` is an entry of their result.
+    That `@` reads the first function instead if the earlier keys are other literals. And
+    `![k].a = x, ![k].b = y` replaces the entry for k once.
     """
     earlier, key, value = term.operands
     if earlier.kind is not Kind.EXCEPT:
@@ -254,8 +263,7 @@ def _are_distinct(left: Term, right: Term) -> bool:
 
 
 def replace_part(term: Term, old: Term, new: Term) -> Term:
-    """Replaces the subterm `old` by `new`, except where a binder gives its names another
-    meaning."""
+    """Replaces the subterm `old` by `new`, except under a binder that may rebind its names."""
 
     @cache
     def visit(part: Term) -> Term:

@@ -8,8 +8,8 @@ a *heap*, and drives the general search (../searching/) through these stages:
 - Early on it may stop with the cause LAYOUT, to *split* a variable with very many values into parts
   (partition.py). The model is then compiled again, and the search starts over. A search that is
   saved makes this choice in a short *trial* first.
-- When memory is full, it moves to disk: to sorted rows while the heap is small, and otherwise to
-  serialised states (disk.py).
+- When memory is full, it moves to disk: to sorted rows if the heap is small and the order of the
+  states does not matter, and otherwise to serialised states (disk.py).
 
 The machine code says only where something is wrong, as an *event* with the path to its state. The
 caller has the reference evaluator in Python find out what.
@@ -64,6 +64,7 @@ if TYPE_CHECKING:
 
 SMALL_HEAP = 1 / 4  # of its limit; a larger one would soon be full
 FIRST_SUCCESSORS = 64  # the room for those of one state
+# For each kind of event, its name in `TlaOutcome`. Of events at one depth, the first here wins.
 _KINDS = {"predicate": "invariant", "step": "step", "fault": "error", "deadlock": "deadlock"}
 
 
@@ -124,12 +125,12 @@ class TlaExploration(SearchRunner):
         self._tuning = tuning or Tuning()
         self._compile_seconds = 0.0
         self._is_compiled = False
-        self._serialised: TlaDiskSearch | None = None
+        self._serialised: TlaDiskSearch | None = None  # the search over serialised states, if any
         self.disk_folder: SearchFolder | None = None  # once the search has run there
         self._split_after: int | None = None  # while the layout may still change
         self._is_trial = False
         self._is_saved = False
-        self._reported = 0  # states, before the search has started again
+        self._reported = 0  # the states last reported before a restart; progress never goes back
         self._peak_bytes = 0  # before the search moved to disk
 
     @with_deep_stack
@@ -167,7 +168,8 @@ class TlaExploration(SearchRunner):
             )
         if folder and self.is_sequential:
             raise NotCompilable("it goes depth first, or the spec reads statistics")
-        # Only flat code gains from parts. A saved search would repeat the effects of its trial.
+        # Only flat code, which is specialised to the values (flat.py), gains from parts. A resumed
+        # search has its layout already, and a saved one would repeat the effects of its trial.
         if (
             self.may_split
             and machine.is_flat
@@ -194,8 +196,10 @@ class TlaExploration(SearchRunner):
         folder: SearchFolder | None,
         disk: Callable[[], SearchFolder] | None,
     ) -> SearchOutcome | None:
-        """Begins a search that may stop to split variables. Returns None if it has to start
-        again."""
+        """Begins a search that may stop to split variables. Returns None if it has to start again.
+
+        With a folder it is only a trial, so it always starts again, except after Ctrl-C.
+        """
         if folder:
             searched = self._search_briefly(limits, threads)
         else:
@@ -213,8 +217,7 @@ class TlaExploration(SearchRunner):
         return None
 
     def _search_briefly(self, limits: Limits, threads: int) -> SearchOutcome:
-        """Runs the trial for a search that is saved, whose folder must have only the final
-        layout."""
+        """Runs the trial for a saved search, whose folder must have only the final layout."""
         self._make_kernel()
         end, self.end = self.end, min(self.end or inf, perf_counter() + TRIAL_SECONDS)
         on_actions, self.on_actions = self.on_actions, None
@@ -232,6 +235,7 @@ class TlaExploration(SearchRunner):
         folder: SearchFolder | None,
         disk: Callable[[], SearchFolder] | None,
     ) -> SearchOutcome:
+        """Runs one search with the current machine, in memory and then perhaps on disk."""
         machine = self.machine
         tally = ActionTally(machine)
         saved = FolderWithHeap.of(folder, machine) if folder else None
@@ -267,6 +271,7 @@ class TlaExploration(SearchRunner):
         return searched
 
     def _make_machine(self, threads: int, partitions: Sequence[Partition]) -> Machine:
+        """Returns the usual machine, or the sequential one if the options or the spec need that."""
         start = self.model, self.evaluator, self._memory
         if not (self.depth_first or self.continues):
             with suppress(NotCompilable):  # the spec may need exact statistics
@@ -330,13 +335,16 @@ class TlaExploration(SearchRunner):
             return exact
         search = TlaMemorySearch(self.machine, kernel, limits, *others)
         search.split_after, search.is_trial = self._split_after, self._is_trial
+        # The graph for temporal properties and the counts of actions read the stored rows directly.
         search.may_compress = not (self.model.temporal_properties or self.on_actions)
-        # A folder or a pager has only the heap, and the least permutation may depend on its ids.
+        # An archive stores growing values outside the heap. But a saved folder and the files of a
+        # paged heap have only the heap, and under symmetry the least permutation may depend on ids.
         search.may_archive = self.may_archive and search.may_compress
         search.may_archive &= not (self._is_saved or self.model.symmetry or is_paging())
         return search
 
     def _prepare_spill(self, search: MemorySearch) -> bool:
+        """Returns whether the search may move to disk. Strings and big numbers stay in memory."""
         self._peak_bytes = search.used_bytes + self.machine.used_bytes
         return not (self.disk_obstacle or self.machine.heap.has_too_many_atoms)
 
@@ -351,6 +359,8 @@ class TlaExploration(SearchRunner):
         """Returns a search over sorted levels if that will do, and else one over serialised states.
 
         Sorted levels are far smaller, but they lose the order, and keep the heap in memory.
+
+        saved: the format and the data of a checkpoint to resume. Its format decides.
         """
         from spectrace.core.engines.native.searching.external import SearchClock
         from spectrace.core.engines.native.searching.levels import DiskLevels
@@ -366,7 +376,8 @@ class TlaExploration(SearchRunner):
         limits, threads, progress, _, clock = self._disk_settings
         data = saved[1] if saved else None
         start = counters, SearchClock(*clock), progress
-        # Without parents a path is found by taking steps again, which effects may change.
+        # With a key, the order decides which of several equivalent states is stored. And without
+        # parents a path is found by taking steps again, which effects may change.
         needs_order = kernel.compared or self.machine.has_effects
         if saved[0] == SORTED if saved else is_small and not needs_order:
             sorted_levels = DiskLevels(folder, kernel.words, self._hash_layout(), data)
@@ -415,6 +426,7 @@ class TlaExploration(SearchRunner):
         levels = self.search.level_sizes
         outcome = TlaOutcome(
             replace(searched, peak_memory_bytes=peak, bytes_per_state=per_state),
+            # `stats` has the states in the middle of compositions, and then each action's steps.
             generated=initial + searched.transitions + int(searched.stats[0]),
             initial_generated=initial,
             levels=levels if sum(levels) >= searched.distinct else [],  # else not all were loaded
@@ -435,7 +447,7 @@ class TlaExploration(SearchRunner):
         """
         search = self.ordered_search
         is_predicate = event.kind == "predicate"
-        if event.state_id < 0:
+        if event.state_id < 0:  # found while the initial states were listed
             return -1, 1
         if search is None:
             return event.depth - is_predicate, list(_KINDS).index(event.kind)
@@ -443,6 +455,7 @@ class TlaExploration(SearchRunner):
         return (-1 if source is None else source), int(not is_predicate)
 
     def _describe(self, event: SearchEvent) -> tuple[str, list[State]]:
+        """Returns the `kind` and the `states` of the outcome for an event."""
         assert self.search
         if event.state_id < 0:
             failed = self.machine.failed_initial

@@ -86,6 +86,7 @@ class HeapFile:
 
 
 def list_atoms(machine: Machine) -> Atoms:
+    """Returns the atoms of a machine in a form that JSON can hold, for `adopt_atoms`."""
     atoms = [
         [atom, value.name if type(value) is ModelValue else value]
         for atom in machine.heap.list_atoms()
@@ -135,6 +136,7 @@ def read_partitions(folder: SearchFolder, variables: int) -> list[Partition]:
 
 
 def _read_atom(atom: int, written: Any) -> Value:
+    """Returns the value of a saved atom. Only its id tells a model value from a string."""
     return ModelValue(written) if atom & h.CLASS_MASK >= h.MODEL_VALUE else written
 
 
@@ -166,6 +168,8 @@ class FolderWithHeap(SearchFolder):
                     "start the search again in a new folder",
                 )
             self.heap_file.machine.initial_generated = values.get("initial")
+            # A resumed search must choose canonical forms under symmetry as the saved one did. A
+            # checkpoint without this entry compared functions by their ids.
             self.heap_file.machine.heap.words[h.FUNCTIONS_BY_ID] = values.get("by_id", 1)
             if saved[0] not in WITHOUT_HEAP:
                 self.heap_file.load(self, values)

@@ -66,10 +66,11 @@ class TlaMemorySearch(MemorySearch):
     def __init__(self, machine: Machine, *settings: Any) -> None:
         super().__init__(*settings)
         self._machine = machine
+        # The state of the reference evaluator in Python, which evaluates `TLCSet("exit", TRUE)`.
         self._context = machine.fallback.evaluator.context
         self._exit_time: float | None = None
-        self._optimised_at = 0  # expanded states
-        self._slice_levels = ARCHIVE_DEPTH
+        self._optimised_at = 0  # the expanded states when busy code was last looked for
+        self._slice_levels = ARCHIVE_DEPTH  # the most levels for one call of the search's kernel
         self.split_after: int | None = None
         """The number of states after which the search stops if it finds variables to split."""
         self.is_trial = False
@@ -102,7 +103,7 @@ class TlaMemorySearch(MemorySearch):
         return rows, event
 
     def _synchronise(self) -> None:
-        """Tells the running kernel whether to exit."""
+        """Makes the running kernel stop after this level, once the spec has asked to exit."""
         if self._context.exit_requested:
             self.partition.put(LAST=self.partition.depth)
 
@@ -153,6 +154,7 @@ class TlaMemorySearch(MemorySearch):
             worker.use(self.kernel)
 
     def _end_level(self, level: int) -> StopCause | None:
+        # Level -1 ends when the initial states are stored. Even after an exit, they are expanded.
         stopped = super()._end_level(level)
         if (
             self._context.exit_requested
@@ -164,7 +166,7 @@ class TlaMemorySearch(MemorySearch):
 
     def _halt_reason(self) -> StopCause | None:
         machine = self._machine
-        if machine.fallback.error:
+        if machine.fallback.error:  # the caller raises this exception of a callback
             return StopCause.INTERRUPT
         if self._context.exit_requested:
             self._exit_time = self._exit_time or perf_counter() + EXIT_SECONDS
@@ -223,6 +225,9 @@ class TlaMemorySearch(MemorySearch):
         failed = self._list_failed()
         if not failed or part.source == source:  # a limit has left gaps in the round
             return status
+        # The round is rewound to its first source, with its counters. The new states stay only if
+        # their parents come before the first error. Events in later states are dropped, and this
+        # thread may report an error again.
         count = bisect_left(part.parent_ids(), min(failed), count)
         part.put(SOURCE=source, COUNT=count, TRANSITIONS=counters[0])
         part.event[CUT], part.stats[:] = counters[1], counters[2:]
@@ -232,7 +237,7 @@ class TlaMemorySearch(MemorySearch):
         return k.BUDGET_SPENT
 
     def _list_failed(self) -> list[int]:
-        """The states in which the threads have found an error."""
+        """Returns the states in which threads have found an error, which they record plus 1."""
         return [int(n) - 1 for worker in self._workers if (n := worker.event_states[k.FAULTS])]
 
     def _choose_state(self, states: list[int]) -> int:
@@ -250,12 +255,20 @@ class TlaMemorySearch(MemorySearch):
         return self.follow_parents(state_id)
 
     def count_steps(self) -> list[int]:
-        """The steps of each action so far."""
+        """Returns the steps of each action so far.
+
+        The three counters before these are for all steps, those that a constraint cuts, and the
+        states in the middle of compositions.
+        """
         return list(self._sum_counters()[3:].tolist())
 
 
 class ActionTally:
-    """Counts the stored states by the action that their rows name. It reads each row once."""
+    """Counts the stored states by the action that reached them first. It reads each row once.
+
+    A row has that action's number in the word after the compared ones (layout.py), or 0 for an
+    initial state.
+    """
 
     def __init__(self, machine: Machine) -> None:
         self._machine = machine

@@ -1,5 +1,4 @@
-"""The TLA+ search that stores and checks each state as soon as it is generated, like one TLC
-worker.
+"""The TLA+ search that stores and checks each state at once, like a single worker of TLC.
 
 The usual search inserts the successors of many states together. That is faster, but it cannot go
 depth first, nor tell a constraint the exact `TLCGet("distinct")`. Here such a statistic is a
@@ -63,8 +62,8 @@ class SequentialSearch(TlaMemorySearch):
     """Numbers the states in the order in which it finds them. Set its attributes before it runs."""
 
     depth_first = False
-    continues = False  # after a violation?
-    heeds_exit = True
+    continues = False  # go on after a violation, and note it in `violations`
+    heeds_exit = True  # stop at `TLCSet("exit", TRUE)`
     edge_words = 0  # 1 to record the source and target of each step; more for its state too
 
     def __init__(self, machine: Machine, *settings: Any) -> None:
@@ -90,9 +89,11 @@ class SequentialSearch(TlaMemorySearch):
         own[fields.SEARCH] = address_of(part.p)
         own[fields.IS_DEPTH_FIRST] = self.depth_first
         own[fields.EDGE_WORDS] = self.edge_words
+        # `bank` has the registers. The kernel updates only the statistics that the spec names.
         for field, name in enumerate(fields.STATISTICS, fields.REGISTERS):
             own[field] = bank.locate(name) if name in machine.model.strings else 0
         self._synchronise()  # an assumption may have asked to exit
+        # The source -1 makes the kernel list the initial states first.
         part.put(SOURCE=-1, DEPTH=-1, LAST=self._last_level, QUOTA=self._quota)
         bank.words[WALKER] = address_of(own)
         self._thread.words[h.UNCHECKED] = 1  # for `emit`, which would check too early
@@ -105,7 +106,7 @@ class SequentialSearch(TlaMemorySearch):
             self._ends = [part.count]
             self._outside = self._thread.words[h.CUT]
             machine.initial_generated = self._thread.words[h.GENERATED]
-            if stopped == "step":
+            if stopped == "step":  # here, an initial state violates a property
                 machine.failed_initial = fallback.read_state(self._thread, h.SUCCESSOR)
             yield stopped
             while not stopped:
@@ -135,6 +136,8 @@ class SequentialSearch(TlaMemorySearch):
             while not (stopped := next(slices)):
                 self._report_progress()
         self._exhausted = stopped == StopCause.DONE
+        # The endings from PREDICATE on are failures of the spec. A violated invariant is in the
+        # newest state, and the others are in the one that is being expanded.
         if stopped not in fields.ENDINGS[fields.PREDICATE :]:
             return StopCause(stopped)
         state = self._distinct - 1 if stopped == "predicate" else self.partition.source
@@ -157,6 +160,7 @@ class SequentialSearch(TlaMemorySearch):
                 return self._halt_reason() or StopCause.TIME
             if status == k.BUDGET_SPENT:
                 return fields.ENDINGS[own[fields.ENDING]] or self._halt_reason()
+            # The buffer for one state's successors, or else the table of states, has to grow.
             if status == k.BUFFER_FULL:
                 SEQUENTIAL.undo_expansion(*self._arguments)
                 part.put(NEED=2 * part.cap)

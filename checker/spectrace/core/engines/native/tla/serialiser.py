@@ -42,8 +42,9 @@ class Serialiser:
 
     def __init__(self, memory: int, saved: NDArray[np.uint8], count: int) -> None:
         self._memory = memory
-        self._record_bytes = 64  # a guess
+        self._record_bytes = 64  # the mean size of the last records, or a first guess
         wanted = min(max(MIN_ENTRIES, memory // MEMORY_PER_ENTRY), MAX_ENTRIES)
+        # The capacity is a power of 2, with room for the number and the bytes of the saved entries.
         capacity = 1 << (max(wanted, count, -(-len(saved) // f.MEAN_ENTRY_BYTES)) - 1).bit_length()
         self._data = np.zeros(f.MEAN_ENTRY_BYTES * capacity + PADDING, np.uint8)
         self._data[: len(saved)] = saved
@@ -65,6 +66,7 @@ class Serialiser:
 
     def freeze(self) -> tuple[str, int]:
         """Lets no more objects into the dictionary, and returns it in a form that JSON can hold."""
+        # The kernel admits only so many objects of each shape. This uses up every such quota.
         self._fields.buffers[f.SHAPE_COUNTS].fill(self._fields.q[f.CAPACITY])
         return b64encode(self.entries.data).decode(), self.count
 
@@ -83,8 +85,7 @@ class Serialiser:
         self._fields.buffers[f.TOKENS].fill(0)
 
     def write(self, columns: Rows, context: Context) -> Records:
-        """Returns a record for each row of `columns`, a slice of rows. Raises
-        MemoryLimitExceeded."""
+        """Returns a record for each row of a slice of columns. Raises MemoryLimitExceeded."""
         count, words = columns.shape
         ids = address_of(columns), 2 * words, columns.strides[0]
         bounds = np.zeros(count + 1, np.int64)
@@ -100,7 +101,10 @@ class Serialiser:
             size *= 2
 
     def read(self, states: Records, rows: Rows, context: Context, with_keys: bool) -> None:
-        """Fills a row for each state. Raises MemoryLimitExceeded, also if the code is halted."""
+        """Fills a row for each state. Raises MemoryLimitExceeded, also if the code is halted.
+
+        with_keys: also compute the *key* that identifies a row under VIEW or SYMMETRY.
+        """
         data = address_of(states.data)
         if SERIAL.read_rows(context.address, self._address, data, rows, with_keys):
             raise MemoryLimitExceeded

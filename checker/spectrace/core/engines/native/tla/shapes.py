@@ -38,14 +38,15 @@ _LIKE_FIRST_OPERAND = frozenset(
     {Kind.EXCEPT, Kind.FILTER, Kind.DIFFERENCE, Kind.CAP, Kind.CUP, Kind.ACTION}
 )
 _ITEM_OF_OPERAND = frozenset({Kind.CHOOSE, "Sequences!Head", "SequencesExt!Last"})
-_NUMBERS = frozenset({encode_number(0)})
+_NUMBERS = frozenset({encode_number(0)})  # stands for the elements of any interval
 
 
 class Shapes:
     """What flat code may assume about the values of a model.
 
+    units: the compiled terms of the model (units.py).
     recall_constant: gives the id of a constant unit's value, or 0 if it has not been needed yet.
-    fold: calls a kernel, and gives its result; None after a doubt.
+    fold: runs a precompiled operator on constant ids, and gives its result; None if it fails.
     """
 
     def __init__(
@@ -121,6 +122,7 @@ class Shapes:
         return value in self._find_entries(records, key)
 
     def _list_objects(self, term: Term) -> list[int]:
+        """Returns the examples that are sets or functions. The low bits of an id tell its class."""
         return [value for value in self._list_examples(term) if not value & h.SCALAR_BITS]
 
     def _list_functions(self, term: Term) -> list[int]:
@@ -161,6 +163,7 @@ class Shapes:
         )
 
     def _list_items(self, term: Term) -> Iterable[int]:
+        """Returns examples for the elements of a set, or for the values of a function."""
         if operator_of(term) == INTERVAL:
             return _NUMBERS
         if term.kind is Kind.POWERSET:
@@ -171,6 +174,7 @@ class Shapes:
         return [item for value in objects for item in self.heap.items(value)[:MAX_EXAMPLES]]
 
     def _list_entries(self, function: Term, key: Term) -> Iterable[int]:
+        """Returns examples for `function[key]`."""
         wanted = self._units.encode_constant(key) if is_constant(key) else 0
         if not wanted:
             return self._list_items(function)

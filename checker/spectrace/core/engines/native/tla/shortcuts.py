@@ -1,5 +1,4 @@
-"""Inline LLVM IR that replaces calls of TLA+ operators where the operands' shapes are known or
-guessed.
+"""Inline LLVM IR that replaces calls of TLA+ operators whose operands have a guessed shape.
 
 Ordinary code calls a *kernel*, a precompiled function that handles any operands, for each operator.
 The specialised *flat* code for hot terms (flat.py) first tries the *shortcut* with that kernel's
@@ -52,7 +51,11 @@ _MULTIPLIERS = (0x9E3779B97F4A7C15, 0xD6E8FEB86659FD93, 0xA0761D6478BD642F, 0xE7
 
 
 class ShapeWriter(SpeculatingWriter):
-    """Reads the heap, and tests the shapes of values."""
+    """A writer of speculative code (speculation.py) that reads the heap and tests shapes.
+
+    It notes facts about registers, to leave out tests. Those in `terms` only lead to guesses, which
+    must be required; the others are certain.
+    """
 
     shapes: Shapes
 
@@ -71,8 +74,8 @@ class ShapeWriter(SpeculatingWriter):
         self.naturals: set[Operand] = set()
         """Registers with a plain number that is not negative."""
         self.partial: set[Operand] = set()
-        """Registers that may have no value, though nothing has failed."""
-        self._tested: set[Term] = set()
+        """Registers that may hold 0, no value, though nothing has failed: results of `peek`."""
+        self._tested: set[Term] = set()  # the variables whose domain is required at the start
 
     def read_variable(self, name: Term) -> Operand:
         raise NotImplementedError
@@ -99,14 +102,14 @@ class ShapeWriter(SpeculatingWriter):
         """A pointer to a word of an object."""
         field = self.compute_once(f"getelementptr i64, ptr %p, i64 {h.HEAP}")
         heap = self.compute_once(f"load ptr, ptr {field}")
-        start = self.compute(f"getelementptr i16, ptr {heap}, i64 {value}")
+        start = self.compute(f"getelementptr i16, ptr {heap}, i64 {value}")  # at twice its id
         return self.compute(f"getelementptr i32, ptr {start}, i64 {word}")
 
     def read_id(self, pointer: Operand) -> Operand:
         return self.compute(f"zext i32 {self.compute(f'load i32, ptr {pointer}')} to i64")
 
     def read_word(self, value: Operand, word: Operand) -> Operand:
-        """Objects never change, so each word is read once."""
+        """Emits a 32-bit word of an object. Objects never change, so each word is read once."""
         return self.reuse(f"{value}[{word}]", lambda: self.read_id(self.point_to(value, word)))
 
     def read_item(self, value: Operand, position: Operand) -> Operand:
@@ -164,10 +167,9 @@ class ShapeWriter(SpeculatingWriter):
         return value in self.terms and self.shapes.guess_sequence(self.terms[value])
 
     def fix_domain(self, function: Operand) -> int | None:
-        """Returns the domain that a function has always had, and requires it; None if there is
-        none.
+        """Returns the domain that a function has had in all samples, and requires it; else None.
 
-        For a variable, the test is made once, at the start of the function.
+        For a variable, the test is made once, at the start of the generated function.
         """
         if isinstance(function, int):
             is_function = class_of(function) == h.FUNCTION
@@ -188,7 +190,7 @@ class ShapeWriter(SpeculatingWriter):
         self.require(self.compare("eq", self.read_word(function, h.DOMAIN), domain))
 
     def find_key(self, domain: int, key: Operand) -> tuple[Operand, Operand]:
-        """The position of a value in a constant set, and the condition that it has one."""
+        """Emits the position of a value in a constant set, and the condition that it has one."""
         keys = self.shapes.heap.items(domain)
         if (key, domain) in self.positions:
             return self.positions[key, domain], 1
@@ -234,6 +236,7 @@ class ShapeWriter(SpeculatingWriter):
             if folded is not None:
                 return folded
         call = partial(Writer.call, self, kernel, *arguments)
+        # The fourth argument of `select`, a flag, goes into the tag, so the entry stays narrow.
         if kernel == "select":
             return self.look_up("select again" if arguments[3] else kernel, arguments[:3], call)
         return self.look_up(kernel, arguments, call)
@@ -275,6 +278,7 @@ class ShapeWriter(SpeculatingWriter):
         entry = self.compute(f"getelementptr [{size} x i64], ptr {table}, i64 {index}")
         places = [self.compute(f"getelementptr i64, ptr {entry}, i64 {n}") for n in range(size)]
         result = self.compute(f"getelementptr i32, ptr {places[-1]}, i64 1")
+        # The entry matches if no bit differs in any operand, which takes only one branch.
         different = self.compute(f"xor i64 {self.read_id(places[-1])}, {last}")
         for place, word in zip(places, words):
             own = self.compute(f"xor i64 {self.load(place)}, {word}")
@@ -282,6 +286,7 @@ class ShapeWriter(SpeculatingWriter):
 
         def fill() -> Operand:
             value = compute()
+            # The result of a kernel that has failed is meaningless, and must not be cached.
             self.require(self.compare("eq", self.load(self.word(h.STATUS)), 0))
             for place, word in zip(places, [*words, last], strict=True):
                 self.store(place, word)
@@ -318,6 +323,8 @@ def _test_equal(code: ShapeWriter, left: Operand, right: Operand) -> Operand | N
     """Compares two ids, after making sure that TLC could compare their values without an error."""
     if left == right:
         return 1
+    # If one side, preferably a constant, is a scalar, the classes decide whether they are
+    # comparable.
     sides = [(left, right), (right, left)]
     for known, other in sorted(sides, key=lambda side: not isinstance(side[0], int)):
         guessed = code.guess_class(known)
@@ -328,6 +335,7 @@ def _test_equal(code: ShapeWriter, left: Operand, right: Operand) -> Operand | N
     is_equal = code.compare("eq", left, right)
     if code.guess_class(left) is None and code.guess_class(right) is None:
         return None
+    # Different sets or functions may have incomparable parts, for which `check_pair` fails.
     code.choose(is_equal, lambda: 0, partial(code.call_cached, "check_pair", left, right))
     return is_equal
 
@@ -356,6 +364,7 @@ def _narrow(code: ShapeWriter, value: Operand) -> Operand:
 
 
 def _test_order(relation: str, code: ShapeWriter, left: Operand, right: Operand) -> Operand:
+    """Emits `<` for the relation "slt", or `<=` for "sle"."""
     if isinstance(left, int) and isinstance(right, int) and left & right & h.SMALL_BIT:
         return int(decode_number(left) < decode_number(right) + (relation == "sle"))
     return code.compute(f"icmp {relation} i32 {_narrow(code, left)}, {_narrow(code, right)}")
@@ -374,8 +383,7 @@ def _test_natural(code: ShapeWriter, value: Operand) -> Operand | None:
 
 
 def _calculate(operation: int, code: ShapeWriter, left: Operand, right: Operand) -> Operand | None:
-    """Adds or subtracts two small numbers directly on their ids, and requires that the result
-    fits."""
+    """Adds or subtracts small numbers directly on their ids, and requires that the result fits."""
     operation &= ~h.INTERMEDIATE
     if isinstance(left, int) and isinstance(right, int):
         return code.fold("calculate", [], [operation, left, right])
@@ -403,10 +411,15 @@ def _count_elements(code: ShapeWriter, elements: Operand) -> Operand:
 
 
 def _item(code: ShapeWriter, collection: Operand, position: Operand) -> Operand:
+    r"""Emits the item at a position. For a constant set, it notes that position and the class.
+
+    In `\A n \in Node : pc[n] = ...`, the position of n in the domain of `pc` is then known.
+    """
     item = code.read_item(collection, position)
     if isinstance(collection, int) and isinstance(item, str) and class_of(collection) == h.SET:
         code.positions[item, collection] = position
         items = code.shapes.heap.items(collection)
+        # Unlike `class_of`, this tells big numbers from small ones.
         classes = {own & h.CLASS_MASK if own & 3 == h.ATOM_BIT else class_of(own) for own in items}
         if len(classes) == 1 and h.BIG_NUMBER not in classes:
             code.classes[item] = classes.pop()
@@ -424,6 +437,7 @@ def _test_contains(code: ShapeWriter, elements: Operand, value: Operand) -> Oper
     code.require(code.has_class(value, guessed))
     length = _count_elements(code, elements)
     code.require(code.compare("ule", length, SCANNED))
+    # The value must be comparable with the elements, whose common class is stored in the set.
     if guessed != h.MODEL_VALUE:
         common = code.read_word(elements, h.ELEMENT_CLASS)
         classes = [code.compare("eq", common, own) for own in (guessed, h.MODEL_VALUE)]
@@ -445,7 +459,8 @@ def _test_contains(code: ShapeWriter, elements: Operand, value: Operand) -> Oper
 
 
 def _test_listed(code: ShapeWriter, elements: int, value: Operand) -> Operand | None:
-    """Is a value in a constant set of scalars?"""
+    """Tests whether a value is in a constant set, if that is small and has scalars of one class."""
+    # For what is no set, the id 0 counts as an object below, so the kernel is left to refuse it.
     items = code.shapes.heap.items(elements) if class_of(elements) == h.SET else [0]
     classes = set(map(class_of, items[:MAX_FOLDED])) - {h.MODEL_VALUE}
     if len(items) > MAX_FOLDED or len(classes) > 1 or not all(map(_is_scalar, classes)):
@@ -462,7 +477,10 @@ def _test_listed(code: ShapeWriter, elements: int, value: Operand) -> Operand | 
 def _find_entry(
     code: ShapeWriter, function: Operand, key: Operand
 ) -> tuple[Operand, Operand] | None:
-    """The position of a key, and the condition that the function has it."""
+    """Emits the position of a key, and the condition that the function has it.
+
+    Returns None unless the function is guessed to have a fixed domain, or to be a sequence.
+    """
     if domain := code.fix_domain(function):
         return code.find_key(domain, key)
     if not code.guess_sequence(function):
@@ -487,8 +505,7 @@ def _apply(code: ShapeWriter, function: Operand, key: Operand) -> Operand | None
 
 
 def _peek(code: ShapeWriter, function: Operand, key: Operand) -> Operand:
-    """Emits `function[key]` for the key of a cache, where a missing entry gives 0 and no
-    failure."""
+    """Emits `function[key]` for the key of a cache: a missing entry gives 0, and no failure."""
     is_function = function not in code.partial and code.guess_class(function) == h.FUNCTION
     entry = _find_entry(code, function, key) if is_function else None
     if entry is None:

@@ -60,7 +60,10 @@ class Move:
 
 
 class Simulator:
-    """Runs the walkers of one simulation. An extra one repeats walks.
+    """Runs the walkers of one simulation: one for each thread, and an extra one for `repeat`.
+
+    A walker's array `q` has the fields that it shares with the machine code of the walks, which
+    returns an *outcome* such as PAUSED or WRONG (../kernels/walks/tla_fields.py).
 
     The methods raise TooWide, NotCompilable, and the exceptions of limits and interrupts.
 
@@ -90,6 +93,7 @@ class Simulator:
         self._evaluator = machine.fallback.evaluator
         self._inherits = inherits
         self._end = end
+        # The walks of a round, which grow if it is short. `_PERIODIC` is evaluated between rounds.
         self._round_walks = 1 if machine.model.periodic else threads
         # Each thread's checkpoints: at the start, before the last round, and after a repeated walk.
         self._first: list[Checkpoint] = []
@@ -101,12 +105,11 @@ class Simulator:
             walker.set(settings)
 
     def add_up(self, field: int) -> list[int]:
-        """The sums of an array over all threads."""
+        """Returns the sums over all threads of the array in a field of the walkers."""
         return list(map(int, np.sum([walker.buffers[field] for walker in self.walkers], axis=0)))
 
     def count_generated(self) -> int:
-        """Returns the generated states. Each thread has counted the initial ones; they count
-        once."""
+        """Returns the generated states. The initial ones count once, not for each thread."""
         total = sum(int(walker.q[fields.GENERATED]) for walker in self.walkers)
         return total - sum(checkpoint.generated for checkpoint in self._first[1:])
 
@@ -149,7 +152,8 @@ class Simulator:
             self._check(ended.q[fields.OUTCOME])
         elif ended:
             self.failure = ended
-            # The totals must not show how far the other threads happened to get.
+            # The totals must not show how far the other threads happened to get. So they repeat the
+            # round silently, up to the failing walk.
             others = [walker for walker in self.walkers if walker is not ended]
             for walker, checkpoint, total in zip(self.walkers, self._latest, totals, strict=True):
                 if walker in others:
@@ -168,6 +172,8 @@ class Simulator:
 
         def advance(walker: Walker) -> int:
             outcome: int = WALKS.advance(walker.address)
+            # The outcomes after HALTED are TOO_WIDE and WRONG. The other threads then only have to
+            # finish their walks with lower numbers.
             if outcome > fields.HALTED or walker.has_exited:
                 walker.q[fields.OUTCOME] = outcome
                 ended.append(walker)
@@ -231,6 +237,7 @@ class Simulator:
         thread = number % len(self.walkers)
         known = self._first[thread], self._latest[thread], self._repeated.get(thread)
         start = max((each for each in known if each and each.walk <= number), key=lambda x: x.walk)
+        # If walks inherit registers, the thread's earlier walks since the checkpoint run first.
         walker.restore(start if self._inherits else replace(start, walk=number))
         while walker.walk < number:
             if self._resume(number, self._max_heap) == fields.WRONG:
@@ -250,8 +257,7 @@ class Simulator:
         return registers, moves
 
     def _resume(self, end: int, max_heap: int) -> int:
-        """Runs the repeating walker up to the walk `end`. With `max_heap` 0 it pauses at each
-        step."""
+        """Runs the repeating walker up to the walk `end`. With `max_heap` 0, each step pauses."""
         words = self.machine.heap.words
         if words[heap_fields.TOP] > self._max_heap or words[heap_fields.FULL]:
             self._collect_garbage()

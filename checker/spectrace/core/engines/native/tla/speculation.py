@@ -12,6 +12,9 @@ path, and unrolls short loops.
 Whether unrolling or inlining pays shows only once the code is written. So `attempt` writes it under
 a limit, and takes it back if that is exceeded. Limits are on lines of IR and on *work*, an estimate
 of the instructions that one run executes.
+
+The base class (writer.py) has the plain instructions and control flow. A condition is a register,
+or 0 or 1 if it is known at compile time.
 """
 
 from __future__ import annotations
@@ -81,10 +84,12 @@ class SpeculatingWriter(Writer):
         """About how many instructions a run of the code so far takes."""
         self._frequency = 1.0  # a guess of how often the code at this point runs
         self._available: dict[str, Operand] = {}  # instructions whose results are at hand
-        self._optional: dict[Operand, tuple[Operand, int]] = {}  # a constant if ..., or else 0
-        self._limits: tuple[_Limit, ...] = ()
-        self._is_unrolled = False  # the innermost loop
+        # For each register that holds `constant if condition else 0`: that condition and constant.
+        self._optional: dict[Operand, tuple[Operand, int]] = {}
+        self._limits: tuple[_Limit, ...] = ()  # of the attempts that are open, outermost first
+        self._is_unrolled = False  # is the innermost open loop unrolled?
         self._prologue = ["br label %prologue", "prologue:"]
+        # The last block of the prologue, and the results that are available there.
         self._prologue_end: tuple[str, dict[str, Operand]] = "prologue", {}
         self._block = "body"
 
@@ -124,6 +129,7 @@ class SpeculatingWriter(Writer):
         return super().compute(instruction)
 
     def compare(self, relation: str, left: Operand, right: Operand) -> Operand:
+        # In this range, signed and unsigned relations agree, so "slt" and "ult" are both "lt".
         if isinstance(left, int) and isinstance(right, int) and 0 <= left | right < 2**63:
             return int(_RELATIONS[relation[-2:]](left, right))
         return super().compare(relation, left, right)
@@ -158,8 +164,7 @@ class SpeculatingWriter(Writer):
         self._start(following)
 
     def rarely(self, is_usual: Operand, usual: Operand, write_rare: Code) -> Operand:
-        """Emits `usual` if `is_usual`, and else the code of `write_rare`, whose work does not
-        count."""
+        """Emits `usual` if `is_usual`, and else the code of `write_rare`, as if it cost nothing."""
         before, rare, after = self._block, self._new_label(), self._new_label()
         self._lines.append(f"br i1 {is_usual}, label %{after}, label %{rare}{_LIKELY}")
         self._start(rare)
@@ -194,6 +199,7 @@ class SpeculatingWriter(Writer):
 
     @contextmanager
     def region(self) -> Iterator[None]:
+        """A block of code that may not run, so its results and tests are forgotten after it."""
         outer = self._available, self._frequency
         self._available = dict(self._available)
         self._frequency *= BRANCH_SHARE
@@ -210,7 +216,7 @@ class SpeculatingWriter(Writer):
         try:
             result = write()
         except _TooLong as error:
-            if error.args[0] is not limit:
+            if error.args[0] is not limit:  # an enclosing attempt has failed
                 raise
             del self._lines[start:]
             vars(self).update(before)
@@ -219,8 +225,7 @@ class SpeculatingWriter(Writer):
         return result
 
     def loop(self, times: Operand, body: Callable[[Operand], Operand | None]) -> Operand:
-        # A count that is either a constant or 0 becomes a branch around a loop that can be
-        # unrolled.
+        # A count that is a constant or 0 becomes a branch around a loop that can be unrolled.
         if times in self._optional:
             condition, most = self._optional[times]
             return self.choose(condition, lambda: self.loop(most, body), lambda: 0)
@@ -243,11 +248,14 @@ class SpeculatingWriter(Writer):
         return index
 
     def _unroll(self, times: int, body: Callable[[Operand], Operand | None]) -> Operand:
-        """Writes the body once for each index. Returns the index at which it is done, or
-        `times`."""
+        """Writes the body once for each index. Returns the index at which it is done, or `times`.
+
+        The body returns the condition for leaving the loop: 1 for always, 0 or None for never, or a
+        register.
+        """
         after = self._new_label()
         exits: list[str] = []
-        available: dict[str, Operand] = {}  # at the first exit
+        available: dict[str, Operand] = {}  # at the first exit, which all later paths have passed
         last = times
         for index in range(times):
             with self.repetition():

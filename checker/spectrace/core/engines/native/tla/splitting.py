@@ -53,6 +53,7 @@ def choose_partitions(machine: Machine, rows: Rows, remaining: float) -> list[Pa
     is_long = remaining >= MUCH_REMAINING
     ids = np.ascontiguousarray(rows[:, machine.key_words :]).view(np.uint32)
     is_filling = machine.heap.words[h.TOP] >= MIN_HEAP_BYTES * len(rows)
+    # The ids of the distinct values of each variable.
     columns = [sorted(set(ids[:, place].tolist())) for place in machine.layout.places]
     most = max(columns, key=len)
     # Splitting is urgent if the heap fills quickly, and one variable has a new value in many
@@ -63,7 +64,7 @@ def choose_partitions(machine: Machine, rows: Rows, remaining: float) -> list[Pa
     with machine.borrow() as context:
         for index, values in enumerate(columns if is_urgent or remaining >= SOME_REMAINING else []):
             sample = values[:: 1 + len(values) // MAX_SAMPLED]
-            if any(value & h.SCALAR_BITS for value in sample):
+            if any(value & h.SCALAR_BITS for value in sample):  # not all are sets or functions
                 continue
             is_constant = len({_keys_of(machine.heap, value) for value in sample}) == 1
             share = STATES_PER_FUNCTION if is_constant else STATES_PER_COLLECTION
@@ -86,8 +87,11 @@ def _choose_partition(
     distinct = {key for domain in set(domains) for key in heap.items(domain)}
     if len(distinct) > MAX_KEYS:
         return None
+    # Making a set of the keys sorts them in TLC's order.
     keys = list(heap.items(context.intern("make_set", list(distinct), True)))
-    # Under symmetry, no permutation may move a key to another part.
+    # Under symmetry, no permutation may move a key to another part. So a cut is made only at a
+    # number or string, or between records or tuples that differ in a *prefix*, their first entries,
+    # which no permutation changes.
     is_symmetric = bool(machine.canonicalizer.permutations)
     by_prefix = is_symmetric and all(_has_fields(heap, key) for key in keys)
 
@@ -102,6 +106,7 @@ def _choose_partition(
     if not chosen:
         return None
     pivots = context.intern("make_set", [keys[position] for position in chosen], True)
+    # A *pivot* is the first key after a cut. Every key must be comparable with all of them.
     if any(PARTS.find_part(context.address, pivots, by_prefix, key) < 0 for key in keys):
         return None
     return Partition(index, heap.decode(pivots), by_prefix)
@@ -141,6 +146,7 @@ def _choose_cuts(hashes: Hashes, cuts: list[int]) -> list[int]:
     def weigh(start: int, cut: int, end: int) -> int:
         return count_values(start, cut) + count_values(cut, end)
 
+    # For each range of keys, the number of its distinct values in the sample.
     parts = {(0, hashes.shape[1] - 1): len(hashes)}
     while len(parts) < MAX_PARTS:
         inside = {(start, end): [cut for cut in cuts if start < cut < end] for start, end in parts}

@@ -14,11 +14,14 @@ number of generated states, the code counts the ways, passes the guard once, and
 difference.
 
 Conjuncts that run rarely, or that follow several branches, become a *unit*: a function of their
-own. ENABLED uses the same code, but stops at the first step (`Goal.is_test`). For anything else
-the code raises a *doubt*, and the reference evaluator in Python takes all steps of the state.
+own. ENABLED uses the same code, but stops at the first step (`Goal.is_test`), and a simulation may
+try the branches in random order (`Goal.draws_values`). At a conjunct of any other form, such as
+`x' > x` with a missing x', the code raises a *doubt*, and the reference evaluator in Python takes
+all steps of the state.
 
-The functions write LLVM IR through `code` (emitter.py). Numbers of ways are held as ids of values,
-where n is 2n + 1.
+The functions write LLVM IR through `code` (emitter.py). The body of a loop returns whether to leave
+it, usually by `has_stopped`: after a doubt or a halt, or when no more steps are wanted. Numbers of
+ways are held as ids of values, where n is 2n + 1, so that a unit can cache them like any value.
 """
 
 from __future__ import annotations
@@ -113,8 +116,11 @@ def _draw_disjunct(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guard
 
 
 def _solve_disjunct(code: Emitter, todo: Conjuncts, goal: Goal, guards: int) -> None:
-    """Solves one disjunct. What its first guard reads, such as `pc[self]`, is reused by the
-    next."""
+    """Solves one disjunct, and lets the next reuse what it has evaluated, such as `pc[self]`.
+
+    That is only what was evaluated outside of all branches, and reads no variable that it may
+    assign.
+    """
     with code.scope():
         solve(code, todo, goal, guards)
         computed = code.known
@@ -124,6 +130,7 @@ def _solve_disjunct(code: Emitter, todo: Conjuncts, goal: Goal, guards: int) -> 
 
 
 def _finish(code: Emitter, goal: Goal) -> None:
+    """Emits the end of a step. A variable without a value is left to the reference evaluator."""
     if goal.is_test:
         code.call("stop")
     else:
@@ -190,6 +197,7 @@ def _solve_guard(code: Emitter, guard: Term, rest: Conjuncts, goal: Goal, guards
         solve(code, rest, goal, guards + 1)
         return code.check("has_stopped")
 
+    # Each repetition may set registers or draw other values. The shift turns the id into a number.
     if code.units.is_stateful:
         code.loop(code.compute(f"lshr i64 {ways}, 1"), repeat)
         return
@@ -235,6 +243,8 @@ def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards
         term = code.analysis.filter_by_guards(term, goal.missing)
     name = term.data
     body = term.operands[1]
+    # The rest is nested in this loop, but means an outer binding of the name. So the loop gets
+    # another name.
     if any(name in later.free for later in rest):
         name = code.units.name_for(term)
         body = substitute(body, {term.data: name})
@@ -252,13 +262,14 @@ def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards
     elif _needs_few_subsets(term.operands[0], goal):
         _visit_subsets(code, term.operands[0], bind_and_visit)
     else:
+        # A guard that is moved before the loop must still be evaluated in all its ways, which may
+        # fail.
         passes = _has_way if goal.missing else None
         code.each(name, *code.list_candidates(term, goal.missing, passes), visit)
 
 
 def _needs_few_subsets(collection: Term, goal: Goal) -> bool:
-    """Is this a `SUBSET S` in an ENABLED? That ends at its first step, so listing all is a
-    waste."""
+    """Is this a `SUBSET S` in an ENABLED? That ends at its first step, so not all are needed."""
     is_varying = bool(collection.free) and not collection.has_effects
     return goal.is_test and collection.kind is Kind.POWERSET and is_varying
 
@@ -277,7 +288,16 @@ def _visit_subsets(code: Emitter, powerset: Term, visit: Callable[[Operand], Ope
 
 
 def _can_enter(code: Emitter, call: Term, rest: Conjuncts, goal: Goal) -> bool:
-    """Can the conjuncts after a recursive action run within its deepest call?"""
+    """Can a call of a recursive action be compiled, with the conjuncts `rest` after it?
+
+    `_solve_call` makes one unit of the body and `rest`, and runs it with the parameters bound. So:
+
+    - The arguments are evaluated first. They must read no missing variable, and listing them must
+      not change which random values are drawn.
+    - `rest` must not read a parameter that the call binds to another value.
+    - A recursive call must be a last conjunct. Otherwise each level would add conjuncts to `rest`,
+      and need another unit.
+    """
     if code.analysis.hides_draws(call):
         return False
     for parameter, argument in zip(call.data.parameters, call.operands, strict=True):
@@ -290,6 +310,7 @@ def _can_enter(code: Emitter, call: Term, rest: Conjuncts, goal: Goal) -> bool:
 
 
 def _solve_call(code: Emitter, call: Term, rest: Conjuncts, goal: Goal) -> None:
+    """Solves the body of a recursive action and then `rest`, in one unit that may call itself."""
     function = call.data
     unit = code.units.get(Mode.STEPS, make(Kind.AND, function.body, *_share(code, rest)), goal)
     arguments = [code.value(operand) for operand in call.operands]
@@ -310,7 +331,7 @@ def _solve_composition(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -
     if term.data == BEGIN:
         with code.preserve(term.operands):
             solve(code, rest, Goal(frozenset(term.operands), goal.is_test, goal))
-    elif term.data == END:
+    elif term.data == END:  # its operands are the names in between, and then their defaults
         assert goal.outer
         half = len(term.operands) // 2
         for name, default in zip(term.operands[:half], term.operands[half:], strict=True):
@@ -336,6 +357,10 @@ def _count_intermediate_state(code: Emitter) -> None:
 
 
 def _evaluate_enabled(code: Emitter, term: Term) -> Operand:
+    """The rule for ENABLED, whose `data` are the primed variables that it may assign.
+
+    A finished step sets the status STOPPED, which `resume` turns into TRUE.
+    """
     with code.preserve(sort_terms(term.data)), code.until_stopped():
         solve(code, term.operands, Goal(frozenset(term.data), is_test=True))
     return code.call("resume")
@@ -357,6 +382,7 @@ def count_ways(code: Emitter, guard: Term) -> Operand:
 
 
 def _has_way(code: Emitter, guard: Term) -> Operand:
+    """Tests a guard like `code.test`, but evaluates all its ways, as TLC does."""
     if not code.analysis.has_ways(guard):
         return code.test(guard)
     return code.compare("ugt", count_ways(code, guard), NO_WAY)

@@ -104,7 +104,7 @@ class Units:
         self.partitions = partitions
         self.variables = variables
         self.row_constraint: Term | None = None
-        """The constraint on the next state, if it alone decides whether a step gets a row."""
+        """The constraint on the next state, if steps need no other check; flat.py inlines it."""
         self.expand_composition = cache(partial(expand_composition, variables=variables))
         self.analysis = analysis
         self.encode_constant = encode_constant
@@ -117,7 +117,7 @@ class Units:
         self.uses: Counter[Term] = Counter()
         """How often each term is an operand."""
         self.homes: dict[Term, Unit] = {}
-        """For each costly term without a memo, the unit whose code includes it."""
+        """For each costly term that gets no unit at its first use, the unit of that use."""
         self.origins: dict[Term, Term] = {}
         """For some terms that were made for the code, the term that they are a part of."""
         self.by_number: dict[int, Unit] = {}
@@ -131,6 +131,7 @@ class Units:
         return self._known.get((mode, term, None))
 
     def get(self, mode: Mode, term: Term, goal: Goal | None = None) -> Unit:
+        """Returns the unit for a term, and creates it if it is new. The number 0 means no unit."""
         unit = self._known.get((mode, term, goal))
         if unit is not None:
             return unit
@@ -138,7 +139,7 @@ class Units:
         if number == h.MAX_UNITS:
             raise NotCompilable("the model is too large to compile")
         has_memo = mode in (Mode.VALUE, Mode.REFERENCE, Mode.WAYS)
-        has_memo &= self._memos or not term.free
+        has_memo &= self._memos or not term.free  # a constant has a memo without keys
         unit = Unit(number, mode, term, goal, self.list_keys(term) if has_memo else None)
         self._known[mode, term, goal] = self.by_number[number] = unit
         if mode is not Mode.REFERENCE:
@@ -167,12 +168,18 @@ class Units:
         return self._words.setdefault(name, h.BOUND_NAMES + len(self._words))
 
     def name_for(self, purpose: Hashable) -> Term:
-        """A bound name that is the same for the same purpose, so that its terms share memos."""
+        """Returns a bound name for a temporary value. The same purpose gives the same name.
+
+        Terms that are made with it are then equal too, and share their code and memos.
+        """
         if purpose not in self._names:
             self._names[purpose] = new_bound("value")
         return self._names[purpose]
 
 
 def is_in_state(name: Term) -> bool:
-    """Is this a VARIABLE or NEXT term whose value is a part of a state?"""
+    """Is a name stored in a state? Bound names are not, nor the variables with the index -1.
+
+    These exist only within an ENABLED or a composition, and are stored in the context.
+    """
     return name.kind is not Kind.BOUND and name.data.index >= 0

@@ -120,13 +120,14 @@ class WalkMachine(Machine):
         self.units.is_stateful |= any(instance.draws_values for instance in self.instances)
         if self.has_effects or self.units.is_stateful:
             self.fallback.prepare = lambda context: self.walkers[context].lend_registers()
-        del self._roots[heap_fields.STEPS]
+        del self._roots[heap_fields.STEPS]  # so that `Next` as a whole is not compiled
         with self.borrow() as context:
             records = [self._make_record(instance, context) for instance in self.instances]
         width = max(map(len, records))
         self.records = np.array([row + [0] * (width - len(row)) for row in records], np.int64)
         self.compile()
-        self.heap.words[heap_fields.STEPS] = records[-1][fields.UNIT]  # to blame for slowness
+        # Time in Python that has no other cause is charged to this unit (fallback.py).
+        self.heap.words[heap_fields.STEPS] = records[-1][fields.UNIT]
 
     def _make_record(self, instance: Instance, context: Context) -> list[int]:
         """Returns the words that describe an instance to the kernel.
@@ -171,8 +172,11 @@ class Checkpoint:
 
 
 class Walker(KernelArguments):
-    """One thread of a simulation. `q` has its fields, which ../kernels/walks/tla_fields.py
-    lists."""
+    """One thread of a simulation: its registers, and what it shares with the loop of the walks.
+
+    `q` has the fields that ../kernels/walks/tla_fields.py lists, and `buffers` the arrays that they
+    point to. `context` is the thread's memory for running the model's code.
+    """
 
     def __init__(self, machine: WalkMachine, context: Context) -> None:
         super().__init__(0)
@@ -191,6 +195,7 @@ class Walker(KernelArguments):
             self.q[field] = self._add_statistic(name)
         bank[STATISTIC + "action"] = "Init"
         self._duration = ctypes.c_int64.from_address(self._add_statistic("duration"))
+        # Actions are numbered from 1, and 0 is the initial predicate.
         counters = [self._add_statistic(f"steps of {name}") for name in ("", *machine.actions)]
         self.set(
             {
@@ -248,8 +253,7 @@ class Walker(KernelArguments):
 
     @contextmanager
     def lend_registers(self) -> Iterator[None]:
-        """Returns a block in which the reference evaluator sees this walker's registers and
-        counts."""
+        """A block in which the reference evaluator sees this walker's registers and counts."""
         context = self._evaluator.context
         own = context.statistics
         context.statistics = copy.copy(own)
@@ -275,7 +279,7 @@ class Walker(KernelArguments):
         return {name: times for name, times in counts.items() if times}
 
     def offer_by_reference(self) -> int:
-        """Does the work of the current instance's code, which has given up."""
+        """Has the reference evaluator offer the steps of the instance whose code has given up."""
         words = self._context.words
         instance, _ = self.list_attempts()[-1]
         self.machine.fallback.expansions += 1

@@ -56,6 +56,7 @@ def find_witnesses(
                 for predicate, unit in units.copy().items():
                     arrays = rows, states, NO_EDGES, truths
                     done = STEPS.evaluate_formula(context.address, unit, *arrays)
+                    # The kernel stops at an error, so `done` is then the position of that state.
                     hits = np.flatnonzero(truths[:done])
                     if len(hits) or done < len(states):
                         witnesses[predicate] = rows[first + min(hits, default=done)].copy()

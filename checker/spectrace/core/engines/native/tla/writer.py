@@ -1,5 +1,4 @@
-"""Builds the text of one LLVM IR function: the lowest layer of the compiler from TLA+ to machine
-code.
+"""Builds the text of one LLVM IR function: the lowest layer of the compiler for TLA+.
 
 The function takes the address of a *context*, the memory of the running thread (`%c`, or `%p` as a
 pointer), and returns the *id* of an interned value. Nearly every operator is one call of a
@@ -158,6 +157,7 @@ class Writer:
         return self._short_circuit(tests, True)
 
     def _short_circuit(self, tests: Sequence[Code], decisive: bool) -> Operand:
+        """Emits tests in order until one gives `decisive`: False for "and", True for "or"."""
         if not tests:
             return int(not decisive)
         condition = tests[0]()
