@@ -22,4 +22,12 @@ action Bad
     for a in Node
         d[a] := d[a] * 2
         n += d[a]  #!
+def asks(a: Node, b: Node, k: 0..1): bool = (sent M(a)) if k == 0 else asks(b, a, k - 1)
+def keeps(a: Node, b: Node, k: 0..1): bool = (sent M(a)) if k == 0 else keeps(a, b, k - 1)
+action Recursive(b: Node)
+    for a in Node
+        if keeps(a, b, 1)
+            send M(a)
+        if asks(a, b, 1)  #!
+            send M(a)
 invariant I: n < 3 and some == {}

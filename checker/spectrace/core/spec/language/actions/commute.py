@@ -145,12 +145,13 @@ class Commute:
                     self._error(e if e.span else st, what, hint)
 
     def _network_reads(
-        self, e: ir.Expr, loop_names: frozenset[str], seen: frozenset[str] = frozenset()
+        self, e: ir.Expr, loop_names: frozenset[str], seen: frozenset[object] = frozenset()
     ) -> Iterator[tuple[ir.Sent | ir.InFlight, set[int]]]:
         """Yields each read of the network in `e`, with the positions of the loop variable in it.
 
         loop_names: the names that stand for the loop variable.
-        seen: the definitions that were already visited.
+        seen: the definitions that were already visited, each with its names for the loop variable.
+            A recursive call may pass that variable in another position, as in `f(b, a)`.
         """
         match e:
             case ir.InFlight():
@@ -164,8 +165,8 @@ class Commute:
                     for (n, _), a in zip(d.locals, e.args, strict=False)
                     if _is_local(a, loop_names)
                 )
-                if d.body is not None and e.name not in seen:
-                    yield from self._network_reads(d.body, inner, seen | {e.name})
+                if d.body is not None and (e.name, inner) not in seen:
+                    yield from self._network_reads(d.body, inner, seen | {(e.name, inner)})
         for c in parts(e):
             yield from self._network_reads(c, loop_names, seen)
 
