@@ -74,6 +74,14 @@ def test_a_limit_is_reported(spare: Path) -> None:
     assert answer.lines()[-1] == "not all states were explored: one, other"
 
 
+def test_a_search_that_ends_at_a_violation_is_reported(spare: Path) -> None:
+    """`More` can happen, but only after the invariant has failed."""
+    spare.write_text(SPEC.replace("got <= 1", "seen == 0"))
+    answer = unused(spare)
+    assert "More" in [each.name for each in answer.found]
+    assert answer.partly == ["one", "other"]
+
+
 def test_nothing_is_unused(cli: Command) -> None:
     assert (
         cli("show", "two_phase_commit", "--unused").out

@@ -2,8 +2,8 @@
 
 Variables and message fields are judged statically: they are needed if a guard or property depends
 on them, so a counter that only feeds itself is unused. Actions and enum members are judged by
-exploring the instances, so the report names those that were skipped or hit a limit. A search also
-ends at its first violation, and what happens only after that counts as unused.
+exploring the instances, so the report names those that were skipped, or whose search ended at a
+limit or a violation.
 
 A line `discard EXPR` in a message handler says that the message can never be of use again, so that
 it can leave the network. It is reported if it discards nothing, or if the analysis behind
@@ -24,7 +24,6 @@ import numpy as np
 from spectrace.core.base import arguments
 from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.errors import UnsupportedError
-from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.source import Span
 from spectrace.core.engines.native.run import Exploration
@@ -82,7 +81,7 @@ class UnusedDeclaration:
 class Unused(CommandResult):
     """The declarations that no instance needs.
 
-    partly: the instances that were not fully explored, because they are slow or hit a limit.
+    partly: the instances that were not fully explored: they are slow, hit a limit or fail.
     """
 
     model: Model
@@ -142,7 +141,7 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
                 explore_with(instance, limits, False) as (exploration, result),
             ):
                 unseen.mark_reached(exploration, result.fired)
-                if result.stopped_by not in (None, StopCause.EVENT):
+                if result.stopped_by:
                     report.partly.append(decl.name)
     findings = sorted(
         [*unseen.report(), *_find_unneeded_discards(model, end)],
