@@ -108,6 +108,7 @@ def test_the_command(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
         ('key = "peer", ', "", "`peers` of `learn` should be"),
         ("line =", "lines =", "the file has no `lines`"),
         ("[meta]", "[meta", "not TOML"),
+        ("%H:%M:%S", "%H:%M:%M", "a.log:3: `10:00:02` is not a time"),
         ("%H:%M:%S", "%H-%M", "a.log:3: `10:00:02` is not a time"),
         (r"^(?P<name>\w+)\.log", "^(?P<name>zk)", "a.log: its name does not match `file`"),
     ],
@@ -118,6 +119,12 @@ def test_errors(folder: Path, old: str, new: str, expected: str) -> None:
     with pytest.raises(UsageError) as why:
         events(folder, "a.log")
     assert expected in why.value.text
+
+
+def test_a_date_in_the_header(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    (folder / "rules.toml").write_text(RULES.replace('impl = "toy"', "day = 2026-03-04"))
+    assert run(["extract", str(folder / "rules.toml"), str(folder / "a.log")]) == 0
+    assert json.loads(capsys.readouterr().out.splitlines()[0])["day"] == "2026-03-04"
 
 
 def test_a_missing_log(folder: Path) -> None:

@@ -132,3 +132,10 @@ def test_two_kinds_of_process_get_their_own_nodes(tmp_path):
     assert spectrace.validate(spec, log, strict=True).exit == 0
     log.write_text(log.read_text().replace('"posts": 2', '"posts": 3'))
     assert spectrace.validate(spec, log).verdict == "reject"
+
+
+def test_a_time_with_more_digits_than_a_float(tmp_path, capsys):
+    log = tmp_path / "log.ndjson"
+    log.write_text('{"node": "r1", "ev": "prepare", "ts": 1772618401.123456789}\n')
+    assert run(["new", "--binding", str(log), "-o", "-"]) == 0
+    assert "number: 1772618401.123456789" in capsys.readouterr().out

@@ -78,9 +78,10 @@ def test_times_without_a_year_or_day_wrap_around() -> None:
     )
 
 
-def test_an_unknown_zone() -> None:
-    with pytest.raises(UsageError, match="`Mars` is not a time zone"):
-        TimeReader(zone="Mars")
+@pytest.mark.parametrize("zone", ["Mars", "+25:00", "-2399"])
+def test_an_unknown_zone(zone: str) -> None:
+    with pytest.raises(UsageError, match="` is not a time zone"):
+        TimeReader(zone=zone)
 
 
 @pytest.mark.parametrize(

@@ -471,7 +471,7 @@ def encode_events(events: list[dict[str, Any]], name: str) -> bytes:
 def _encode(event: dict[str, Any]) -> str:
     if _has_long_decimal(event):  # `json` would round it
         return escape_controls(json_text(event))
-    return json.dumps(event, separators=(",", ":"))
+    return json.dumps(event, separators=(",", ":"), default=str)  # TOML has dates
 
 
 def _has_long_decimal(x: Any) -> bool:

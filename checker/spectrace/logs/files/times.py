@@ -144,7 +144,7 @@ class TimeReader:
             form = f"%Y {form}"
         try:
             return self._seconds(datetime.strptime(text, form))
-        except ValueError:
+        except (ValueError, re.error):  # the latter if the format repeats a directive
             return None
 
     def _seconds(self, t: datetime) -> float | None:
@@ -184,7 +184,7 @@ def _zone(name: str) -> tzinfo | None:
 
     if not name:
         return None
-    if match := re.fullmatch(r"([+-])(\d\d):?(\d\d)", name):
+    if match := re.fullmatch(r"([+-])([01]\d|2[0-3]):?([0-5]\d)", name):
         offset = timedelta(hours=int(match[2]), minutes=int(match[3]))
         return timezone(-offset if match[1] == "-" else offset)
     if name in ("UTC", "Z"):

@@ -23,6 +23,7 @@ from typing import Any
 
 import msgspec
 
+from spectrace.core.interface.machine import WrittenFloat
 from spectrace.logs.files.lines import Log, json_text, no_lines_error
 
 # The usual names of fields, for each meaning.
@@ -39,7 +40,7 @@ MAX_LISTED = 12  # values listed per field
 MAX_REMEMBERED = 48  # values kept per field
 
 JSON_KINDS: dict[type, str] = {bool: "bool", int: "number", float: "number", str: "text"}
-JSON_KINDS |= {list: "list", dict: "object", type(None): "null"}
+JSON_KINDS |= {list: "list", dict: "object", type(None): "null", WrittenFloat: "number"}
 
 
 @dataclass
