@@ -239,6 +239,8 @@ class Member:
         return {**found, "last": [log[-1][1], log[-1][2]], "first": log[0][1]}
 
     def send(self, to: str, m: dict[str, Any]) -> bool:
+        # `ok` is logged: True, False if the receiver is down, or "partitioned". In the last case
+        # the message is dropped, but the library is told that it was sent.
         ok: Any = self.cluster.members[to].replica is not None
         if ok and self.cluster.apart(self.name, to):
             ok = "partitioned"
@@ -264,8 +266,7 @@ class Member:
         )
 
     def work(self, ev: str, run: Any, header: Any = None, **fields: Any) -> None:
-        """Calls `run` as one logged step of the kind `ev`, with what it did and the state
-        after it."""
+        """Calls `run` as one logged step of the kind `ev`, with its `ops` and the state after."""
         with self.log.step(ev, header, ts=round(CLOCK.now, 3), **fields) as self.step:
             try:
                 run()

@@ -27,6 +27,7 @@ def list_unchecked_properties(
     follower: what has evaluated the properties along the run; None if nothing has.
     reason, remedy: the texts for a safety property that is left out for no more specific reason.
     """
+    # `unhidden` is the whole spec, if the instance hides some of its ghost variables.
     model = instance.unhidden or instance.model
     safety = {x.name: model.place(x) for x in model.properties if x.kind != "reachable"}
     # These are about whole behaviours, such as liveness, and are left to `spectrace check`.
@@ -34,6 +35,7 @@ def list_unchecked_properties(
     places = safety | others
     account = Account()
 
+    # `supply` enters properties with a reason, and `account.use` subtracts them.
     def supply(names: Iterable[str], why: str, how: str = USE_CHECK) -> None:
         for name in filter(places.__contains__, names):
             account.supply(NotChecked(Unchecked.PROPERTY, name, why, how, places[name]))

@@ -34,8 +34,7 @@ class RecordedBehaviour:
         self.result = validate_record(model, [log], observe=self._observe)
 
     def _observe(self, replay: Replay, line: LogLine) -> None:
-        """Collects what a valid line adds: a node's initial values, a step, or a client's
-        request."""
+        """Collects what a valid line adds: initial values, a step, or a client's request."""
         follower = replay.follower
         self.states = self.states or [follower.state]
         if line.data.get("event") in ("start", "resume"):
@@ -47,10 +46,12 @@ class RecordedBehaviour:
                     continue
                 for n, state in enumerate(self.states):
                     value = follower.state[var.name]
+                    # A keyed variable is a map with one entry for each node.
                     if var.keyed:
                         value = state[var.name].set(node.identity, value[node.identity])
                     self.states[n] = {**state, var.name: value}
         elif follower.recent and not (self.steps and self.steps[-1] is follower.recent[-1]):
+            # The spec's latest step is a new one, so this line has made it.
             if call := self._invoked.pop((line.data["node"], str(line.data.get("cause"))), None):
                 self.causes[len(self.steps)] = call
             self.steps.append(follower.recent[-1])

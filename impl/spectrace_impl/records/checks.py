@@ -84,13 +84,11 @@ class RecordedNode:
 
 
 class LineChecks:
-    """Compares the messages, variables and clock in a line with those of the spec.
-
-    `Replay` adds the steps.
-    """
+    """The checks of one line. The subclass `Replay` sets the attributes below, and takes the
+    steps."""
 
     instance: Instance
-    follower: Follower
+    follower: Follower  # has the global state of the spec
     plain_reader: JsonDecoder
     display: Display
     nodes: dict[str, RecordedNode]
@@ -129,6 +127,8 @@ class LineChecks:
             return None
         if not self.earlier.take(message_id, source, once=not self.redelivers):
             return None
+        # The sender's clock is not in the record, so the line's own clock stands in for it. The
+        # receiver's entry is left out, and so must still advance by one.
         sender_clock = dict(clock) if isinstance(clock, dict) else {}
         sender_clock.pop(node.name, None)
         return SentMessage(source, node.name, *self._content(line), sender_clock)
@@ -174,6 +174,7 @@ class LineChecks:
 
     def _full_message(self, message: SentMessage) -> Rec:
         """A message with receiver and sender, as the spec has it."""
+        # The spec's value of a message has the fields, then any declared receiver and sender.
         declared = self.instance.messages[message.message]
         values = message.payload
         if declared.to:
@@ -280,7 +281,12 @@ class LineChecks:
         before: dict[str, Value],
         step: CompiledAction,
     ) -> None:
-        """Checks that the line has all variables that changed, with the spec's values."""
+        """Checks that the line has all variables that changed, with the spec's values.
+
+        before: the node's variables before the step. It is empty at a start or restart, whose line
+        must therefore give them all. This also lets `clients` execute the commands that the step
+        has committed.
+        """
         now = self.follower.own(node.process, node.identity)
         state = line.get("state")
         if not isinstance(state, dict):

@@ -164,8 +164,10 @@ class Clients:
     def __init__(self, service: Any, partial: bool = False) -> None:
         self.partial = partial
         self.has_early_replies = False  # to requests from before the record
+        # The process that executes commands. It is None if the record does not say where they are,
+        # and answers are then only matched to requests, whatever their values.
         self.process: str | None = None
-        self.param = ""
+        self.param = ""  # the parameter through which an action takes a command
         match service:
             case {
                 "process": str(p),
@@ -257,6 +259,7 @@ class Clients:
             other = "or the nodes disagree on the order of commands"
             raise ClientMismatch(f"no node has executed request {number} of {name}, {other}")
         logged = line.get("result")
+        # Unlike `==`, comparing texts tells True from 1.
         if repr(results[number]) != repr(logged):
             op, args = requests.requests[number]
             raise ClientMismatch(
@@ -298,6 +301,7 @@ class Clients:
     def _check_requested(
         self, node: str, client: Any, number: Any, decoded: list[Any] | None
     ) -> None:
+        # These are the client's keys in a real run and in a simulation (see `_sender`).
         senders = [(node, client), (client, None)] if isinstance(client, str) else []
         recorded = ChainMap(*(self.asked[key].requests for key in senders if key in self.asked))
         if type(number) is not int or number not in recorded:
@@ -327,8 +331,7 @@ class Clients:
                 self._execute(*decoded)
 
     def _execute(self, client: Any, number: int, op: Any, args: list[Any]) -> None:
-        """Executes a command on the single store, unless it is a repeat or its session is
-        evicted."""
+        """Executes a command on the single store, unless it repeats or its session is evicted."""
         self.commands += 1
         last = self.sessions.get(client)
         if last:
@@ -337,6 +340,7 @@ class Clients:
             is_stale = number <= 0 or began(client) < self.floor
         if is_stale:
             return
+        # Inserting it anew keeps the least recently served session first.
         self.sessions.pop(client, None)
         self.sessions[client] = number, self.commands
         if self.max_sessions is not None and len(self.sessions) > self.max_sessions:

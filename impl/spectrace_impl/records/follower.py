@@ -13,9 +13,14 @@ A run is long, and has practically unbounded sizes. So three things differ from 
 - Sequences share their common prefixes (`SharedSequence`), so that long logs are cheap to extend
   and to compare.
 - Not every property can be evaluated after every step. One that splits into cheap clauses is, by
-  `PropertyChecker`. Any other invariant is *sampled*: of the steps that can affect it, it is
-  checked after fewer and fewer as the run grows, and once more at the end. A property whose
-  quantifiers range over too many values is skipped. The result of the run lists both kinds.
+  `PropertyChecker`; a clause is a conjunct, and is cheap if it quantifies only over small types.
+  Any other invariant is *sampled*: of the steps that can affect it, it is checked after fewer and
+  fewer as the run grows, and once more at the end. A step property is sampled only if its
+  quantifiers are large (COSTLY_ROUNDS). A property whose quantifiers range over too many values is
+  skipped. The result of the run lists the sampled and the skipped ones.
+
+`compiled.predicates` are the properties as Python functions. Each has `reads`, the variables that
+it depends on, and `asks`, the kinds of messages in its `sent` expressions.
 """
 
 from __future__ import annotations
@@ -176,6 +181,7 @@ class Follower:
         self.compiled, values, costly = _compile(Same(instance))
         # All sequences of the state grow from this one, and so share their prefixes.
         self.empty = new_root()
+        # The type of each variable at one node. A keyed variable is a map from nodes to values.
         cells = {
             n: v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type
             for n, v in instance.vars.items()
@@ -205,6 +211,7 @@ class Follower:
         if self.counts_in_flight:
             self.logged = set(instance.messages)
         self.discarded = DiscardedMessages(instance, self.logged)
+        # the `reachable` properties that have not been true yet
         self.unreached = [
             prop for prop in self.compiled.predicates if prop.property.kind == "reachable"
         ]
@@ -217,7 +224,7 @@ class Follower:
         # invariant → steps that could have affected it
         self.relevant_steps: Counter[str] = Counter()
         self.sampled: set[str] = set()  # the invariants that were not checked after all of these
-        self.started: set[Value] = set()
+        self.started: set[Value] = set()  # the names of the nodes that have started
         # process → its variables, and whether they are indexed by the process
         self.owned: dict[str, list[tuple[str, bool]]] = {}
         # `reachable` property → the step at which it was found true
@@ -286,6 +293,8 @@ class Follower:
         arguments = [(name, x) for (name, _), x in zip(action.params, given, strict=True)]
         sites: list[Any] = self.compiled.module.sites
 
+        # The compiled action calls this at each `choose`. `domain` is the collection to choose
+        # from, and `options` filters values by the `where` condition, if there is one.
         def pick(site: int, domain: Iterable[Value], options: Any) -> Value:
             choice = choose(site)
             arguments.append((sites[site].name, choice))
@@ -306,6 +315,8 @@ class Follower:
         self.branches |= branches
         self.step_counts[id(step.action)] += 1
         self.state = self._share_sequences(state, step.writes & self.sequences)
+        # The rest updates the network. A bag or fifo network gives up the received message; a set
+        # keeps it, and holds each message once.
         self._begin_changes()
         if received is not None and self.instance.network != "set" and received.name in self.logged:
             self._count(received, -1)
@@ -368,8 +379,7 @@ class Follower:
             self.state = {**self.state, var: _change_count(self.state[var], message, n, position)}
 
     def start(self, node: Value, identity: Value, own: State) -> PropertyFinding | None:
-        """Sets the variables of a starting node to `own`, and checks the properties once all
-        run."""
+        """Sets a starting node's variables to `own`, and checks the properties once all run."""
         before = self.state
         self.recent.clear()
         for name, value in own.items():
@@ -403,6 +413,8 @@ class Follower:
     ) -> PropertyFinding | None:
         """Checks the properties after a step, or after a fault of the network (None)."""
         self.taken += 1
+        # The names of what the step may have changed in the network: the kinds of its messages, and
+        # the variables that mirror the network in the state.
         messages = {
             *(message.name for message in sent),
             *([received.name] if received else []),
@@ -463,7 +475,11 @@ class Follower:
         ]
 
     def _is_due(self, prop: CompiledProperty, written: set[str] | None) -> bool:
-        """Is a property to be checked after a step that wrote these variables? Counts the step."""
+        """Is a property to be checked after a step that wrote these variables? Counts the step.
+
+        With `written` None, the step counts whatever it wrote. Its first counted step is always
+        due.
+        """
         if written is not None and not prop.depends(written) and prop.asks.isdisjoint(written):
             return False
         self.relevant_steps[prop.property.name] += 1
@@ -476,6 +492,7 @@ class Follower:
 
     def end(self) -> PropertyFinding | None:
         """Checks every invariant once more."""
+        # With the counts at zero, `_is_due` is true for every property.
         self.relevant_steps.clear()
         return self._check(self.state, None) if len(self.started) == self.processes else None
 
@@ -495,9 +512,11 @@ def _change_count(network: Value, message: Rec, n: int, position: int | None) ->
         return network | {message} if n > 0 else network - {message}
     if isinstance(network, Bag):
         return network.add(message, n) if network[message] + n >= 0 else network
+    # A fifo network is a map from sender to receiver to queue.
     *_, to, sender = message.values
     queue = network[sender][to]
     if position is not None:
+        # The message at that position is replaced by two copies, or by none.
         queue = (*queue[:position], *[message] * (1 + n), *queue[position + 1 :])
     elif n > 0:
         queue = (*queue, message)

@@ -109,6 +109,7 @@ def clients_of(header: LogLine, reader: JsonDecoder) -> Clients:
     if store.data and isinstance(service, dict):
         service = service | {"log": store.require("log", str), "until": store.get("executed", str)}
     clients = Clients(service, bool(header.data.get("part")))
+    # Without `service`, the commands are in the spec's definition `decided()`, if anywhere.
     if clients.process is None:
         try:
             clients.use_decided(reader.instance, header.data.get("clients"))
@@ -149,6 +150,7 @@ def requests_of(
     if not isinstance(settings, dict):
         raise _damage_error(header, "`settings` should be an object")
     table = _read_settings(instance.model)
+    # The file beside the spec counts only if both it and the record declare requests.
     if not settings or "requests" not in table.data:
         table = Table(TomlFile(header.place, ""), settings)
     interface = read_interface(table, instance)

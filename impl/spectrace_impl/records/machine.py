@@ -94,6 +94,8 @@ class RecordedMachine(CompiledMachine):
         instance = behaviour.result.instance
         written = [action for action in instance.actions if action.kind not in ("start", "restart")]
         transitions = list(dict.fromkeys([*written, *(step.action for step in steps)]))
+        # Going backwards, `first` ends as each node's first step. The number `len(steps)` means
+        # that a node has no step left.
         first: dict[str, int] = {}  # by node
         self._following = {}  # for each step, the next one of the same node
         for number, line in reversed(list(enumerate(behaviour.lines))):
@@ -149,6 +151,7 @@ class RecordedMachine(CompiledMachine):
                 )
             steps += self._list_outcomes(state, action, {}, None)
         for step in steps:
+            # `taken` is the recorded step that this one matches; None if it leaves the record.
             taken = min((n for n in due if self._matches(step, self.recorded[n])), default=None)
             progress = [self._following[n] if n == taken else n for n in state[PROGRESS]]
             if step.state is not None:

@@ -65,6 +65,8 @@ def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
         sender = next((x for x in streams if x.node == node), None)
         return sender is None or sender is stream or sender.head is None or sender.last >= number
 
+    # If no stream is ready, the records contradict each other. The earliest line is taken then, and
+    # left to the validation.
     while heads := [stream for stream in streams if stream.head]:
         yield min([stream for stream in heads if is_ready(stream)] or heads, key=_time).take()
 

@@ -58,7 +58,7 @@ class RecordResult:
     served: bool = False  # the record says how clients are served, so their answers were checked
     has_store: bool = False
     is_partial: bool = False  # the record does not begin with the run
-    answered: dict[str, bool] = field(default_factory=dict)  # as in `History`
+    answered: dict[str, bool] = field(default_factory=dict)  # request name → did one get a reply?
     trace: Trace | None = None  # the last steps before a rejection
 
 
@@ -66,7 +66,9 @@ def order_lines(logs: Sequence[Iterable[LogLine]]) -> Ordering:
     """Returns the ordering of a record's lines: as in the file, or by vector clocks for several."""
     order = OrderSection("clock" if len(logs) > 1 else "file", clock="clock")
     ordering = Ordering(Binding("<record>", "", order=order), FieldCompiler())
-    ordering.forgets = True  # `Replay` checks the clocks
+    # This switches off the ordering's check that clocks only grow, since a restarted node has
+    # forgotten those of others. `Replay` checks the clocks.
+    ordering.forgets = True
     return ordering
 
 
@@ -110,6 +112,7 @@ def validate_record(
     except LineRejected as why:
         if why.about == "property":
             observe(replay, last)
+        # A changed spec or changed settings are a likely cause, so the rejection mentions them.
         recorded_text = header.data.get("text", model.source.packed)
         if recorded_text != model.source.packed and not is_shipped(model):
             why.reasons.append(

@@ -79,11 +79,16 @@ ENVIRONMENT_EVENTS = {
     "return": {"node", "client", "number", "result", "status"},
     "resume": {"node", "state", "clock", "sent"},
 }
-OPTIONAL = {"property", "client", "result", "status", "node"}
+OPTIONAL = {"property", "client", "result", "status", "node"}  # those that a line may lack
 
 
 class Replay(LineChecks):
-    """Checks the lines of a record one by one."""
+    """Checks the lines of a record one by one. `LineChecks` describes the attributes that it
+    shares.
+
+    `spectrace mutate` copies and compares replays, so any new mutable attribute belongs in `copy`,
+    and in `position` if it decides how later lines are checked.
+    """
 
     def __init__(self, model: Model, header: LogLine) -> None:
         data = header.data
@@ -119,18 +124,21 @@ class Replay(LineChecks):
         self.sent = SentMessages(self.nodes)
         self.channels: dict[tuple[str, str], list[str]] = {}  # fifo: ids in flight, in order
         self.redelivers = self.instance.network == "set"
+        # fault of the instance → how often it may still happen
         self.budgets = read_budgets(self.instance)
         self.numbers: dict[str, int] = {}  # file → the number `n` of its last line
         self.clients = clients_of(header, self.plain_reader)
         self.requests: str | None = data.get("clients")  # the action that takes requests of clients
         self.own_requests = requests_of(header, self.instance, self.nodes)
+        # corrects the times of real nodes, for the check of linearizability
         self.clocks = Clocks()
-        self.chosen: list[tuple[str, Value]] = []  # in the last step
+        self.chosen: list[tuple[str, Value]] = []  # the `choose` values of the last step, by name
         # node → (start, number) of its last message
         self.last_sent: dict[str, tuple[int, int]] = {}
         # A simulation begins at time 0, and a real node writes the time of day.
         self.simulated = data.get("at") == 0
-        # In format 0, a real node could persist a step and be killed before it recorded it.
+        # In format 0, the first version of records (versions.py), a real node could persist a step
+        # and be killed before it recorded it.
         self.may_lack_steps = not self.simulated and not data.get("format")
         # (file, node) → the time of its last line. In a simulation, the node is None.
         self.times: dict[tuple[str, Any], float] = {}
@@ -213,10 +221,13 @@ class Replay(LineChecks):
                         "message",
                         f"{data['id']} was sent to {message.target}, not to {data.get('node')}",
                     )
+                # A set network may lose and duplicate at will, so nothing changes there.
                 if not self.redelivers:
                     self._take_fault(event, data["id"], message)
             case "resume":
                 self._resume(data, self._find_node(data.get("node")))
+            # The run has ended with what no step shows: a spec fault, or a broken guarantee of
+            # locks. Only the latter names a property.
             case "failure":
                 name = None if data.get("property") is None else str(data["property"])
                 reason = f"the run has ended here: {data['reason']}"
@@ -335,6 +346,7 @@ class Replay(LineChecks):
     def _serve(self, requests: RecordedRequests, data: dict[str, Any], node: RecordedNode) -> None:
         """Checks a line in which a node takes one of the spec's own requests, or replies to it."""
         self._check_lifecycle(node, "request")
+        # The lines of a simulation are in the true order, so their numbers serve as times.
         at = data["n"] if self.simulated else self.clocks.read(data)
         if data["event"] == "invoke":
             requests.begin(node.name, data, self.follower.own(node.process, node.identity), at)
@@ -401,6 +413,7 @@ class Replay(LineChecks):
                 "behaviour", f"{node.process} has no {data['event']} `{data.get('action')}`"
             )
         self._check_lifecycle(node, kind)
+        # `before` is the global state, and `own` the variables of the node, both before the step.
         before = follower.state
         own = {} if starts else follower.own(node.process, node.identity)
         self._check_cause(data, node, kind)
@@ -409,6 +422,8 @@ class Replay(LineChecks):
         step, messages = self._take(steps, data, node, received, full_message)
         if isinstance(given := data.get("choices"), list) and len(given) > len(self.chosen):
             raise LineRejected("behaviour", f"the line has more choices than {step.action.name}")
+        # If an old record lacks the steps before a restart, the variables in the line are trusted.
+        # That may replace the follower, and with it the compiled actions.
         may_have_gap = kind == "restart" and self.may_lack_steps
         if may_have_gap and (logged := self._unrecorded_state(data, node)):
             before = self._continue_from(node, logged)
@@ -493,6 +508,7 @@ class Replay(LineChecks):
         """Checks `cause`: only actions have one, which is a timer or a client's request."""
         cause = data.get("cause")
         action = data["action"]
+        # The kind "action" is a step without a message, as opposed to a handler, start or restart.
         if kind != "action" and cause is not None:
             raise LineRejected("behaviour", f"`{action}` cannot have a `cause`")
         is_called = self.own_requests and self.own_requests.interface.calls(action)

@@ -94,8 +94,7 @@ class RecordedRequests:
             self.ended[node][key] = outcome
 
     def end(self, node: str, line: dict[str, Any], at: float) -> None:
-        """Checks a `return` line against the outcome that the node's steps have given the
-        request."""
+        """Checks a `return` line against the outcome that the node's steps have given."""
         key = _read_key(line.get("client"), line["number"])
         if self.partial and (node, key) not in self.begun:
             self.has_early_replies = True
@@ -119,8 +118,7 @@ class RecordedRequests:
     def follow(
         self, node: str, line: dict[str, Any], bound: State, before: State, after: State
     ) -> None:
-        """Checks a step against the request that has caused it, and notes the requests that it
-        ends.
+        """Checks a step against the request that caused it, and notes the requests that it ends.
 
         bound: the step's parameters, choices and message fields, by name.
         before, after: the variables of the node.
@@ -133,6 +131,7 @@ class RecordedRequests:
             return
         cause = _read_key(*line["cause"]) if self.interface.calls(line["action"]) else None
         if cause and (not self.partial or (node, cause) in self.begun):
+            # `called` is set once the request's action is taken, which may happen only once.
             request, arguments, called = pending.get(cause, (None, {}, None))
             if request is None or called is not None or request.action != line["action"]:
                 raise ClientMismatch(f"{_describe(cause)} does not ask {node} for this step")

@@ -81,6 +81,7 @@ def _shrink_instance(
         for param, value in sizes.items()
         if param in model.params and type(value) is int and value > MAX_PARAMETER
     ]
+    # A size that is too small raises one of these errors, or fails the test of the types.
     for exponent in range(2, 12):
         with suppress(BindError, TypeMismatch, types.Infinite):
             smaller_sizes = sizes | dict.fromkeys(unbounded, 2**exponent)

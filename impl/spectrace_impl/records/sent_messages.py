@@ -74,6 +74,7 @@ class SentMessages:
         other = SentMessages(self.nodes)
         other.by_start = {k: r.copy() for k, r in self.by_start.items()}
         other.duplicates = self.duplicates.copy()
+        # Copies can share the codes, as these are only ever added to.
         other.kinds = self.kinds
         other.kind_names = self.kind_names
         return other

@@ -82,6 +82,7 @@ class JsonDecoder:
         }
         self.long: dict[str, Id] = {}  # the identities that lines have defined
         self.tables: dict[types.Type, dict[str, Value]] = {}
+        # id of a type → the type, which keeps that id in use, and its reader
         self.readers: dict[int, tuple[types.Type, Read]] = {}
 
     def type(self, var: str) -> types.Type:
@@ -176,6 +177,7 @@ class JsonDecoder:
         return lambda encoded: _fail()
 
     def _identity(self, t: types.Sort, name: str) -> Id:
+        """Reads an identity by its short name, its name in the instance, or as in "Server2"."""
         if long := self.long.get(name):
             return long if long.sort == t.name and long.index < (t.size or 0) else _fail()
         i = self.numbers.get(t.name, {}).get(name)

@@ -19,7 +19,10 @@ from spectrace.core.interface.files import Source, spec_files
 from spectrace.core.interface.loading import RELEASES, find_released_text
 from spectrace.core.interface.spec import Instance, Model, Value, types
 
-FORMAT = 3  # the version of most records, in which long identities have short names
+# The version of the records of real nodes and of simulations of the store, in which the long values
+# that hold clients' commands have short names. Other simulations write version 1. LATEST_FORMAT
+# replaces either where it is needed.
+FORMAT = 3
 LATEST_FORMAT = 4  # that of records with plain data, or with faults of a bag or fifo network
 FOLDER_FORMAT = 3  # that of cluster folders, whose nodes prove that they belong to the cluster
 ARCHIVE = Path(__file__).with_name("format0.tar.xz")

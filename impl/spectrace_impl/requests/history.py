@@ -95,7 +95,7 @@ def _has_keys(spec: Model) -> bool:
 
 
 class History:
-    """The requests of a run. Times need only be in order."""
+    """The requests of a run, with their begins and ends. Only the order of the times matters."""
 
     def __init__(self, interface: Interface, model: Model) -> None:
         self.interface = interface
@@ -119,8 +119,7 @@ class History:
             self.ends[node, key] = outcome, at
 
     def check(self) -> tuple[str | None, list[NotChecked]]:
-        """Returns why the history is not linearizable (None if not refuted), and what was not
-        checked.
+        """Returns why the history is not linearizable, or None, and what was not checked.
 
         Raises UsageError.
         """
@@ -148,6 +147,7 @@ class History:
                 text = re.sub(rf"{re.escape(str(file))}(:\d+)?: ", "", why.text)
                 raise UsageError(f"the requests do not fit their `object`: {text}") from None
         assert isinstance(result, HistoryResult)
+        # A witness names the refuted operation by its line in the file.
         if result.witness:
             self.culprit = calls[result.witness.operation["call"] - 1]
             violation = self._explain(self.culprit)
@@ -159,7 +159,8 @@ class History:
         if result.verdict != "accept":
             reason = result.reason or "the search reached its limit"
             return None, [omit(reason, "use fewer clients or faults, or a shorter run")]
-        # A reply without a value says that the request has succeeded.
+        # Report the arguments and results that the checker has ignored. A reply without a value
+        # only says that the request has succeeded, so it has no result to report.
         valued = {line["op"] for line in lines if "result" in line}
         dropped = [
             entry

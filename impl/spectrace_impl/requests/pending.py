@@ -25,8 +25,7 @@ Key = tuple[str, int]  # a client, and the number of its request
 
 
 class Outcome(NamedTuple):
-    """How a request has ended. `result` is the reply as JSON; `typed` is its type and spec
-    value."""
+    """How a request has ended. `result`: the reply as JSON; `typed`: its type and spec value."""
 
     status: Status
     result: Any = None
@@ -59,8 +58,7 @@ def name_values(
 
 
 class PendingRequests(dict[Key, Pending]):
-    """The pending requests of the node with the identity `me`. The methods raise
-    EvaluationError."""
+    """The pending requests of the node with the identity `me`. Methods raise EvaluationError."""
 
     def __init__(self, interface: Interface, me: Value) -> None:
         self.interface = interface

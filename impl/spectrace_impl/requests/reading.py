@@ -112,11 +112,13 @@ class RequestReader:
         if process is None and len(owners) > 1:
             raise table.error("process", "this key is missing", f"one of {', '.join(owners)}")
         self.process = process or owners[0]
+        # Of several handlers with the same name, the first counts.
         self.steps = {a.name: a for a in reversed(model.actions) if a.process == self.process}
         self.action = self.steps[called] if called else None
         self.parameters = _list_parameters(self.action) if self.action else {}
         self.given = table.table("given", self.parameters, "parameter")
         self.arguments = self._read_arguments()
+        # the types of all names that have a value before the action is taken
         self.known = self.arguments | {name: self.parameters[name] for name in self.given.data}
 
     def read(self, name: str) -> Request:
@@ -183,8 +185,7 @@ class RequestReader:
         return given
 
     def _read_endings(self, key: str) -> Iterator[Ending]:
-        """Yields the endings under "reply", "refused" or "unknown", one for each step that they
-        name."""
+        """Yields the endings under "reply", "refused" or "unknown", one for each named step."""
         written: Any = self.table.data.get(key, {} if key == "reply" else [])
         keys = ("step", "when", "value") if key == "reply" else ("step", "when")
         if key == "reply" and written == []:
@@ -199,6 +200,7 @@ class RequestReader:
             steps = table.names("step", self.steps, f"step of {self.process}")
             if steps and not self.action:
                 raise table.error("step", "a request without an `action` waits for no step")
+            # With neither `step` nor `when`, the request ends with its own action.
             if not steps and "when" not in data and self.action:
                 steps = (self.action.name,)
             for step in steps or [None]:
@@ -210,6 +212,7 @@ class RequestReader:
         if self.action:
             records["before"] = records["called"] = list_variables(self.instance, self.process)
         instance, process = self.instance, self.process
+        # If the step binds `result`, that is the default `value` of the reply.
         if status is Status.OK and RESULT in names:
             table = Table(table.file, {"value": RESULT, **table.data}, table.path)
         when = value = None

@@ -36,6 +36,8 @@ def list_untried_actions(
     others: the entries that the result has already.
     """
     entries = list(_list_untried(plan, taken, seconds))
+    # The actions of requests are left out if they are reported otherwise: by the name of their
+    # request below, or by an entry for linearizability.
     if answered or any(x.subject == LINEARIZABLE for x in others):
         entries = [x for x in entries if not plan.protocol.needs_client(x.subject)]
     reason = "no client got a reply to this request"
@@ -130,10 +132,12 @@ def _list_untried(plan: ClusterPlan, taken: Container[str], seconds: float) -> I
                 remedy = "run for longer, or shorten the timer"
                 is_intended = name in protocol.timers
             elif timer.unless or timer.choose or set(timer.resets) - {name}:
+                # A failure detector may skip the attempt, or other steps restart the delay.
                 reason = "never taken, and the settings can hold its timer back"
                 remedy = "inject the faults that it waits for"
                 is_intended = True
             elif action.sampled and not timer.given:
+                # These parameters have too many values to try, so a node draws some (drawing.py).
                 names = ", ".join(f"`{parameter}`" for parameter in action.sampled)
                 reason = f"not enabled for any value that was drawn for {names}"
                 remedy = "compute the value in the action, or let it range over fewer values"

@@ -46,7 +46,7 @@ class RunCheck:
     steps: int = 0  # that were checked, without the starts of nodes
     not_checked: list[NotChecked] = field(default_factory=list)
     taken: frozenset[str] | None = None  # the actions, if all steps are known
-    answered: dict[str, bool] = field(default_factory=dict)  # as in `History`
+    answered: dict[str, bool] = field(default_factory=dict)  # request name → did one get a reply?
 
 
 def skip_check(plan: ClusterPlan, reason: str, remedy: str) -> RunCheck:

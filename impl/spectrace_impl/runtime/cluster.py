@@ -386,6 +386,7 @@ def run_cluster(
         config = write_folder(plan, folder, options, report)
         if not options.only and is_local(config.endpoints.values()) and not list_homes(folder):
             write_secret(folder)  # no other machine needs it, and copies made so far are left out
+        # The folder keeps the text of a shipped spec, even if this release has another one.
         if config.text != plan.nodes.instance.model.source.packed:
             plan = load_cluster_plan(config)
             protocol = plan.nodes.instance.model.name
@@ -473,6 +474,7 @@ def _summarize(
     faulty = _find_fault(reports)
     place = faulty.get("place")
     problems = list(cluster.down.values())
+    # nodes that were up, and have ended without their summary
     silent = [
         name
         for name, report in reports.items()

@@ -7,6 +7,8 @@
 
 A step takes the node's own variables, and returns the new ones and the messages sent. There is no
 network, no ghost and no other process. The values are those of the reference interpreter.
+`bind_local` makes such an instance, in which each process also has the actions `start` and
+`restart`.
 
 The generated function of an action is called as `run(state, params, fields, sender, pick)`, where
 `pick` decides each `choose`. If the action is enabled, it returns a tuple that begins with the new
@@ -48,7 +50,7 @@ MAX_COMBINATIONS = 20_000  # of parameters, in one attempt of an action
 
 
 class UnstartedState(dict[str, Value]):
-    """The variables of a process that has not started."""
+    """The state that a process's `start` action gets, in which every variable reads as None."""
 
     def __missing__(self, name: str) -> Value:
         return None
@@ -93,7 +95,7 @@ class LocalAction:
     action: Transition
     run: Callable[..., Any]  # as in `CompiledAction`
     writes: frozenset[str]  # the variables that it may change
-    chooses: bool
+    chooses: bool  # it has a `choose` statement
     sites: list[ir.Node] = field(repr=False)  # the statements that can disable it, by number
     durable: frozenset[str] = frozenset()  # those of `writes` that survive a crash
     # The `require` of a handler with `discard`. If it blocks, the message will never be of use.
@@ -281,6 +283,7 @@ class CompiledProcesses:
         return self._drawers[id(action)]
 
     def _compile_anchor(self, e: ir.Expr) -> Callable[[State, Value], Value]:
+        """Compiles a part of a guard as a function of a node's variables and identity."""
         writer = ExpressionWriter(GeneratedModule(self.instance), local=True)
         writer.env["self"] = "SELF"
         result = writer.expr(e)

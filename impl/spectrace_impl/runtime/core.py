@@ -12,11 +12,14 @@ etcd/raft's `Ready`: persist and sync `persist`, then send `send`, then ask for 
 crash in between loses the whole step, or only its messages. Where the spec leaves parameters or a
 `choose` open, the node picks an enabled outcome at random.
 
-A message for which its handler's `discard` condition holds is dropped. A message that no handler
-accepts now stays in the inbox, and is tried again when a variable changes that a handler's guard
-reads. What else happens to it depends on the spec's network. In a fifo network it blocks later
-messages of the same sender; in a bag network it does not; a set network may lose messages, so old
-ones are dropped.
+A message is dropped if it has only one handler, and that one's `discard` condition holds. Any other
+that no handler accepts now stays in the inbox, and is tried again when a variable changes that a
+handler's guard reads. What else happens to it depends on the spec's network. In a fifo network it
+blocks later messages of the same sender; in a bag network it does not; a set network may lose
+messages, so old ones are dropped.
+
+A *spontaneous* action is one that receives no message. protocol.py describes the fields of its
+`Timer`, such as `unless` and `backoff`.
 """
 
 from __future__ import annotations
@@ -139,7 +142,7 @@ class Core:
             if plan.protocol.timer(name).eager and not plan.protocol.needs_client(name)
         ]
         self.idle = 0  # eager steps since the last change of the state
-        self.snapshots: dict[TimerKey, Snapshot] = {}  # when each timer last expired
+        self.snapshots: dict[TimerKey, Snapshot] = {}  # what its detector saw at its last expiry
         # timer → its attempts in a row, and the delays since the last (see `Timer.backoff`)
         self.retries: dict[TimerKey, tuple[int, int]] = {}
         self.argument_timers = {
@@ -151,8 +154,10 @@ class Core:
         }
 
     def boot(self, stored: State | None, boots: int, clock: dict[str, int] | None = None) -> Ready:
-        """Starts with the initial values, or with the stored ones after a crash. `boots` counts
-        the starts of this node. Raises SpecFault, or UsageError if the spec has no initial state.
+        """Starts with the initial values, or after a crash with the `stored` ones.
+
+        boots: counts the starts of this node.
+        Raises SpecFault, or UsageError if the spec has no initial state.
         """
         self.boots = boots
         self.clock = dict(clock or {})
@@ -185,6 +190,8 @@ class Core:
 
     def poll(self) -> Ready | None:
         """Handles the first message that a handler accepts; None if there is none."""
+        # The first `refused_count` messages need no new attempt. A fifo network scans them all the
+        # same, to collect the senders whose later messages they block.
         blocked = set[str]()
         fifo = self.plan.network == "fifo"
         for at in range(0 if fifo else self.refused_count, len(self.inbox)):
@@ -204,6 +211,7 @@ class Core:
                     return self.poll()
             if fifo:
                 blocked.add(e.source)
+        # Old messages are dropped only every few changes of the state, unless the inbox is huge.
         limit = ALWAYS_KEPT if self.changes >= self.next_drop else 2 * MAX_KEPT
         if len(self.inbox) > limit and self.plan.network == "set":
             self._drop_old()
@@ -215,7 +223,7 @@ class Core:
         return not self.guard_variables.isdisjoint(step.changed)
 
     def _drop_old(self) -> None:
-        """Drops messages that were refused for a long time."""
+        """Drops long-refused messages, by the limits ALWAYS_KEPT, KEPT_CHANGES and MAX_KEPT."""
         self.waiting_since = {e.id: self.waiting_since.get(e.id, self.changes) for e in self.inbox}
         oldest = self.changes - KEPT_CHANGES
         recent = [e for e in self.inbox[:-ALWAYS_KEPT] if self.waiting_since[e.id] > oldest]
@@ -304,6 +312,7 @@ class Core:
             key = name, arguments
             before = self.snapshots.get(key)
             now = self.snapshots[key] = Snapshot(self.state, pulses())
+            # The entry stays removed if `unless` skips this turn, which resets the backoff.
             attempts, waited = self.retries.pop(key, (0, 0))
             if timer.unless and timer.unless(now, self.address.identity, before):
                 return []
@@ -316,6 +325,8 @@ class Core:
                 # The two unions are equal if the detector's choice agrees with the timer's
                 # arguments.
                 return [known | params for params in chosen if known | params == params | known]
+        # The parameters are computed by the settings, listed one by one (`each`), or left to
+        # `attempt`.
         if timer.given:
             params = timer.given(self.state, self.process.identities, self.rng)
             return params if isinstance(params, list) else [params]
@@ -463,7 +474,7 @@ def identities_in(v: Value, t: types.Type) -> Iterator[Value]:
 
 
 def guard_variables(body: tuple[ir.Stmt, ...]) -> frozenset[str]:
-    """The variables that may decide whether a block is enabled.
+    """Returns the variables that may decide whether a block of statements is enabled.
 
     These are all that it mentions up to its last `require` or `choose`.
     """

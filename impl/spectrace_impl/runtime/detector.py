@@ -114,6 +114,7 @@ def add_detector(protocol: Protocol, settings: Table, nodes: CompiledProcesses) 
     timed = {n: dict(a.params) for n, a in actions.items() if protocol.is_timed(n)}
     timers = dict(protocol.timers)
 
+    # An exception in a detector becomes an evaluation error, which ends the run as a spec fault.
     def guard(function: Callable[..., Any]) -> Callable[..., Any]:
         def call(*args: Any) -> Any:
             try:

@@ -104,6 +104,8 @@ class Drawer:
         derived += [n + rng.randrange(MAX_TRIED) for n in numbers]
         derived += [rng.randrange(n) for n in numbers if n > 0 for _ in range(4)]  # positions
         far = [_draw(t, near + derived, rng) for _ in range(RANDOM_DRAWS)]
+        # For another type, the near candidates are the anchors' own parts, and values that are
+        # drawn with the help of the near numbers. The last line drops what is not of the type.
         if not isinstance(t, types.Int):
             near = known + [_draw(t, near, rng) for _ in range(MAX_TRIED)]
         groups = [near, derived, far] if self.is_relative else [far, near + derived]

@@ -202,6 +202,8 @@ def prepare_folder(
         folder.mkdir(parents=True, exist_ok=True)
         with locking_folder(folder):
             old = read_config(folder)
+            # A spec file with the same name at another path may still be this cluster's. Taking
+            # over the path keeps `_complete_config` from refusing the folder.
             if old and Path(old.spec).name == Path(cluster.spec).name:
                 is_other_machine = alone or cluster.endpoints
                 if is_other_machine or _has_moved(plan, folder, old):
@@ -209,6 +211,8 @@ def prepare_folder(
             config = _complete_config(plan, folder, cluster, old)
             if cluster.endpoints and not is_local(config.endpoints.values()):
                 write_certificate(folder)
+            # A new secret makes a new cluster. Nodes that start `alone` must share the secret of
+            # the other machines, so they write one only into a folder from before secrets.
             lacks_secret = not (folder / "secret").exists()
             if alone:
                 is_new = lacks_secret and old is not None and old.format < WITH_SECRET

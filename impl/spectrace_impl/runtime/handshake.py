@@ -151,6 +151,7 @@ def _explain(why: Exception) -> OSError:
 
 
 def _watch_for_silence(credentials: Credentials, connection: Any) -> None:
+    """Makes TCP notice a dead peer soon, if the cluster uses TLS, as any between machines does."""
     if credentials.connecting and connection:  # None if it has just been closed
         connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
         for option, value in DEAD_AFTER.items():

@@ -151,6 +151,7 @@ def _identify(home: Path) -> bytes:
 
 def _is_original(home: Path) -> bool:
     try:
+        # An empty file is one that `claim_home` has just created.
         return home.read_bytes() in (b"", _identify(home))
     except OSError:
         return False

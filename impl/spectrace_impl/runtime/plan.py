@@ -74,8 +74,7 @@ class ClusterPlan:
         return self.nodes.processes[address.process]
 
     def peers(self, address: Address) -> list[Address]:
-        """Returns the nodes that exchange heartbeats (pulses) with this one, for failure
-        detectors."""
+        """Returns the nodes that exchange heartbeats with this one, for failure detectors."""
         together = self.protocol.together
         processes = {address.process, *(together if address.process in together else ())}
         return [a for a in self.addresses.values() if a.process in processes and a is not address]
@@ -113,7 +112,10 @@ class ClusterPlan:
         )
 
     def describe_limit(self, process: str, action: str, state: Mapping[str, Value]) -> str | None:
-        """Describes a variable that the action writes and that is at its size limit, if any."""
+        """Describes an integer variable that the action writes and that is at its maximum, if any.
+
+        A node tells this to a client whose command it cannot accept.
+        """
         p = self.nodes.processes[process]
         declared = self.nodes.instance.model.vars
         for v in sorted(p.spontaneous[action].writes & p.vars.keys()):
@@ -150,8 +152,7 @@ def _check_node_counts(model: Model, sizes: dict[str, Any]) -> None:
 
 
 def clients_of(model: Model, protocol: Protocol) -> set[str]:
-    """Returns the processes of the spec that the settings declare to be clients
-    (`client_count`)."""
+    """Returns the processes that the settings declare to be clients (`client_count`)."""
     return {
         p.name
         for p in model.processes.values()

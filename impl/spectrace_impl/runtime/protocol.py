@@ -220,6 +220,7 @@ def installed_protocol(name: str) -> Protocol:
 
 
 def _import_protocol(name: str, installed_only: bool) -> Protocol:
+    # A module with `has_location` is a real file, which is what a user has installed.
     for package in ("spectrace_impl.protocols", "spectrace.impl") if name.isidentifier() else ():
         found = importlib.util.find_spec(f"{package}.{name}")
         if found and (found.has_location or not installed_only):

@@ -81,6 +81,7 @@ class RunFile:
         )
         is_known = self.declares_clients or self.base.service or self.base.operations
         self.decided = None if is_known else find_definition(model, DECIDED)
+        # (action, parameter, sort) through which a store takes commands; None without a store
         self.accepts = self._find_accepting_action()
 
     def read(self) -> Protocol:
@@ -112,8 +113,7 @@ class RunFile:
         )
 
     def _complete(self, protocol: Protocol, nodes: CompiledProcesses) -> Protocol:
-        """Adds the settings that need the compiled instance: timers, clients, leaders and
-        detector."""
+        """Adds what needs the compiled instance: timers, clients, leaders and the detector."""
         settings = self.settings
         if self.base.complete:
             protocol = self.base.complete(protocol, nodes)
@@ -159,11 +159,13 @@ class RunFile:
         for name in carriers:
             if name in sizes or any(p.ident == types.Sort(name) for p in model.processes.values()):
                 raise self.settings.error("data", f"`{name}` has a size, or identifies nodes")
+        # The sort of the store's commands is such a carrier, too.
         if self.accepts:
             carriers.append(self.accepts[2])
         return sizes | dict.fromkeys(carriers, COMMANDS)
 
     def _read_size(self, sizes: Table, name: str) -> Any:
+        """Returns a size, or for `nodes_plus` a function of the number of nodes."""
         if not isinstance(sizes.data[name], dict):
             return UNBOUNDED if sizes.data[name] == "unbounded" else sizes.data[name]
         table = sizes.table(name, ("nodes_plus", "default"))
@@ -171,6 +173,10 @@ class RunFile:
         return lambda nodes: default if nodes is None else nodes + more
 
     def _read_timer(self, timers: Table, name: str, nodes: CompiledProcesses) -> Timer:
+        """Reads the timer of the action `name`, or the default one if `name` is "other_timers".
+
+        The default timer belongs to no one action, so it cannot have the keys that need one.
+        """
         given = timers.data[name]
         keys = TIMER_KEYS if name in self.steps else ("after", "resets", "each")
         table = timers.wrap(name, given if isinstance(given, dict) else {"after": given}, keys)
@@ -259,6 +265,7 @@ class RunFile:
         return store
 
     def _read_service(self, nodes: CompiledProcesses, leads: Condition | None) -> Service | None:
+        """Returns how the key-value store takes commands and finds the committed ones, if any."""
         if self.accepts is None:
             return None
         action, param, sort = self.accepts

@@ -73,6 +73,7 @@ class RequestServer:
             call.answer(Outcome(Status.REFUSED))
 
     def _expire(self, key: Key) -> None:
+        # `called` is None until the step of the call's action is durable.
         if key in self.pending and self.pending[key].called is None:
             self.after(SOON, self._expire, key)  # in the record, its step has to come first
         elif self.pending.pop(key, None):
@@ -89,8 +90,7 @@ class RequestServer:
         return None
 
     def _take(self, call: Call) -> Ready | None:
-        """Begins a call if it can be taken now, and returns the step of its action, if it has
-        one."""
+        """Begins a call if it can be taken now, and returns the step of its action, if any."""
         core = self.core
         request = call.request
         ready = None
@@ -130,8 +130,7 @@ class RequestServer:
         call.answer(outcome)
 
     def close(self) -> None:
-        """Answers all calls with "unknown" when the node stops, as no client can tell what it
-        took."""
+        """Answers all calls with "unknown", as no client can tell what a stopped node took."""
         calls = [*self.queue.values(), *self.taken.values()]
         self.queue.clear()
         self.taken.clear()

@@ -64,6 +64,11 @@ class Application(StateMachine):
         self.is_closed = False
 
     def _execute(self, c: Command) -> Any:
+        """Passes a committed command to the user's function, and then to the store.
+
+        A token is in `results` if this start of the node has submitted the command and still waits.
+        Such a command is new, and so is never skipped.
+        """
         if self.has_failed:
             return super()._execute(c)
         try:
@@ -109,6 +114,8 @@ class Application(StateMachine):
             # a session needs a moment more to tell whether a node may have taken the command
             patience = timeout + 2 * ANSWER_TIMEOUT
             await asyncio.wait([result, asked, stopped], timeout=patience, return_when=first)
+            # Some node has answered, or `asked.result()` raises why none has. This node may execute
+            # the command later than the one that answered.
             if asked.done() and not result.done():
                 asked.result()
                 rest = end - time.monotonic()
@@ -139,7 +146,7 @@ class Application(StateMachine):
         """Gives up the commands that are under way."""
         self.is_closed = True
         for session in self.clients:
-            session.limit = 0
+            session.limit = 0  # its thread stops retrying
         await asyncio.to_thread(self.threads.shutdown)
         for session in self.clients:
             session.close()

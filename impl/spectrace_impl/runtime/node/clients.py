@@ -61,6 +61,7 @@ class ClientHandler:
         self.guard = guard
         service = core.plan.protocol.service
         self.replica = Replica(service, core.process) if service else None
+        # serves the spec's own requests, in place of `replica`
         self.own: RequestHandler | None = None
         if not service and (interface := core.plan.protocol.interface):
             self.own = RequestHandler(
@@ -93,6 +94,7 @@ class ClientHandler:
             if replica.answer_again(c, partial(self._answer, call)):
                 self._send_answers()
             elif not replica.ready(self.core):
+                # There is nothing to batch: the node refuses, or only waits to execute it.
                 self._submit(replica, [call])
             elif why := self.explain_fullness(c.op == "get"):
                 _send(call, False, self._report_limit(why))
@@ -104,6 +106,7 @@ class ClientHandler:
         self.queue.append(call)
         completes_batch = self.awaited == {call[0].session}
         self.awaited.discard(call[0].session)
+        # A batch is scheduled already. It goes early if this was the last client that it awaits.
         if self.timer:
             if not completes_batch:
                 return

@@ -135,8 +135,7 @@ class Disk:
         self.witness = Witness(path.with_suffix(".witness"))
 
     def _check_types(self, shapes: str) -> None:
-        """Raises DiskError if the file was written for other variables, or notes them in a new
-        file."""
+        """Raises DiskError if the file has other variables. A new file gets these noted."""
         before = self.db.execute("select types from about").fetchone()
         if before is None:
             self.db.execute("begin immediate")
@@ -205,7 +204,8 @@ class Disk:
         length, or the default value of a sparse map.
         """
         t = self.types[name]
-        # older files have the whole map here
+        # The header of a map is its length, or {"rest": default} if it is sparse. Older files have
+        # the whole map here, which is a list.
         if isinstance(t, types.MapOf) and isinstance(header := DECODER.decode(data), int | dict):
             rows = self.db.execute(
                 "select key, value from pairs where name = ? order by key", (name,)
@@ -271,10 +271,12 @@ class Disk:
         t = self.types[name]
         if isinstance(t, types.MapOf) and isinstance(v, Map):
             old = self.maps.get(name)
+            # A sparse map stores the pairs that differ from its default, `rest`. With another
+            # default, all are written anew.
             if isinstance(v, Sparse) and isinstance(old, Sparse) and v.rest != old.rest:
                 self.tables.delete("pairs", [k for k in self.tables.rows["pairs"] if k[0] == name])
                 old = None
-            new = v.items() if old is None else v.new(old)
+            new = v.items() if old is None else v.new(old)  # the pairs that have changed
             pairs = [
                 (name, ENCODER.encode(pack(k, t.key)), ENCODER.encode(pack(x, t.val)))
                 for k, x in new

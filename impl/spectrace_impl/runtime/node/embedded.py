@@ -138,8 +138,9 @@ class Node:
         self._running = asyncio.create_task(host.run())
         self._running.add_done_callback(lambda _: self.stop())
         self._resources.push_async_callback(self._finish)
-        await self._changed.wait()
+        await self._changed.wait()  # until the step of its start is on disk, or it has stopped
         starts = host.disk.counter("boots")
+        # A node that has replaced another counts its starts from its `origin` (recovery.py).
         if host.listening.is_set():
             self._report({"listening": True, "started": starts - host.disk.history.origin})
         if self._stopping.is_set():

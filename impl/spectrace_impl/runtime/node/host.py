@@ -159,6 +159,10 @@ class Host:
     # steps
 
     def _boot(self, anew: bool = False) -> None:
+        """Starts the core from the disk, and delivers the messages that were left unhandled.
+
+        anew: the record begins anew, and does not continue the earlier lines.
+        """
         boots, variables = self.recording.boot(self.disk, anew)
         self.status.announce_work(self.disk.size)
         # The vector clock is not stored. Starting at `boots << 32` puts the node's own entry above
@@ -174,6 +178,7 @@ class Host:
 
         That makes it forget what it believes about the peer, such as how long its log is.
         """
+        # Counting all messages to the peer as acknowledged removes them from the outbox.
         self.commits.batch.acknowledged[peer] = self.disk.counter(f"to {peer}")
         self.commits.flush()
         self.status.announce_work(self.disk.size)
@@ -233,6 +238,7 @@ class Host:
     def _take(self, ready: Ready) -> None:
         """Adds a step to the current batch. Its messages leave after the commit."""
         batch = self.commits.batch
+        # A step that only repeats an earlier one is not recorded (recording.py).
         ready, recorded = self.recording.filter(ready)
         batch.persist |= ready.persist
         if any(map(is_long, ready.send)):
@@ -269,6 +275,7 @@ class Host:
                 link = self.links[e.target]
                 if isinstance(link, LossyLink):
                     link.queue(e)
+                # This wakes the link. A reliable one finds the message in the outbox on disk.
                 link.changed.set()
             elif not self.plan.reliable:
                 self._soon(self._on_arrival, e)
@@ -295,6 +302,7 @@ class Host:
         if not self.plan.reliable:
             self._guard(self._on_arrival, e)
             return
+        # A number that was seen before is a repeat after a reconnect, and is only acknowledged.
         if number > self.disk.counter(f"from {source}"):
             self.disk.count(f"from {source}", number)
             self.commits.batch.inbox[source, number] = body

@@ -90,7 +90,7 @@ class PeerLink:
         """Sends what is due until the connection breaks."""
         listener = asyncio.create_task(self._listen(reader))
         listener.add_done_callback(lambda _: self.changed.set())
-        told = b""
+        told = b""  # the last status that this loop has sent
         try:
             writer.write(self.status.greet(self.target))
             while not listener.done() and not writer.is_closing():

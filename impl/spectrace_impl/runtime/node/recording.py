@@ -55,6 +55,7 @@ class Recording:
         stored = disk.state()
         if self.recorder:
             durable = {v: x for v, x in (stored or {}).items() if v in self.core.process.durable}
+            # If earlier steps are missing from the file, the record begins with the stored state.
             resumed = None if complete or stored is None else durable
             # The clock is the one with which the node starts (host.py). How many messages its
             # previous start has sent is not known, so 1 << 62 admits any.

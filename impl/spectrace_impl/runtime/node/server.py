@@ -99,7 +99,7 @@ class NodeServer:
             async with asyncio.timeout(INTRODUCTION_TIMEOUT):
                 peer = await admit(self.credentials, self.name, reader, writer)
             if peer == CLIENT:
-                await self._serve_client(reader, writer)
+                await self._serve_client(reader, writer)  # ends only by an exception
             if peer not in self.nodes:
                 raise BadFrame("it is neither a client nor another node")
             self.nodes[peer].target_is_up.set()

@@ -99,6 +99,7 @@ class Encoders:
         self.namespace: dict[str, Any] = {"COMMA": COMMA, "COMMON": common_prefix_length}
         self.names = 0
         self.long = LongIdentities()
+        # The cached texts of sets. They may name long identities, so `forget` clears them.
         self.sets: list[BoundedCache] = []
 
     def forget(self) -> None:
@@ -147,7 +148,16 @@ class Encoders:
         )
 
     def _difference(self, t: types.Seq | types.MapOf, prefix: str, v: str) -> Sequence[str]:
-        """Lines of code that return the difference between `old` and `v`, if it is small."""
+        """Returns lines of code that return the difference between `old` and `v`, if it is small.
+
+        They go below `if old:`, and so are indented by a space. For a sequence, they amount to:
+
+            keep = COMMON(old, v)    # the length of the common prefix
+            if 2 * keep > len(v):
+                return '"log":{"keep":…,"add":[…]}'
+
+        For a map, they return the changed pairs as `[[key, value], …]`.
+        """
         if isinstance(t, types.Seq):
             pattern, template = self._template(t.elem)
             new = f"add = COMMA([f'{template}' for {pattern} in {v}[keep:]])"
@@ -160,6 +170,8 @@ class Encoders:
             )
         keys = self._keys()
         (pattern, template) = self._template(t.val)
+        # A large map tracks its changes, so `new` can list them without a look at every key. Below,
+        # `for PATTERN in (x,)` unpacks a value inside the comprehension.
         pairs = f"{v}.items()" if types.card(t.key) < MIN_TRACKED_KEYS else f"{v}.new(old)"
         each = f"for k, x in {pairs} if x is not old[k] and x != old[k] for {pattern} in (x,)"
         new = f"add = [f'[{{{keys}[k]}},{template}]' {each}]"

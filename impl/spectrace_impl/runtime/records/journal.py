@@ -57,7 +57,8 @@ class Journal:
 
         If there is no such piece or steps are missing from it, begins a new one and returns False.
         """
-        # the transaction has the first lines of its piece
+        # A crash may have torn the first line, which has the number of the piece. If the last
+        # transaction began the piece, it has that line and that number.
         begun = last is not None and last.offset == 0 and last.text
         self.piece = read_piece_number(self.path) or 0
         if not self.piece and last and begun and self.path.exists():
@@ -100,8 +101,7 @@ class Journal:
         return self.size > max(self.limit // 2, MIN_STATES * self.state_size)
 
     def make_chunk(self, text: bytes) -> JournalChunk:
-        """Returns the lines that will be written next, with their place, to store in the
-        transaction.
+        """Returns the next lines with their place in the file, to store in the transaction.
 
         Of a very long text, only the offset of its end is stored. After a crash within it, a new
         piece begins.

@@ -31,11 +31,12 @@ says where the committed commands are. `settings` has the requests that NAME.run
 has `part`.
 
 Values are plain JSON: identities by name or as the data that they carry, sets as sorted lists, maps
-as objects, integers of more than 63 bits as strings. The size of a line depends on the change, not
-on the state. If a node has recorded a sequence before, `{"keep": n, "add": [...]}` is its first n
-items and new ones; of a map, `[[key, value], ...]` are the changed pairs. A map with a huge key
-type lists the pairs that differ from its default, which has the key "else". A field whose name the
-line needs for something else, such as the `id` of a message, has the key `fields.id`.
+as objects. Only in `sizes` is an integer of more than 63 bits a string. The length of a line
+depends on the change, not on the state. If a node has recorded a sequence before,
+`{"keep": n, "add": [...]}` is its first n items and new ones; of a map, `[[key, value], ...]` are
+the changed pairs. A map with a huge key type lists the pairs that differ from its default, which
+has the key "else". A field whose name the line needs for something else, such as the `id` of a
+message, has the key `fields.id`.
 
 Recording must be cheap. Steps are collected and encoded in batches, constant parts of lines are
 cached, and a message to several nodes is encoded once.
@@ -61,10 +62,10 @@ TIMER = '"timer"'
 class ConstantParts(NamedTuple):
     """The parts of an action's lines that are constant for a node and its persisted variables."""
 
-    head: str
+    head: str  # the node, event and action; unless it `varies`, also empty params and choices
     # There are parameters or choices, or all variables are written in full
     varies: bool
-    spontaneous: bool
+    spontaneous: bool  # the action receives no message, so its line has a `cause`
     persisted: str
     last: dict[str, Any]  # the last recorded value of each variable of the node
 
@@ -100,7 +101,7 @@ class Recorder:
         # node → variable → last recorded value
         self.last: dict[str, dict[str, Any]] = {n: {} for n in plan.addresses}
         self.constant_parts: dict[tuple[Any, ...], ConstantParts] = {}
-        # id of a message's fields → its name, its text, the fields
+        # id of a message's fields → its name, its text, and the fields, which keep that id in use
         self.contents: dict[int, tuple[str, str, Any]] = {}
 
     def begin(self, at: float, version: int = 1, **more: Any) -> None:

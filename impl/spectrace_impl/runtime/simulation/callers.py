@@ -56,9 +56,9 @@ class Caller:
         self.simulation = simulation
         self.interface = interface
         self.rng = rng
-        self.number = 0
+        self.number = 0  # of its latest call
         self.replied_at = 0.0  # when it last got a reply
-        self.written = 0
+        self.written = 0  # new data values so far, which makes each one unique
         self.key_types = [request.arguments.get("key") for request in interface.requests.values()]
         self.seen: dict[str, Value] = {}  # data sort → the value that it last sent or got
         self.node: str | None = None  # the node that it asked last
@@ -90,8 +90,9 @@ class Caller:
             yield self.rng.expovariate(1 / PAUSE)
 
     def play_round(self) -> Round:
-        """Makes one round of requests. Returns the name of the last if all were answered, else
-        None."""
+        """Makes one round of requests. Returns the last one's name, or None unless all succeed."""
+        # `drawn` has the value for each argument, by name and type. `result` is the (type, value)
+        # of the latest reply that no argument has taken yet.
         drawn: dict[tuple[str, types.Type], Value] = {}
         is_answered = True
         result = None
@@ -161,6 +162,8 @@ class Caller:
             case types.Sort(name):
                 return Id(name, rng.randrange(min(types.card(t), MAX_RANGE)))
             case types.Int(int(low), int(high)):
+                # Of a large range, this takes the stretch of about MAX_RANGE numbers nearest to
+                # zero.
                 low = max(low, min(high - MAX_RANGE, -MAX_RANGE // 2))
                 return rng.randint(low, min(high, low + MAX_RANGE))
             case types.Record(name, fields):

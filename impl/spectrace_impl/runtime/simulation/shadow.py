@@ -1,9 +1,10 @@
 """Checks a simulated cluster as it runs, by taking each step of a node in the whole spec as well.
 
 A node has only its own variables, and no ghost variables. The `Shadow` has the global state, so it
-can check the properties of the spec. It also compares each step's variables and messages with the
-node's, which finds bugs of the runtime. Its base class, `Follower`, takes the steps and evaluates
-the properties, as it does for the validation of a recorded run.
+can check the properties of the spec. It also compares the variables that a node has changed, and
+the messages that it has sent, with the spec's, which finds bugs of the runtime. Its base class,
+`Follower`, takes the steps and evaluates the properties, as it does for the validation of a
+recorded run.
 """
 
 from __future__ import annotations
@@ -29,6 +30,7 @@ class Shadow(Follower):
         self.plan = plan
         self.display = Display(plan.nodes.instance)
         self.steps = {id(s.action): s for s in self.compiled.steps}
+        # Messages of all kinds are kept, to check that each received one was sent.
         self.logged = set(self.instance.messages)
         self.channels: dict[tuple[str, str], deque[str]] = defaultdict(deque)
 
@@ -76,9 +78,9 @@ class Shadow(Follower):
             self.channels[e.source, e.target].append(e.id)
 
     def _compare(self, ready: Ready, me: Value, sent: list[Rec]) -> None:
-        """Compares the variables and messages of a node with those in the spec.
+        """Compares the variables that a node has changed, and its messages, with the spec's.
 
-        Raises Divergence.
+        A change that only the spec makes goes unnoticed here. Raises Divergence.
         """
         address = self.plan.addresses[ready.node]
         own = self.own(address.process, me)

@@ -14,7 +14,7 @@ instance declares for such a network reach the protocol (spectrace_impl/records/
 Each completed step goes to the `Shadow`, which takes it in the whole spec and checks the
 properties, and to the `Recorder`, which logs it. There are two kinds of clients: `clients` use the
 built-in key-value store, and `callers` make the spec's *own requests*, which its settings declare.
-The answers of both must be linearizable.
+The store's answers must be linearizable, and so must the others if the settings name an `object`.
 """
 
 from __future__ import annotations
@@ -64,15 +64,15 @@ class SimulatedNode:
     """
 
     address: Address
-    clock_rate: float
+    clock_rate: float  # the factor for the delays of its timers, from `--faults drift`
     core: Core | None = None
     disk: dict[str, Any] | None = None  # synced variables
     boots: int = 0
-    clock: dict[str, int] = field(default_factory=dict)
+    clock: dict[str, int] = field(default_factory=dict)  # the vector clock of its last synced step
     writing: Ready | None = None
     undelivered: list[Envelope] = field(default_factory=list)  # messages for the next start
-    replica: Replica | None = None
-    server: RequestServer | None = None
+    replica: Replica | None = None  # its copy of the key-value store
+    server: RequestServer | None = None  # serves the spec's own requests
     burst: tuple[float, int] = (0.0, 0)  # an instant, and the messages that bypassed the network
     # an action, with its arguments if it has a timer for each → the number of its current timer
     timers: dict[str | TimerKey, int] = field(default_factory=dict)
@@ -318,6 +318,7 @@ class Simulator:
         return self.rng.uniform(0.0002, 0.004)
 
     def _on_sync(self, node: SimulatedNode, ready: Ready) -> None:
+        # After a crash in between, the sync belongs to a step that `stop` has dealt with.
         if node.writing is ready:
             node.writing = None
             self._complete(node, ready)
@@ -406,6 +407,10 @@ class Simulator:
         self.after(delay, self.work, node)
 
     def _note_call(self, node: SimulatedNode, call: Call, outcome: Outcome | None) -> None:
+        """Records the begin or end of one of the spec's own requests, and adds it to the history.
+
+        The history gets `self.number` as its time, which also orders events at the same instant.
+        """
         assert self.history
         name = node.address.name
         event, fields = describe_event(self.history.interface, call, outcome)
@@ -434,6 +439,11 @@ class Simulator:
         self.after(delay, self._expire, node, name, self.number, *arguments)
 
     def _expire(self, node: SimulatedNode, name: str, number: int, *arguments: Any) -> None:
+        """Handles the expiry of a timer: restarts it, and tries its action.
+
+        `number` identifies the timer's start (see `_arm`). A node that waits for its disk skips the
+        attempt, unless the timer belongs to `arguments`.
+        """
         if node.core is None or node.timers.get((name, arguments) if arguments else name) != number:
             return
         if arguments and not node.core.has_timer(name, arguments):
@@ -459,8 +469,7 @@ class Simulator:
                 self._take(node, ready)
 
     def _pulses(self, node: SimulatedNode) -> dict[Any, Any]:
-        """Returns the heartbeats of the peers that run and can be reached, for failure
-        detectors."""
+        """Returns the heartbeats of the peers that run and can be reached, for detectors."""
         pulse = self.plan.protocol.pulse
         pulses = {}
         for peer in self.plan.peers(node.address):
@@ -535,6 +544,10 @@ class Simulator:
         self.after(self.delay(envelope), self._deliver, envelope)
 
     def _deliver(self, envelope: Envelope) -> None:
+        """Delivers a message of a reliable channel, or tries again later if it would be lost.
+
+        A fifo channel delivers its oldest message instead, so random delays cannot reorder it.
+        """
         if self._is_partitioned(envelope) or self.rng.random() < self.faults.loss:
             self.after(RESEND_DELAY, self._deliver, envelope)
             return

@@ -18,8 +18,7 @@ from spectrace_impl.runtime.plan import ClusterPlan
 
 
 class StoreCheck:
-    """Feeds `Clients`. `mismatch` describes the first thing that no single store would have
-    done."""
+    """Feeds `Clients`. `mismatch` describes the first thing that no single store would do."""
 
     def __init__(self, plan: ClusterPlan) -> None:
         service = plan.protocol.service

@@ -43,7 +43,7 @@ class Client:
 
     def __init__(self, data: str | Path, *, node: str | None = None, timeout: float = 10.0) -> None:
         self._timeout = arguments.validate_seconds(timeout=timeout) or timeout
-        self._store = Session(Path(data), self._timeout)
+        self._store = Session(Path(data), self._timeout)  # also opens all connections
         self._cluster = cluster = self._store.cluster
         if node is not None and node not in cluster.endpoints:
             hint = suggest_name(node, cluster.endpoints) or f"it has {', '.join(cluster.endpoints)}"
@@ -109,6 +109,8 @@ class Client:
                         break
                 elif result:
                     raise UsageError(*result)
+            # Give up early only if every node was tried, and nothing suggests that the cluster
+            # runs.
             may_run = has_connected or untried or self._store.connected
             if not may_run and time.monotonic() - begun > CONNECT_TIMEOUT:
                 break

@@ -73,6 +73,7 @@ class Session:
         self.limit = limit
         self.endpoints = cluster.endpoints
         self.nodes: Iterator[str] = cycle(self.endpoints)
+        # the nodes that accept commands and those that execute them; empty if they are the same
         self.roles = [cycle(names) for names in cluster.roles or ()]
         self.obstacle: UsageError | None = None  # why a connection failed, if more is known
         self.executor: socket.socket | None = None  # the node that answered last
@@ -168,6 +169,7 @@ class Session:
                 )
             time.sleep(RETRY_INTERVAL)
         hint = "is a majority of the cluster running?"
+        # Request number 0 has no effect, so its outcome is never in doubt.
         if request[1] and (self.accepted or self.unknown):
             raise NoReplyError(
                 f"no answer in {self.limit:g} seconds{why}; the request may have been executed, "
@@ -206,8 +208,10 @@ class Session:
     def _ask_one_node(self, request: list[Any]) -> tuple[bool, Any]:
         """Asks one node; returns whether the command was executed, and its answer.
 
-        A known leader is asked first, at most once a second.
+        `request[1]` is the command's number. Number 0 goes into no log, and so needs no leader.
         """
+        # First hand the command to the known leader, at most once a second. It remains the leader
+        # only if it accepts the command.
         if self.leader and request[1] and time.monotonic() - self.leader_asked >= ANSWER_TIMEOUT:
             leader = self.leader
             self.leader = None
@@ -219,6 +223,7 @@ class Session:
             finally:
                 if not self.leader:
                     leader.close()
+        # Then ask `executor`, which is connected to the next node in turn if need be.
         nodes = self.nodes
         if self.roles:
             accepting, nodes = self.roles
@@ -229,6 +234,7 @@ class Session:
             self.executor = self.connect(next(nodes))
             self.connected = True
         done, result = self._exchange(self.executor, request)
+        # This node has accepted the command and another will answer, so it is the leader.
         if result and not done and not self.leader:
             self.leader = self.executor
             self.executor = None

@@ -1,5 +1,4 @@
-"""A distributed lock with leases and fencing tokens, built from transactions of the replicated
-store.
+"""A distributed lock with leases and fencing tokens, built on the replicated store's transactions.
 
 The key `lock/NAME` has the token, which grows by one with every grant. The key `lease/NAME` has
 [owner, ttl, renewals] while the lock is held.
@@ -87,6 +86,8 @@ def _take(
     mine: tuple[str, float, int],
     clock: Callable[[], float],
 ) -> Script:
+    """Takes the lock if its token and lease are still as they were read. Returns a Lease or
+    None."""
     now = clock()
     new = (token or 0) + 1
     puts = [["put", f"lock/{name}", new], ["put", f"lease/{name}", list(mine)]]
