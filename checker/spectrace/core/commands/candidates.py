@@ -43,7 +43,10 @@ def _starting_with(word: str, names: Iterable[str]) -> list[str]:
 
 
 class _CommandLine:
-    """A command with its arguments so far."""
+    """A typer command with the words typed so far, from which it tells what may come next.
+
+    A parameter takes a spec or a step if the name of its value (`metavar`) has SPEC or STEP in it.
+    """
 
     def __init__(self, command: Any, words: list[str]) -> None:
         self.flags = {name: p for p in command.params for name in p.opts if name.startswith("-")}

@@ -41,6 +41,7 @@ def derive_flags(
     def decorate(command: Command) -> Command:
         # `named`: the parameters that the command itself lists, with their defaults.
         named = Parameters(command).defaults
+        # The fields of `Printer` that this command has as flags.
         printing = [name for name in Printer._fields if name == "json" or name in own]
         has_printer = named.pop("printer", None) is not None
         inherited = Parameters(function).defaults if function else {}
@@ -56,6 +57,8 @@ def derive_flags(
             if has_printer:
                 values["printer"] = Printer(**{name: values.pop(name) for name in printing})
                 values["printer"].check_streams()
+            # A flag that was not given is left out of `**keywords`, so that the library's default
+            # applies.
             return command(**{k: x for k, x in values.items() if x is not None or k in named})
 
         run.__doc__ = command.__doc__

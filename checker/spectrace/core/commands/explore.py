@@ -103,6 +103,7 @@ def command(
         raise UsageError("--counterexample and --from cannot be combined")
     file: str | Trace | None = start
     step = None
+    # `--from FILE:N` names a step, unless a file has that whole name.
     if start and not Path(start).exists() and (parts := re.fullmatch(r"(.+):(\d{1,15})", start)):
         file = parts[1]
         step = int(parts[2])
@@ -116,6 +117,7 @@ def command(
     if json:
         print_json(run.data())
         return 0
+    # Without a browser the terminal is used, unless `--port` or `--no-open` asks for the page.
     if terminal or (opens and not (port or _has_browser())):
         from spectrace.core.explorer.terminal import run_terminal
 

@@ -74,6 +74,7 @@ def follow(spec: str, check: Check, print_error: Callable[[BaseException], objec
 
         _import_all(SPEC_COMPILER)
         load_tables()
+    # Computed once here, so that every fork inherits the result.
     code_version()
     interrupts: list[int] = []
     with (
@@ -129,6 +130,8 @@ class _Fork:
             except (EOFError, OSError):
                 if (code := self.cancel()) < 0:
                     self._print_error(UsageError(f"the check was killed by signal {-code}"))
+                # The fork exits with this code only if it could not write to stdout
+                # (`_run_in_fork`).
                 self.has_lost_stdout = code == Exit.USAGE
                 return
             if isinstance(message, list):
@@ -136,6 +139,7 @@ class _Fork:
             elif isinstance(message, str):
                 self._outputs.add(message)
             else:
+                # The earliest version counts, so that a save during the check is noticed.
                 self._versions.setdefault(*message)
 
     def find_saved(self) -> Path | None:

@@ -1,8 +1,8 @@
 """Prints the result of a command in the form that its flags ask for.
 
-Commands such as `check` and `simulate` get their flags `--json`, `--brief`, `--verbose` and
-`--html` as one `Printer`. It also relays what a spec prints during the search, as with `Print` in
-TLA+. Output is *aside* if it goes to stderr, because stdout is reserved for JSON or for a file.
+A command such as `check` gets its flags `--json`, `--brief`, `--verbose` and `--html` as one
+`Printer`. That also relays what a spec prints during the search, as with `Print` in TLA+. Output is
+*aside* if it goes to stderr, because stdout is reserved for JSON or for a file.
 """
 
 from __future__ import annotations

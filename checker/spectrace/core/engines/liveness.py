@@ -86,6 +86,7 @@ def confirm_fair_lasso(instance: Instance, name: str, trace: Trace) -> list[Stat
     states = trace.states
     if states[-1] != states[trace.loop]:
         raise Disagreement(f"the counterexample to {name} does not return to its cycle")
+    # The last state repeats the first of the cycle, unless the cycle is that state stuttering.
     positions = states if trace.loop == len(states) - 1 else states[:-1]
     if not is_fair_cycle(instance, positions[trace.loop :]):
         raise Disagreement(f"the counterexample to {name} is not fair")
@@ -103,6 +104,7 @@ def _confirm_no_way_back(instance: Instance, prop: Temporal, start: State) -> No
             if is_cut or evaluate(prop.first, {}, EvaluationScope(instance, state)):
                 raise Disagreement(f"{prop.name} can be recovered from {format_state(start)}")
             for action, outcome in outcomes(instance, state):
+                # The other kinds of action are faults, such as a crash or the loss of a message.
                 if outcome.state is None or action.kind not in ("action", "handler"):
                     continue
                 if (key := frozenset(outcome.state.items())) not in seen:

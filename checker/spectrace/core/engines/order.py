@@ -35,6 +35,8 @@ def check_state_graph(
         result = refinement(result)
     if result.verdict is not Verdict.HOLDS:
         return result
+    # Fairness is checked even if the state constraint has left liveness undecided, since a
+    # violation is a better answer than `unknown`.
     safe = result
     if instance.temporal:
         result = liveness(safe)

@@ -68,12 +68,13 @@ class Step:
     """The choices by their names in the instance, which are unique."""
 
     def __post_init__(self) -> None:
+        # An engine passes the unique names. Users get them as they are written in the spec.
         object.__setattr__(self, "binders", self.choices)
         object.__setattr__(self, "choices", tuple((base_name(n), v) for n, v in self.choices))
 
     @property
     def chosen(self) -> dict[str, Value]:
-        """The choices as a dict."""
+        """The value of each parameter and `choose` name, by that name."""
         return dict(self.choices)
 
 
@@ -126,7 +127,11 @@ class Trace:
 
 
 class LazilyReported(CommandResult):
-    """An answer whose report is made when it is first read."""
+    """An answer whose report is made when it is first read.
+
+    A subclass supplies the attributes that are declared here. The library sets `reporter`; an
+    answer that comes straight from an engine has none, and cannot be printed as a report.
+    """
 
     reporter: Callable[[Any], CommandResult] | None
     seconds: dict[str, float]
@@ -199,7 +204,7 @@ class SwarmSummary:
     """What swarm walks have done."""
 
     seed: int
-    """With it, `simulate --swarm` repeats them."""
+    """The random seed with which `simulate --swarm` repeats these walks."""
     walks: int
     steps: int
     """The steps of all walks."""
@@ -224,7 +229,7 @@ class Result(LazilyReported):
     """The outcome of exploring an instance."""
 
     verdict: Verdict
-    """Whether the properties hold."""
+    """The answer: `holds`, the kind of failure, or `unknown`."""
     property: str | None = None
     """The name of the violated property."""
     message: str = ""
@@ -300,8 +305,8 @@ class Result(LazilyReported):
     profile: Profile | None = field(default=None, repr=False, compare=False)
     """Where the time goes and what makes the states, with `check(profile=True)`."""
     swarm: SwarmSummary | None = field(default=None, repr=False)
-    """After `check`, it is there only if walks have found the counterexample, which is then not
-    known to be shortest.
+    """What the swarm walks have done. `check` sets this only if they found the counterexample,
+    which is then not known to be shortest.
     """
     depth_first: bool = field(default=False, repr=False)
     """Was the search depth first? Then `depth` and the counterexample need not be the least."""
@@ -339,7 +344,7 @@ class Result(LazilyReported):
         )
 
     def concluded(self, reachable: Iterable[str]) -> Result:
-        """The result of a search without findings.
+        """Returns the result, with its verdict, of a search that found no violation or error.
 
         `reachable`: the properties that need a witness.
         """
@@ -353,6 +358,7 @@ class Result(LazilyReported):
             )
             return self.with_(verdict=Verdict.UNKNOWN, message=why)
         missing = [name for name in reachable if name not in self.witnesses]
+        # The witness may be among the states that the view has merged with others.
         if missing and self.viewed:
             return self.with_(verdict=Verdict.UNKNOWN, stopped_by=StopCause.VIEW)
         if missing:

@@ -45,6 +45,7 @@ class PreviousSearch:
     ) -> CarriedLevels | ConvertedLevels | None:
         """The finished levels, converted for larger capacities; None to start over instead."""
         levels = self.levels
+        # The saved counts of transitions are by the position of the action.
         has_same_actions = [a.name for a in program.actions] == [
             a.name for a in self.program.actions
         ]
@@ -66,6 +67,7 @@ class PreviousSearch:
             saved = replace(folder, resumes=True).read(self.layout_hash)
         except CheckpointError:  # the disk was too full to save these levels
             return None
+        # `saved` is (format, data), and SORTED is the format of a search from disk.
         if saved is None or saved[0] != SORTED:
             return None
         data = saved[1]

@@ -89,6 +89,11 @@ class NativeInstance(SearchRunner):
 
     @cached_property
     def _cached(self) -> program_cache.CachedProgram | None:
+        """The program and the recipe of its code from an earlier run; None if there are none.
+
+        Code for `--reduce` is not kept this way, since `_code_settings` does not cover the
+        reduction.
+        """
         return None if self.forgetting else program_cache.read(self.instance, self._code_settings)
 
     @cached_property
@@ -109,7 +114,10 @@ class NativeInstance(SearchRunner):
 
     @cached_property
     def compiled(self) -> MachineCode:
-        """The machine code, which is unoptimised unless the cache has better. Raises TooWide."""
+        """The machine code. Raises TooWide, if a value needs too many bits.
+
+        It is unoptimised, unless the cache has better code or `is_long` is set.
+        """
         started = perf_counter()
         symmetry = self.symmetry  # the attribute may be switched off between two runs
 
@@ -134,6 +142,11 @@ class NativeInstance(SearchRunner):
     def _generate_ir(
         self, unoptimised: bool = False, symmetry: bool | None = None
     ) -> tuple[Recipe, list[str]]:
+        """Returns the modules of LLVM IR, with the `Recipe` that names them in the cache.
+
+        unoptimised: generate the form that is quickest to compile. If possible, it reuses the
+        functions that an edit of the spec has not changed.
+        """
         from spectrace.core.engines.native.codegen.compile import generate_ir
         from spectrace.core.engines.native.codegen.incremental import IncrementalCompiler
 
@@ -164,6 +177,7 @@ class NativeInstance(SearchRunner):
         Saved states can be read only under the same hash.
         """
         layout = self.compiled.layout
+        # With the function `key`, canonical forms do not depend on the hashes that have a version.
         forms = [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
         # Rows are the same without these variables, unless their identities affect canonical forms.
         ignored = {
@@ -199,6 +213,8 @@ class NativeInstance(SearchRunner):
             addresses["expand"],
             addresses["initial"],
             addresses["check"],
+            # A violation or an error stops the search. For a `reachable` property it only notes a
+            # witness.
             stop=sum(1 << bit for bit, kind in enumerate(kinds) if kind != "reachable"),
             watch=sum(1 << bit for bit, kind in enumerate(kinds) if kind == "reachable"),
             sorts=code.sorts if self.symmetry else (),

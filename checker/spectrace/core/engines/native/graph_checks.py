@@ -1,6 +1,8 @@
 """Checks the properties of the whole state graph after a native search.
 
-The modules are imported on demand, because most instances need none of them.
+These are refinements, temporal properties, and the fairness of abstract specs. ../order.py decides
+which checks run, and in which order. Their modules are imported on demand, because most instances
+need none of them.
 """
 
 from __future__ import annotations
@@ -16,6 +18,8 @@ def check_graph(exploration: Exploration, result: Result, limits: Limits | None 
     def check_refinement(result: Result) -> Result:
         from spectrace.core.engines.native import refinement
 
+        # The states are spread over a cluster, whose search has already turned `holds` into
+        # `unknown` (distributed/exploration.py).
         if not exploration.in_memory:
             return result
         return refinement.check_refinements(exploration, result, limits)

@@ -97,6 +97,7 @@ class LabelledInstance:
         return self._shared[key]
 
     def _extend(self, number: int, action: Transition) -> Transition:
+        """Returns the action with the statements that record its label. `number` is its index."""
         # The assignments come last: the first one makes the engine copy the state.
         record = self._records[number]
         ending = [ir.Assign(ACTION, (), ir.Const(self.variables[ACTION].type, number))]
@@ -109,6 +110,7 @@ class LabelledInstance:
             message = self.original.messages[receive.message]
             parts = list(zip(receive.fields, (t for _, t in message.payload.fields), strict=True))
             if message.sender:
+                # The label needs the sender even if the handler has no name for it.
                 sender = receive.sender or "from#label"
                 receive = replace(receive, sender=sender)
                 parts.append((sender, message.sender))
@@ -120,6 +122,7 @@ class LabelledInstance:
         return replace(action, body=body, receive=receive)
 
     def _extend_block(self, body: Block, record: _ActionVariables, arm: str | None) -> Block:
+        """Returns a block that also records its choices and messages, and sets the flag `arm`."""
         block: list[ir.Stmt] = []
         ending: list[ir.Stmt] = [ir.Assign(arm, (), TRUE)] if arm else []
         for statement in body:
@@ -158,6 +161,8 @@ class LabelledInstance:
             message = self.original.messages[receive.message]
             values = [read(variable) for variable in record.received]
             if message.to:
+                # The receiver stands between the fields and the sender. It is not recorded, since
+                # it is the process that takes the step.
                 values.insert(len(receive.fields), dict(choices).get("self", message.receiver))
             received = Rec(message.name, tuple(values))
         sent = tuple(m for network in record.networks for m in _list_messages(read(network)))

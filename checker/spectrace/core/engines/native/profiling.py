@@ -48,6 +48,7 @@ def measure_profile(exploration: Exploration, result: Result) -> Profile | None:
     if exploration.search is None or not result.distinct_states:
         return None
     layout = exploration.compiled.layout
+    # The hidden variables that describe a step out of the state constraint are left out.
     masks = {name: layout.mask([name]) for name in layout.types if not describes_cut(name)}
     try:
         timer = _Timer(exploration)
@@ -85,6 +86,7 @@ class _Timer:
         if self.sorts:
             functions = map(self._engine.get_function_address, ("refine", "permute", "key"))
             plan = CanonicalPlan(self.words, self.sorts, *functions)
+            # This loop takes the function for canonical forms and its data in place of sources.
             addresses = np.array([get_kernels("search/canon").address("canonical"), plan.address])
             yield "symmetry", "symmetry", moves * self._time("time_symmetry", successors, addresses)
             successors = np.array([plan(row) for row in successors], np.uint64)

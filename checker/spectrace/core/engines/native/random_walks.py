@@ -116,6 +116,7 @@ class WalkingExploration(Exploration):
         """Replaces the counterexample by a shorter one, if a small search finds one."""
         assert result.trace is not None
         search = Exploration(self.instance, symmetry=False, deadlock=self.deadlock)
+        # Presets the cached property, so that the search uses the code of the walks.
         search.__dict__["compiled"] = self.compiled
         try:
             searched = search.run(
@@ -212,8 +213,10 @@ class NativeWalker(WalkingExploration):
                         loop.use(self.compiled)
                         halt.others |= set(self.compiled.halts)
                 snapshot = loop.results()
+                # Each chunk about doubles the number of walks so far, up to CHUNK more.
                 status = loop.run(min(number, walked + min(walked + 1, CHUNK)))
-                # the last results of the spec's functions are invalid
+                # Functions of the spec that poll the flag may have returned early, with invalid
+                # results, so the whole chunk is taken back.
                 if halt.cell[0] and self.compiled.halts:
                     loop.restore(snapshot)
                 for watcher in watchers:
@@ -268,6 +271,7 @@ class NativeWalker(WalkingExploration):
         return self._replay(shortcut)
 
     def _rows(self, number: int) -> Rows:
+        """Runs the walk with this number again, and returns its states."""
         steps = self.depth
         if steps > MAX_RESERVED_STEPS:  # the walk may be far shorter, so it is measured first
             loop = WalkKernel(self, number)
@@ -360,6 +364,7 @@ class WitnessWatcher(WalkKernel):
 
     def catch_up(self, leader: WalkKernel) -> None:
         """Runs the walks that the other loop has finished."""
+        # The watcher's own code has no actions, only its predicates.
         self.q[k.EXPAND] = leader.q[k.EXPAND]
         snapshot = self.results()
         self.run(int(leader.q[k.WALK]))

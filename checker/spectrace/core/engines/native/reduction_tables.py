@@ -87,6 +87,7 @@ class ReductionTables:
         return isinstance(t, Set) and t.elem == m.full and is_mask(t)
 
     def _message_mask(self, messages: Iterable[Rec], mask_words: int) -> list[int]:
+        """Returns the words of the mask that has the bits of these messages."""
         words = [0] * mask_words
         for x in messages:
             if x in self.numbers:
@@ -116,6 +117,7 @@ class ReductionTables:
             or not own_kinds <= reduction.kinds
         ):
             return None
+        # The sets of useful messages. Many local states share one object, which is read only once.
         sets = {
             id(useful): useful
             for process in reduction.processes
@@ -135,6 +137,8 @@ class ReductionTables:
         for x in messages:
             number = self.numbers[x] = len(self.numbers)
             _insert(table, number + 1, pack(t.elem, x))
+        # The word, shift and width of the list's length, and the word and shift of its first
+        # element.
         count = place.word + length.word, place.shift + length.shift, t.cap.bit_length()
         first = place.word + array.slot.word, place.shift + array.slot.shift
         return *count, *first, array.per, array.bits, size, slots, self._keep_alive(table)
@@ -142,7 +146,10 @@ class ReductionTables:
     # processes
 
     def _cells(self, process: ProcessReduction) -> Iterator[tuple[Slot, Type]]:
-        """The slots and types of the variables of a process."""
+        """Yields the position in a row and the type of each variable of a process.
+
+        The processes of a sort share a map for each variable, in which `process.me` is the key.
+        """
         for name in process.variables:
             slot = self.row_layout.slots[name]
             t = self.row_layout.types[name]

@@ -13,7 +13,9 @@ permutations.
 
 A product with the abstract spec would put the abstract state into every stored one, and change the
 counts. The mapping must define every abstract variable, so each state has one abstract state.
-Abstract fairness is checked only if the protocol has fair actions: otherwise it fails trivially.
+
+liveness/abstract_fairness.py checks the fairness of the abstract spec. It does so only if the
+concrete spec has fair actions, since that check would otherwise fail trivially.
 """
 
 from __future__ import annotations
@@ -63,7 +65,7 @@ FIRST_STEPS = 1 << 10  # the initial capacity of the table of abstract steps
 
 
 def check_refinements(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
-    """Checks the refinements after a search, and updates its result."""
+    """Returns the result of a search, updated by the refinements, in the time that remains."""
     started = perf_counter()
     seconds = remaining_limits(result, limits).time_limit
 
@@ -97,7 +99,12 @@ def _check_all(exploration: Exploration, result: Result) -> Result:
 
 
 class RefinementChecker:
-    """Checks one refinement."""
+    """Checks one refinement on the stored states of a search, in parallel over ranges of them.
+
+    `abstract` is the machine code of the abstract spec, and `mapping` that of the refinement
+    mapping. The kernel skips a step that changes none of the bits in `read`, since it keeps the
+    image.
+    """
 
     def __init__(self, exploration: Exploration, refinement: BoundRefinement) -> None:
         assert exploration.search
@@ -119,6 +126,8 @@ class RefinementChecker:
         with self.search.halting():
             images = self.images(part, RefinementFunctions(self), initial)
             forbidden = initial[self._not_initial(images)]
+            # `part` holds the stored states. Those before `part.source` have been expanded, which
+            # after a limit is not all of them.
             shares = [] if len(forbidden) else part.pool.split(range(part.source), SHARED_STATES)
             sources = part.pool.map(partial(self._first_violation, part), shares)
         if len(forbidden):
@@ -162,7 +171,11 @@ class RefinementChecker:
 
 
 class RefinementFunctions(KernelArguments):
-    """The functions of both specs and their buffers, as the kernels use them."""
+    """The arguments `q` of the kernels for one thread: the functions of both specs, and buffers.
+
+    The confirmed abstract steps are in the buffer STEPS, as pairs of rows of `width` words. `slots`
+    is the hash table that finds them: an entry is the number of a step + 1, or 0.
+    """
 
     def __init__(self, checker: RefinementChecker) -> None:
         super().__init__(k.Q_FIELDS)

@@ -76,7 +76,7 @@ MIN_REPETITION_BYTES = 1 << 24  # the least memory for a search that is repeated
 class Exploration(NativeInstance):
     """One native exploration of an instance. Call `run`, read the states, then `close`."""
 
-    in_memory = True  # are the states available for liveness and refinement checks?
+    in_memory = True  # False if the states are on a cluster, out of reach for later checks
     outcome: SearchOutcome | None = None
     # the levels of a search with smaller capacities, from which `run` continues
     earlier: PreviousSearch | None = None
@@ -144,6 +144,8 @@ class Exploration(NativeInstance):
         except BaseException:
             self._cleanup.close()
             raise
+        # With larger capacities the levels are saved in a subfolder, but `--resume` takes the
+        # folder above it, which is `folder.replaces`.
         if folder and folder.replaces and (self._resumable_folder or folder.replaces.file.exists()):
             self._resumable_folder = folder.replaces.path
         return self._build_result(self.outcome)
@@ -169,6 +171,7 @@ class Exploration(NativeInstance):
         """Would the whole search, of which this was the beginning, gain by optimised code?"""
         if not (self.outcome and isinstance(self.search, MemorySearch)):
             return False
+        # An estimate of the states still to expand, for each one that has been expanded.
         growth = self.search.guess_growth()
         if self.is_trial and self.outcome.stopped_by == StopCause.STATES and growth > LONG_GROWTH:
             return True
@@ -177,6 +180,7 @@ class Exploration(NativeInstance):
 
     def _make_search(self, *settings: Any) -> MemorySearch:
         search = self.search_class(*settings)
+        # The checks of the state graph read the rows directly, so they need them uncompressed.
         search.may_compress = not self._graph_property
         return search
 
@@ -242,6 +246,7 @@ class Exploration(NativeInstance):
     # the result
 
     def _build_result(self, outcome: SearchOutcome) -> Result:
+        """Turns the outcome of the search into a result with a verdict, a trace and warnings."""
         result = self._collect_statistics(outcome)
         predicates = self.program.predicates
         self._witness_ids = {}
@@ -254,7 +259,7 @@ class Exploration(NativeInstance):
             result.message = f"{self._graph_property} needs all states in memory"
         if outcome.events:
             return self._report_events(result, outcome.events)
-        if self.forgetting:  # a premise may be true only in states that were merged away
+        if self.forgetting:  # `--reduce`: a premise may be true only in states that were merged
             if outcome.exhausted and self.antecedents:
                 result.omit(NOT_WITH_REDUCTION)
         elif outcome.exhausted and outcome.distinct:
@@ -380,7 +385,8 @@ class Exploration(NativeInstance):
         return vacuous.find_satisfied(self.search, self.program, self.compiled.layout, conditions)
 
     def true_antecedents(self) -> int:
-        """A mask with bit i set if `antecedents[i]` is true in some stored state."""
+        """Returns a mask with bit i set if the premise `antecedents[i]` is true in a stored
+        state."""
         assert self.search
         mask = 0
         offset = 0

@@ -66,7 +66,7 @@ class SearchRunner:
         self.search: StateStore | None = None
         self.end: float | None = None  # the time limit, as a time of perf_counter
         self._cleanup = ExitStack()  # releases the folders that are in use
-        self._resumable_folder: Path | None = None
+        self._resumable_folder: Path | None = None  # has levels that `--resume` can continue
         self.disk_folder: SearchFolder | None = None  # once the search has run there
         self.keeps_folder = False  # even a temporary one, after `close`
 
@@ -120,7 +120,12 @@ class SearchRunner:
         disk: Callable[[], SearchFolder] | None,
         carried: CarriedLevels | ConvertedLevels | None,
     ) -> SearchOutcome:
-        """Searches in memory, and then from disk if that is necessary and allowed."""
+        """Searches in memory, and then from disk if that is necessary and allowed.
+
+        folder: where finished levels are saved, or resumed from.
+        disk: returns the folder to spill to; None if the search must stop when memory is full.
+        carried: the levels of a search with smaller capacities.
+        """
         layout_hash = self._hash_layout()
         upgrade = self._plan_upgrade()
         saved = None
@@ -191,6 +196,7 @@ class SearchRunner:
         self, search: MemorySearch | DiskSearch, outcome: SearchOutcome, on_disk: SpilledSearch
     ) -> SearchOutcome:
         """Moves the finished levels of a search whose memory is full to disk, and continues."""
+        # A limit or Ctrl-C may end the move itself.
         if stopped_by := on_disk.take_over(search):
             on_disk.close()
             if on_disk.levels.folder.temporary and not self._resumable_folder:
@@ -220,6 +226,7 @@ class SearchRunner:
         outcome = search.run()
         if search.levels.committed and folder.resumable:
             self._resumable_folder = folder.path
+        # A temporary folder is kept only after a limit or Ctrl-C, if the search can be resumed.
         if folder.temporary and (
             outcome.stopped_by in (None, StopCause.EVENT) or not folder.resumable
         ):

@@ -114,6 +114,7 @@ class RepeatedSearch:
         """The outcome of the first search, with indices of properties in place of bits."""
         events = [event for shared in outcome.events for event in self._split_event(shared)]
         witnesses = {}
+        # The `reachable` properties for which the first search could not record a witness.
         undecided = predicates_without_bit(self.bits.program)
         for bit, witness in outcome.witnesses.items():
             members = self.bits.members("predicate", bit)
@@ -123,6 +124,7 @@ class RepeatedSearch:
                 undecided += members
         self._stopped_by = None
         if outcome.stopped_by not in (StopCause.TIME, StopCause.INTERRUPT):
+            # If the first search stopped early, the repetitions stop at the same depth.
             witnesses |= self._find_witnesses(
                 undecided, None if outcome.stopped_by is None else outcome.depth
             )
@@ -152,7 +154,7 @@ class RepeatedSearch:
 
     @cached_property
     def _kernel(self) -> Kernel:
-        """The kernel of the first search, without its predicates."""
+        """The compiled spec as the first search saw it, but without predicates and deadlocks."""
         return replace(
             self.first.kernel, stop=0, watch=0, screen=0, suspects=0, check_deadlock=False
         )

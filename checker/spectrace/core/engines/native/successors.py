@@ -59,6 +59,7 @@ class _LabelledCode(NativeInstance):
         if self._cached:
             return self._cached.program
         variables = self.labelled.instance.vars
+        # A copy whose cached property `initial` is preset, so that no code is generated for it.
         without_start = replace(self.labelled.instance)
         vars(without_start)["initial"] = ()  # the interpreter lists the initial states
         return replace(lower(without_start), vars={name: v.type for name, v in variables.items()})
@@ -190,8 +191,10 @@ class _Decoded(dict[int, Value]):
 
 
 def _count_words(t: Type) -> int:
+    """The number of words that a value of this type touches in a row."""
     return layout(t).words if layout(t).wide else 1
 
 
 def _mask(t: Type) -> int:
+    """The mask of the bits of a value of this type, once it is shifted down to bit 0."""
     return (1 << (layout(t).words * WORD if layout(t).wide else layout(t).bits)) - 1

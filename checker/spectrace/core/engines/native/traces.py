@@ -68,6 +68,8 @@ def _find_initial_state(instance: Instance, layout: StateLayout, row: bytes, pac
     If enumerating the initial states would take too long, the row is unpacked instead.
     """
     candidates = initial_states(instance)
+    # The interpreter holds a huge map as `Sparse`, which unpacking does not give. With one, the
+    # initial states are enumerated without a limit.
     if not any(map(has_sparse_map, layout.types.values())):
         candidates = islice(candidates, MAX_INITIAL if can_list_initial_values(instance) else 0)
     for state in candidates:

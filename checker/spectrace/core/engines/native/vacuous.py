@@ -57,6 +57,7 @@ def find_antecedents(instance: Instance) -> Iterator[tuple[str, Antecedent]]:
     lowering = Lowering(instance)
     for name, antecedent in list_antecedents(instance):
         condition = antecedent.condition
+        # A condition that reads the state has a free name, "".
         may_be_false = free_names(condition) or _is_false(condition, instance)
         if may_be_false and not lowering.checks(condition):
             yield name, antecedent._replace(condition=lowering.total(condition))

@@ -95,6 +95,11 @@ class EventReporter:
         return self._report_finding(result, min(overflows or findings, key=lambda f: f.key))
 
     def _to_finding(self, event: SearchEvent) -> Finding:
+        """Ranks an event. A "fault" is an evaluation error in an action or a step property.
+
+        A predicate that is not an invariant stands for an evaluation error in a property of one
+        state.
+        """
         if event.kind == "predicate":
             predicate = self.program.predicates[event.which]
             if predicate.kind == "invariant":
@@ -124,6 +129,8 @@ class EventReporter:
         return 0
 
     def _report_finding(self, result: Result, finding: Finding) -> Result:
+        """Returns the result for a finding, with its trace, once the interpreter has confirmed
+        it."""
         if finding.error_kind is ErrorKind.OVERFLOW:
             # The search will be repeated with larger capacities, which needs only the last state.
             return result.with_(

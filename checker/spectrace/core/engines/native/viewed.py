@@ -92,13 +92,18 @@ class ViewExploration(Exploration):
     def _generate_ir(
         self, unoptimised: bool = False, symmetry: bool | None = None
     ) -> tuple[Recipe, list[str]]:
+        # Never in the unoptimised form (see the top of this file), and without the functions for
+        # symmetry: those for the view alone are in `_renaming`.
         return super()._generate_ir(False, False)
 
     def _make_kernel(self) -> Kernel:
+        # The search renames nothing itself, and compares only the words of the view.
         kernel = replace(super()._make_kernel(), sorts=(), compared=self._view.words)
         halts = (*kernel.halts, *find_halt_flags(self._engines))
         if self.symmetry:
             halts += self._renaming.halts
+        # The search calls `prepare_memo` for each of its threads, which is the moment to install
+        # `look`.
         return replace(kernel, halts=halts, prepare_memo=self._install_view)
 
     @cached_property
@@ -107,7 +112,8 @@ class ViewExploration(Exploration):
         self._view_function = self._compile_view(code.layout, Effort.NONE)
         if self.symmetry:
             self._renaming = compile_program(strip_program(self.program, self._view), True)
-        # the rest may be optimised already
+        # The search optimises all code after `break_even_seconds`. That is infinite if the spec's
+        # code came optimised from the cache, though the code for the view may not be.
         if self._is_unoptimised or (self.symmetry and self._renaming.break_even_seconds < math.inf):
             code.break_even_seconds = min(code.break_even_seconds, IMPROVED_AFTER)
         return code

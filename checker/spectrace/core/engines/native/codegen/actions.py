@@ -128,9 +128,11 @@ class ActionEmitter:
     # control flow
 
     def _emit_block(self, body: Block, env: Env, backtrack: str, then: Continuation) -> None:
-        """Emits statements and what follows them.
+        """Emits statements, and then by `then` the code that follows them.
 
-        The code jumps to `backtrack` where a path is disabled or finished.
+        `env` has the values of the bound names. The code jumps to the label `backtrack` where a
+        path is disabled or finished: that is the next iteration of the innermost choice, or the end
+        of the function.
         """
         gen = self.gen
         for i, s in enumerate(body):
@@ -160,6 +162,7 @@ class ActionEmitter:
                     )
                     return
                 case ir.IfStmt():
+                    # The sides join again, so both must end with the state in the same place.
                     if assigned_variables((s,)):
                         self._make_writable()
                     self._emit_if(s.cond, s.then, s.orelse, env, backtrack, None)
@@ -200,6 +203,7 @@ class ActionEmitter:
     def _emit_choice(
         self, s: ir.Choose, rest: Block, env: Env, backtrack: str, then: Continuation
     ) -> None:
+        """Emits a `choose` as a loop whose body is `rest`, the statements after it, and `then`."""
         gen = self.gen
         row = gen.row
         if self._writable:  # every choice starts from this state, so it has to be saved
@@ -232,6 +236,7 @@ class ActionEmitter:
     def _emit_for_all(self, s: ir.ForAll, env: Env, backtrack: str) -> None:
         gen = self.gen
         cost = 2 + sum(map(gen.costs, s.body))
+        # The state is copied before the loop. In its body, each iteration would copy it again.
         if assigned_variables((s,)):
             self._make_writable()
 
@@ -272,6 +277,7 @@ class ActionEmitter:
         return self._find_words(v for v in variables if not layout(self.state.types[v]).wide)
 
     def _emit_assignment(self, s: ir.Assign, env: Env) -> None:
+        """Emits an assignment. Filters and changes of a few elements are done in place."""
         gen = self.gen
         update = _match_update(s)
         if update:
@@ -314,7 +320,9 @@ class ActionEmitter:
         fn = self.fn
         name = get_filter_function(gen, s, is_optimised=self.options.has_memo)
         after = fn.fresh("after")
-        # If the action writes the set itself, comparing it would cost as much as filtering it.
+        # A filter that removes nothing from the source state is skipped if its inputs are
+        # unchanged. If the action writes the set itself, comparing that would cost as much as
+        # filtering it.
         if s in self.options.redundant_filters and s.var not in self._get_other_writes(s):
             inputs = reads(s.value) & self._get_other_writes(s)
             fn.continue_if(self._has_changed(inputs), after)
@@ -365,6 +373,7 @@ class ActionEmitter:
         if self.options.walking or self.options.has_memo:  # self-loops are counted, but dropped
             fn.increment("%event", STEP_COUNT)
             is_kept = self._differs() if self.options.walking else self._differs_or_no_memo(new)
+        # A row of up to NARROW_WORDS words is counted without a branch, by adding `is_kept`.
         if self.state.words > NARROW_WORDS and is_kept is not True:
             # With a branch, the next successor has no data dependency on this one.
             fn.branch(is_kept, new, done)
@@ -380,7 +389,9 @@ class ActionEmitter:
         return self.fn.is_nonzero(diff.within(self.state.mask(assigned_variables(self.body))))
 
     def _differs_or_no_memo(self, new: str) -> Bit:
-        """Does the successor differ from its source, or is `%memo` null?
+        """Emits the test whether the successor differs from its source, or `%memo` is null.
+
+        The memo is null in a call through `expand`, whose callers need the self-loops too.
 
         The answer is always true if the action writes very many words. If it writes more than a
         few, the code jumps to `new` as soon as it finds that a narrow variable has changed.
@@ -456,6 +467,8 @@ def _match_update(s: ir.Assign) -> tuple[str, tuple[ir.Expr, ...]] | None:
     old, operand = e.args
     if not _is_read_of(_strip_capacity_changes(old), s.var, s.path):
         return None
+    # The elements are inserted or removed without a conversion, so their type must be that of the
+    # collection's elements. `ir.Fit` is a conversion.
     t = s.value.type
     elements: tuple[ir.Expr, ...] = (operand,)
     if e.op in ("union", "diff"):

@@ -102,6 +102,7 @@ class ProgramCompiler:
         unoptimised: bool = False,
         walking: bool = False,
     ) -> None:
+        # With more properties than a mask has bits, some are merged (property_bits.py).
         self.program = program = merge_properties(program)
         self.layout = layout or state_layout(program.vars)
         self.sorts = program.instance.sorts if symmetry else {}
@@ -266,6 +267,8 @@ class ProgramCompiler:
                 arguments += ", ptr %memo"
             rows = fn.emit(f"call i64 @{name}({arguments})")
             totals.rows.append(rows)
+            # An action that drops self-loops writes fewer rows than it has steps, and counts the
+            # steps in `event`.
             totals.steps.append(fn.load(event, STEP_COUNT) if drops_self_loops else rows)
             totals.cut.append(0 if self.program.bound is None else fn.load(event, CUT))
         return totals

@@ -54,6 +54,7 @@ class CostModel:
         return self._cache[id(node)][1]
 
     def _estimate(self, e: ir.Expr | ir.Stmt) -> int:
+        """Computes the cost of a node. `Fit` is a conversion, and `SetOf` a set comprehension."""
         match e:
             case ir.Const() | ir.Local():
                 return 0
@@ -113,6 +114,11 @@ class CostModel:
 
 
 def _estimate_operator(e: ir.Apply) -> int:
+    """The cost of an operator without its arguments.
+
+    It is higher if the result takes several words, or if an argument is stored as a length and an
+    array ("counted"), which often needs a loop.
+    """
     if e.op == "all" and types.card(e.attr) > MASK_BITS:
         return 2  # too large to build as a value, but a loop can iterate over it
     if layout(e.type).wide:

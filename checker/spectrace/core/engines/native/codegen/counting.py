@@ -44,6 +44,7 @@ def count_subsets(e: ir.Quant) -> ir.Expr | None:
     t = element_type(e.domain.type)
     if not isinstance(t, types.Set) or types.card(t.elem) > MAX_ELEMENTS:
         return None
+    # A `let` around the domain moves around the whole quantifier.
     if isinstance(e.domain, ir.Let) and e.domain.name not in free_names(e.body):
         inner = count_subsets(replace(e, domain=e.domain.body))
         return None if inner is None else replace(e.domain, type=types.BOOL, body=inner)
@@ -103,6 +104,8 @@ def _describe_family(domain: ir.Expr, t: types.Set) -> tuple[ir.Expr, frozenset[
         sizes = frozenset(range(most + 1))
     else:
         return None
+    # A constant family must have every subset of these sizes, or counting would accept one that it
+    # lacks.
     count = sum(comb(len(elements), size) for size in sizes)
     if count < MIN_SUBSETS or (isinstance(domain, ir.Const) and count != len(domain.value)):
         return None

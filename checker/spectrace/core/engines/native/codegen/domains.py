@@ -64,6 +64,7 @@ def match_subsets(e: ir.Expr) -> ir.Expr | None:
     if not (is_set_filter(e) and isinstance(e.domain, ir.Apply) and e.domain.op == "all"):
         return None
     t = e.body.type
+    # Up to 6 possible elements have at most 64 subsets, whose set is a mask of one word.
     if not isinstance(t, types.Set) or types.card(t.elem) < WORD.bit_length():
         return None
     match e.where:

@@ -121,6 +121,10 @@ class ExpressionEmitter(Emitter):
 
     @contextmanager
     def _scope(self, e: ir.Expr) -> Iterator[None]:
+        """Opens the tables for the expressions that the loop `e` repeats, until the context ends.
+
+        The tables of the action stay in use if they are for the same state.
+        """
         outer = self.tables
         usable = {key: table for key, table in outer.items() if table.row == self.row}
         self.tables = repeats.open_tables(self, e, self.row) | usable
@@ -136,6 +140,8 @@ class ExpressionEmitter(Emitter):
         # Hide this table, so that evaluating the expression on a miss does not come back here.
         self.tables = {key: other for key, other in tables.items() if other is not table}
         is_bool = isinstance(e.type, types.Bool)
+        # The table does not apply if it is for another state, as after an assignment, or if its
+        # index was laid out for other types of the bound names.
         if table.row != self.row or any(env[name].type != t for name, t in table.keys.items()):
             result = self.value(e, env)
         elif is_bool and (bit := self.try_branch_free(e, env, LOOK_UP_LINES)) is not None:
@@ -217,7 +223,11 @@ class ExpressionEmitter(Emitter):
         return result if isinstance(result, Val) else Val(e.type, result)
 
     def _select(self, cond: Bit, then: Bit, orelse: Bit) -> Bit:
-        """Emits `then if cond else orelse`. With `and`, the unused side could be poison."""
+        """Emits `then if cond else orelse` for conditions.
+
+        It uses `select`, not `and` and `or`, since the unused side may be LLVM's undefined value
+        `poison`, which these would pass on.
+        """
         return then if then is orelse else self.fn.select1(cond, then, orelse)
 
     def _evaluate_by_branches(self, e: ir.Expr, env: Env) -> Val:
@@ -329,7 +339,7 @@ class ExpressionEmitter(Emitter):
         return Val(e.type, fn.load(total, bits=bits))
 
     def _pick(self, e: ir.Fold, env: Env) -> Val:
-        """Emits one of the folds "min", "max" and "only", whose result is one of the values."""
+        """Emits the fold "min" or "max", or "only", which takes the one element that passes."""
         fn = self.fn
         best = allocate(self, e.type)
         has_best = fn.variable(0)
@@ -462,6 +472,7 @@ class ExpressionEmitter(Emitter):
             constants = {name: v.const.value for name, v in env.items() if v.const is not None}
             bit = evaluate_in_lanes(self.make_lanes, e, constants, self.costs(e))
         if bit is None:
+            # The other copies of this quantifier, as in an unrolled loop, do not try again.
             module.needs_branches.add(e.name)
         return bit
 
@@ -528,6 +539,7 @@ class ExpressionEmitter(Emitter):
         superset = match_subsets(domain)
         if superset is not None:
             loop_over_subsets(self, self.value(superset, env), elem, visit)
+        # This tests each element just before its iteration, so the body must not change the domain.
         elif is_long_filter(domain) and not stable:
             self._loop_over_filter(domain, env, visit, cost, budget, iterations)
         elif self.costs.should_unroll(domain, cost, budget):
@@ -585,7 +597,11 @@ def _is_constant(e: ir.Expr, value: bool) -> bool:
 
 
 def _rewrite_fits_union(e: ir.Apply) -> ir.Expr | None:
-    """Rewrites `fits(s | {x})` to `len(s) < capacity or x in s`; None for other expressions."""
+    """Rewrites `fits(s | {x})` to `len(s) < capacity or x in s`; None for other expressions.
+
+    `fits` is the check that a value fits a type, here before an element is added to a variable. The
+    rewritten form does not build the union.
+    """
     if e.op != "fits":
         return None
     match e.attr, e.args[0]:

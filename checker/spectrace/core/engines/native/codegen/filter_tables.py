@@ -24,7 +24,7 @@ from spectrace.core.spec.typed.traversal import binds, free_names, rewrite
 
 @dataclass(frozen=True)
 class KeyField:
-    """A field of the element that the condition reads."""
+    """A field that the condition reads, with its position and width in a packed element."""
 
     type: types.Type
     shift: int

@@ -119,6 +119,7 @@ def get_filter_function(caller: ExpressionEmitter, s: ir.Assign, is_optimised: b
 
 
 def emit_filter(gen: ExpressionEmitter, s: ir.Assign, is_optimised: bool) -> None:
+    """Emits the body of `filter(row)`, which applies the filter `s` to the state at `row`."""
     gen.row = "%row"
     assert isinstance(s.value, ir.SetOf)
     target = Val(s.value.type, mem=locate_variable(gen.state, s.var, "%row").mem)
@@ -130,6 +131,7 @@ def emit_filter(gen: ExpressionEmitter, s: ir.Assign, is_optimised: bool) -> Non
 
 
 def _filter_mask(gen: ExpressionEmitter, e: ir.SetOf, target: Val) -> None:
+    """Filters a set that is a mask. One word is computed anew; in more, bits are cleared."""
     if not layout(e.type).wide:
         store(gen, target.location, gen.value(e, {}))
         return
@@ -142,6 +144,7 @@ def _filter_mask(gen: ExpressionEmitter, e: ir.SetOf, target: Val) -> None:
 
 
 def _filter_slots(gen: ExpressionEmitter, e: ir.SetOf, target: Val, is_optimised: bool) -> None:
+    """Filters a set that is an array of slots, in the way that suits its layout."""
     shape = layout(e.type)
     array = shape.array
     assert array

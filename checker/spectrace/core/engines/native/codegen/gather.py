@@ -1,7 +1,7 @@
 """Emits LLVM code that gathers single bits of a packed state into a mask, with few instructions.
 
 lanes.py evaluates a quantifier for all its values at once, with one bit of a mask for each value.
-For `forall a. voted[a]` it needs the mask whose bit a is the state's bit for `voted[a]`. The
+For `forall a: A. voted[a]` it needs the mask whose bit a is the state's bit for `voted[a]`. The
 positions are known at compile time, but moving each bit alone would take three instructions. So:
 
 - Bits that move by the same distance share one shift and one `and`.

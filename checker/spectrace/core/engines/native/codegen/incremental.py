@@ -151,6 +151,8 @@ class IncrementalCompiler(ProgramCompiler):
         # Each function numbers its own sites, so that a new check elsewhere does not change it.
         checks = [*self._step_checks, *(s for s in nested if isinstance(s, ir.Check))]
         sites, numbers = _number_sites(checks)
+        # All that the code of the action depends on. Of the redundant filters only its own count,
+        # so that an edit of another action's filter keeps the name.
         inputs = (
             body,
             numbers,
@@ -175,6 +177,8 @@ class IncrementalCompiler(ProgramCompiler):
         if not sites:
             fn.ret(f"i64 {_forward(fn, callee, ACTION)}")
             return
+        # From the action's own number of a site to that of the program. Both are stored + 1, with 0
+        # for no error.
         table = self.module.add_constant([0, *(self.sites[site] + 1 for site in sites)])
         earlier = fn.load("%event", ERROR_SITE)
         fn.store(0, "%event", ERROR_SITE)

@@ -2,7 +2,7 @@
 
 Compiled as a loop, a quantifier in a guard or an invariant branches for each value. Here the
 generated code computes one mask instead, in which each lane is a bit: bit i says whether the body
-is true for value i. For three acceptors, `forall a. voted[a] or not alive[a]` becomes
+is true for value i. For three acceptors, `forall a: Acceptor. voted[a] or not alive[a]` becomes
 
     (the 3 bits of voted | (the 3 bits of alive ^ 0b111)) == 0b111
 
@@ -20,8 +20,8 @@ Invariant: with n lanes, only the low n bits of a mask can be set. A lane in whi
 undefined has an arbitrary bit, never LLVM's `poison`, and is masked out. Constant masks are in the
 normal form of `signed`.
 
-expressions.py uses this form where it is shorter than branches. Step properties keep theirs, since
-most of their code disappears for the variables that an action leaves unchanged.
+expressions.py uses this form unless its code is too long. Step properties that are inlined into an
+action keep their branches, since most of these disappear for the variables that it leaves alone.
 """
 
 from __future__ import annotations
@@ -49,7 +49,7 @@ MAX_NODES = 1000  # the most nodes visited for one quantifier
 UNOPTIMISED_SPLITS = 1  # the depth of case splits in unoptimised code, to generate it quickly
 MAX_VALUES = 16  # the most values of a part of the state for a case split
 
-UNDEFINED: Value = object()
+UNDEFINED: Value = object()  # the value in a lane where the evaluation fails
 
 LaneBindings = dict[str, list[Value]]  # the value of each bound variable in each lane
 
@@ -160,8 +160,10 @@ def _evaluate_or_undefined(e: ir.Expr, names: list[str], values: tuple[Value, ..
 class LaneEmitter:
     """Emits masks over a fixed number of lanes: that of the bindings given here.
 
-    An expression is closed if it does not read the state, so that it is computed at compile time.
-    It is located if it is a part of the state whose position in each lane is known at compile time.
+    An expression is *closed* if it reads only the bindings, so that it is computed at compile time.
+    It is *located* if it is a part of the state whose position in each lane is known at compile
+    time, like `ballot[a]` for a bound `a`. `row` points to the state, and `next_row` to the state
+    that primed variables are read from.
     """
 
     def __init__(
@@ -209,6 +211,7 @@ class LaneEmitter:
                 is_fixed = self._is_located(a, bindings) and self._is_located(b, bindings)
                 if is_fixed and not layout(a.type).wide:
                     return self._test_equality(a, b, bindings)
+        # No rule fits, so a case split remains. `_splits_left` limits how deeply these are nested.
         if not self._splits_left:
             raise NotInLanes
         self._splits_left -= 1
@@ -334,6 +337,7 @@ class LaneEmitter:
             assert isinstance(t, types.MapOf) and shape.array
             key = self._evaluate(e.args[1], bindings)[lane]
             is_valid = key is not UNDEFINED and types.is_member(key, t.key)
+            # In a lane with an invalid key the condition is undefined, so any entry will do.
             slot = shape.array.at(rank(t.key, key) if is_valid else 0)
         elif e.op == "the":
             slot = shape.parts[1]
@@ -381,6 +385,8 @@ class LaneEmitter:
         if part is None or layout(part.type).wide or types.card(part.type) > MAX_VALUES:
             raise NotInLanes
         planes = self._gather_planes(part, bindings)
+        # The part becomes a bound variable. Its name has a space, so no name of the spec equals it,
+        # and a number that differs from those of the enclosing splits.
         variable = ir.Local(part.type, f"part {len(bindings)}")
         rest = rewrite(e, lambda x: variable if type(x) is type(part) and x == part else x)
         cases: list[Num | None] = [None] * (1 << len(planes))

@@ -11,9 +11,10 @@ combination of their values, and the number of the case is part of the key.
 
 A property is compiled as a *predicate* that is true if there is something to report, such as a
 violation. It is split into *pieces* whose disjunction it is: `not P(a)` for each a, for the
-invariant `forall a. P(a)`. Pieces with similar footprints form a group. An entry has no value: it
-says that a state with these bits had nothing to report. The function `screen` skips a predicate if
-all its groups hit, and `suspects` does the look-ups for many states at once.
+invariant `forall a: A. P(a)`. Pieces with similar footprints form a group. An entry has no value:
+it says that a state with these bits had nothing to report. The function `screen` skips a predicate
+if all its groups hit, and `suspects` does the look-ups for many states at once. An entry covers
+only the predicates that were wanted, so the search clears the memo when it wants more.
 
 Keys have at most 63 bits, because larger ones rarely repeat. The table for properties is the
 largest, since a miss evaluates all of them; short ones are cheaper to evaluate than to look up.
@@ -115,6 +116,7 @@ def _is_small(state: StateLayout, masks: Footprint) -> bool:
 
 def memoise_guard(gen: ExpressionEmitter, cond: ir.Expr, env: Env) -> Bit | None:
     """Memoises a costly guard if it reads few bits for each value of its parameters; else None."""
+    # The tables of guards are numbered from 1, and must end before the table for properties.
     is_memo_full = (gen.module.memo_tables + 2) * TABLE_WORDS > MEMO_WORDS - SCREEN_WORDS
     if gen.costs(cond) < MIN_COST or is_memo_full:
         return None
@@ -136,6 +138,7 @@ def memoise_guard(gen: ExpressionEmitter, cond: ir.Expr, env: Env) -> Bit | None
         return None
 
     fn = gen.fn
+    # The number of the case: its index in `footprints`, computed from the parameters at run time.
     case: Num = 0
     for name, t in varying.items():
         case = fn.add(fn.mul(case, types.card(t)), to_rank(gen, env[name]))
@@ -233,7 +236,9 @@ def _make_key(gen: Emitter, row: str, masks: Footprint) -> list[Num]:
     fn = gen.fn
     words = [(word, mask) for word, mask in enumerate(masks) if mask]
     if not gen.module.use_bmi2:
+        # Without `pext`, the key has a word for each word that is read, with all other bits set.
         return [fn.or_(fn.load(row, word), ~mask) for word, mask in words] or [1]
+    # With `pext`, the bits are packed into one word, behind a leading 1.
     key: Num = 1
     for word, mask in words:
         key = fn.or_(fn.shl(key, mask.bit_count()), fn.pext(fn.load(row, word), mask))
@@ -262,12 +267,14 @@ def emit_screen(gen: Emitter, groups: Groups) -> None:
     """
     fn = gen.fn
     entries = _find_screen_entries(gen, "%src", groups)
+    # The predicates that need evaluation: those in no group, and those of each group that misses.
     unknown: Num = ~reduce(or_, groups.values())
     for entry, bits in zip(entries, groups.values(), strict=True):
         unknown = fn.or_(unknown, fn.select(entry.is_hit(), 0, bits))
     want = fn.and_("%want", unknown)
     skip = fn.fresh("skip")
     fn.continue_if(fn.is_nonzero(want), skip)
+    # Of these, only those whose variables differ from the predecessor `old`, if there is one.
     old_is_null = fn.emit("icmp eq ptr %old, null")
     old = fn.emit(f"select i1 {old_is_null}, ptr %src, ptr %old")
     touched = fn.emit(f"call i64 @touched(ptr %src, ptr {old})")

@@ -7,8 +7,8 @@ Predicate k is bit k of a mask.
 Only the parts that the last step may have changed are evaluated. That is sound because the wanted
 predicates were false in the predecessor. `touched` tells the search which predicates read a changed
 variable. `check` goes further, and splits a long predicate into *pieces* whose disjunction it is:
-the invariant `forall a. P(a)` has a piece `not P(a)` for each a. A piece is skipped unless the two
-states differ in its *footprint*, the bits that it reads (spec/lower/footprints.py).
+the invariant `forall a: A. P(a)` has a piece `not P(a)` for each a. A piece is skipped unless the
+two states differ in its *footprint*, the bits that it reads (spec/lower/footprints.py).
 
 Quantifiers are first moved inwards (miniscoping). Short predicates are evaluated without branches.
 """
@@ -99,6 +99,8 @@ class _CheckEmitter:
         self.gen = gen
         self.fn = fn = gen.fn
         self.result = fn.variable(0)
+        # Without a predecessor, the state is compared with itself, and `_all_changed` overrides the
+        # result.
         old_is_null = fn.is_zero(fn.emit("ptrtoint ptr %old to i64"))
         old = fn.emit(f"select i1 {format_bit(old_is_null)}, ptr %src, ptr %old")
         self._all_changed = fn.select(old_is_null, -1, 0)

@@ -138,7 +138,8 @@ class _RepeatFinder:
                     self.visit_block(s.orelse, bound, evaluations)
 
     def visit(self, e: ir.Expr, bound: Locals, evaluations: int) -> None:
-        if not self.iterations(e):
+        """Looks for repeated expressions in `e`, with the arguments of `visit_block`."""
+        if not self.iterations(e):  # only an expression with a loop is worth a table
             return
         if evaluations >= MIN_REUSE and self._estimate_work(e) >= MIN_WORK:
             keys = {name: bound[name] for name in sorted(free_names(e) & bound.keys())}
@@ -146,6 +147,7 @@ class _RepeatFinder:
                 cases = prod(map(types.card, keys.values()))
                 if evaluations >= MIN_REUSE * cases:
                     self.repeated[id(e)] = e, keys
+                    # With the table, its parts are evaluated only once for each entry.
                     evaluations = cases
         if not isinstance(e, BINDERS):
             for part in parts(e):

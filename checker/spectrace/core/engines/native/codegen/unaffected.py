@@ -26,7 +26,10 @@ REFLEXIVE |= dict.fromkeys(("ne", "lt", "gt"), FALSE)
 
 
 def find_affected(steps: tuple[StepCheck, ...], body: tuple[Stmt, ...]) -> tuple[StepCheck, ...]:
-    """The step properties to check after an action: all, or none if it can violate none."""
+    """Returns the step properties to check after an action: all, or none if it can violate none.
+
+    A part of them would not do, since a violation is reported by the position in this tuple.
+    """
     written = assigned_variables(body)
     return () if all(is_unaffected(step, written) for step in steps) else steps
 

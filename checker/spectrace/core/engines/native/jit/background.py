@@ -95,7 +95,7 @@ class BackgroundOptimiser:
     def close(self) -> None:
         """Caches the code that is finished, and ends the other subprocesses."""
         was_idle = bool(self._steps) and not self._running
-        is_late = False
+        is_late = False  # the search has ended before a build
         for module, job in self._running.items():
             if code := job.close():
                 cache.write(make_key(self.code.modules[module], job.effort), code)
@@ -123,6 +123,7 @@ class BackgroundOptimiser:
         return data.decode().split("\0") if data else []
 
     def _plan_steps(self) -> None:
+        """Chooses the next effort for the modules that have had the least, and reads the note."""
         self._steps = {}
         self._note = None
         if self._least is Effort.FULL or self._has_failed:
@@ -168,6 +169,8 @@ class BackgroundOptimiser:
         return seconds
 
     def _is_due(self, spent: float, remaining: float) -> bool:
+        """Should the next steps start now? A note of 0 means at once, and None that there is
+        none."""
         if self._note == 0:
             return True
         if self._note and spent < self._note:
@@ -181,6 +184,7 @@ class BackgroundOptimiser:
         return is_early or spent >= MAX_SPENT * seconds
 
     def _start(self) -> None:
+        """Starts the planned steps: long ones in subprocesses, and the others in this process."""
         note = self._note
         is_first = self._least is Effort.NONE
         if not self.code.ir:
@@ -189,6 +193,7 @@ class BackgroundOptimiser:
             self._note = note
         for module, effort in self._steps.items():
             ir = self.code.ir[module]
+            # Quick effort has LLVM's level 0, and never gets a subprocess.
             if effort.level and estimate_seconds(ir.count("\n"), effort) >= IN_PLACE_SECONDS:
                 with suppress(OSError), suspend_limits():
                     self._running[module] = Compilation(ir, effort)

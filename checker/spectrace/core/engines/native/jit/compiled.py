@@ -158,6 +158,8 @@ class Recipe:
         """The machine code, if it is in the cache."""
         loaded = []
         for i, name in enumerate(self.modules):
+            # Only the first module calls functions of the `linked` objects
+            # (../codegen/incremental.py).
             cached = load_cached_module(name, self.choose_effort(), () if i else self.linked)
             if cached is None:
                 return None

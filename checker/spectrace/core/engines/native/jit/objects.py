@@ -60,7 +60,7 @@ def load_cached_module(
 
 
 def make_key(name: str, effort: Effort) -> str:
-    """The key in the cache.
+    """Returns the key in the cache for the code of a module at this effort.
 
     Optimised code may be named after its unoptimised version, for which another release may
     generate different optimised code. So its key includes the version of this package.

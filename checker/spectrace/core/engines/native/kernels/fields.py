@@ -106,9 +106,10 @@ BATCH_WORK = 4096  # expanded states and successors per batch, duplicates includ
 RECENT_ROWS = 1 << 15  # the size of the cache of recent successors; fewer if they are wide
 MEMO_WORDS = 1 << 20  # the size of the memo for guards and properties; only used pages take memory
 MAX_ENDS = 1 << 14  # levels that one call may finish
-NO_PARENT = 0xFFFFFFFF
+NO_PARENT = 0xFFFFFFFF  # the entry of an initial state in PARENTS, which has 32 bits for each row
 
-# where each kind of event starts in EVENT_STATES
+# Where each kind of event starts in EVENT_STATES. The bit of the predicate or step property is
+# added to this, or for a fault (an evaluation error) the number of its place in the spec.
 PREDICATES = np.int64(0)
 STEPS = np.int64(64)
 DEADLOCKS = np.int64(128)

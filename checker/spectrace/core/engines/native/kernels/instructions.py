@@ -1,9 +1,9 @@
 """Numba intrinsics for raw memory: the primitives from which the search's inner loops are written.
 
 Those loops, the *kernels*, are Python that Numba compiles. They get addresses as plain integers,
-but Numba has no pointers, atomic operations or vector instructions. Each function here supplies one
-such operation by emitting its LLVM IR with llvmlite. A kernel calls it without the `builder`:
-`get(base, 3)` compiles to one load, of the word at the address `base + 24`.
+and need loads and stores at these, atomic operations and vector instructions. Each function here
+supplies one such operation by emitting its LLVM IR with llvmlite. A kernel calls it without the
+`builder`: `get(base, 3)` compiles to one load, of the word at the address `base + 24`.
 
 They cover loads, stores, prefetches, comparisons of several words at once, a 128-bit
 multiplication, and calls of C functions by their address. The hashes and the `match_*` functions

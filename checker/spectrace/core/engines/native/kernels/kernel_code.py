@@ -132,7 +132,8 @@ class KernelModule:
             self.address(name)
 
     def address(self, name: str) -> int:
-        """The address of the C function."""
+        """Returns the address of a kernel's C function, which is compiled and linked if
+        necessary."""
         if name not in self._addresses:  # LLVM's lock may be held by a thread that compiles
             if not self.defines(name):
                 raise AttributeError(name)
@@ -195,7 +196,7 @@ class _SplitModule:
         return sorted({*CALLEE.findall(self.functions[name])} - {name})
 
     def isolate(self, name: str) -> str:
-        """A module with one function."""
+        """Returns the IR of a module that defines only this function, and declares its callees."""
         headers = (self.functions[x].partition(" {\n")[0] for x in self.list_callees(name))
         lines = [self._shared, *(f"declare {header}" for header in headers)]
         lines.append(f"define {self.functions[name]}\n}}")
@@ -233,6 +234,7 @@ def _find_imports(source: Path, text: str) -> list[Path]:
             folder, module = HERE, module.removeprefix(f"{__package__}.")
         imported = folder.joinpath(*module.split("."))
         if imported.is_dir():
+            # `from folder import a, b as c` imports the modules a and b.
             files += [imported / f"{name}.py" for name in re.findall(r"\b(?<! as )\w+", names)]
         else:
             files.append(imported.with_suffix(".py"))

@@ -76,6 +76,8 @@ def _parse_signature(text: str, members: dict[str, Any]) -> Any:
     names = dict(vars(types))
     for name, member in members.items():
         if isinstance(member, type) and issubclass(member, tuple):
+            # Each field is declared as `Annotated[type, text]`, where the text is its type in
+            # Numba.
             fields = [eval(x.__metadata__[0], vars(types)) for x in member.__annotations__.values()]
             names[name] = names["BaseTuple"].from_types(fields, member)
     return eval(text, names)

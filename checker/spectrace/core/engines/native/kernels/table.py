@@ -45,7 +45,7 @@ LOW = np.uint64(0xFFFFFFFF)
 HIGH = np.uint64(0xFFFFFFFF00000000)
 SEED = np.uint64(0x9E3779B97F4A7C15)
 MULTIPLIER = np.uint64(0xD6E8FEB86659FD93)
-TAG_BIT = np.uint64(1 << 32)
+TAG_BIT = np.uint64(1 << 32)  # set in every hash, since the tag 0 marks an empty entry
 EMPTY = np.uint64(0)
 
 # Numba's options for functions that kernels call
@@ -117,7 +117,7 @@ def differ(a, b, words):
 
 @inlined
 def copy(source, target, words):
-    """Copies a row."""
+    """Copies a row, up to four words at a time."""
     i = 0
     while i + 4 <= words:
         copy4(source + 8 * i, target + 8 * i)
@@ -176,6 +176,7 @@ def split_group(table, bits, group):
     even = table + 2 * group * GROUP_BYTES
     in_even = entry_count(even)
     in_odd = entry_count(even + GROUP_BYTES)
+    # `in_even` and `in_odd` count the entries in the two new groups, which are adjacent.
     for i in range(GROUP):
         entry = get(old, i)
         if entry == 0:

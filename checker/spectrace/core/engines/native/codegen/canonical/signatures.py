@@ -70,12 +70,15 @@ def emit_refine(gen: Emitter, state: StateLayout, identities: Identities) -> Non
     if returns_early:
         hasher.add_sketches(variables)
     for i, variable in enumerate(variables):
+        # The test for an early return follows the sketches, and precedes each larger variable.
         if returns_early and (i == 0 or layout(variable.type).bits > 2 * MAX_UNROLLED):
             _return_if_all_differ(gen.fn, identities)
         hasher.add_roles(variable, _derive_salt(0, i), True, _derive_salt(1, i))
 
 
 def _return_if_all_differ(fn: FunctionBuilder, identities: Identities) -> None:
+    """Emits a return for the case that colour + signature differs for all identities of each
+    sort."""
     all_differ: Bit = True
     for sort, count in identities.sizes.items():
         if count <= 1:
@@ -98,7 +101,10 @@ class _RoleHasher:
     """Emits the hashes of `refine`.
 
     A hash is a sum of parts, each multiplied by a constant for its position. Bits are mixed only
-    where the elements of a collection are summed.
+    where the elements of a collection are summed. That sum does not depend on their order, which a
+    renaming may change.
+
+    The small numbers that go into `_derive_salt` only tell positions apart.
     """
 
     def __init__(self, gen: Emitter, identities: Identities) -> None:
@@ -132,6 +138,10 @@ class _RoleHasher:
                     self._add_sketch(variables, sort, me)
 
     def _add_sketch(self, variables: list[Val], sort: types.Sort, i: Num) -> None:
+        """Adds the sketch of identity i of a sort to its signature.
+
+        Of a map over that sort only the identity's own entry counts.
+        """
         me = Val(sort, i)
         sketches = []
         for k, variable in enumerate(variables):

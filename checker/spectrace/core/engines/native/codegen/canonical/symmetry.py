@@ -74,6 +74,7 @@ class Identities:
 def emit_permute(gen: Emitter, state: StateLayout, identities: Identities) -> None:
     """Emits the body of `permute(src, perm, out)`, which writes the renamed state to `out`."""
     gen.fn.zero("%out", state.words)
+    # A variable of several words is renamed alone. The others are renamed a word at a time.
     narrow: dict[int, Moves] = {}  # the variables within each word
     for name, t in state.types.items():
         slot = state.slots[name]
@@ -194,7 +195,12 @@ def has_exact_keys(variables: dict[str, types.Type], sorts: dict[str, int]) -> b
 
 
 def _count_key_bits(t: types.Type, sort: types.Sort) -> int | None:
-    """The bits that a variable adds to the key of an identity; None if it cannot be in a key."""
+    """The bits that a variable adds to the key of an identity; None if it cannot be in a key.
+
+    A map over the sort adds the identity's entry, and a set of identities one bit. A set of records
+    with one field of the sort adds a bit for each combination of the other fields. `_extract_facts`
+    emits the same three cases.
+    """
     match t:
         case types.MapOf(key, entry) if key == sort:
             if not types.sorts_in(entry) and not layout(entry).wide:

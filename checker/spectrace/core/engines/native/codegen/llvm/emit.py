@@ -69,6 +69,7 @@ _COMPARE: dict[str, Callable[[int, int, int], bool]] = {
     "ult": lambda a, b, n: a & ones(n) < b & ones(n),
     "ule": lambda a, b, n: a & ones(n) <= b & ones(n),
 }
+# The right operand with which an instruction returns its left one.
 _RIGHT_IDENTITY = {"and": -1, "mul": 1, "udiv": 1}
 _RIGHT_IDENTITY |= dict.fromkeys(("add", "sub", "or", "xor", "shl", "lshr"), 0)
 
@@ -126,7 +127,7 @@ class FunctionBuilder:
     # integers
 
     def bin(self, op: str, a: Num, b: Num, bits: int = 64) -> Num:
-        """A binary instruction on numbers of `bits` bits."""
+        """Emits a binary instruction on numbers of `bits` bits, unless its result is known."""
         if isinstance(a, str) and (isinstance(b, str) or (1 < b < SIGN_BIT and bits == 64)):
             return self.emit(f"{op} i{bits} {a}, {b}")  # the common case: nothing to simplify
         if isinstance(a, int):

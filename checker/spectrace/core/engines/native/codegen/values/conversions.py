@@ -211,6 +211,7 @@ def _convert_option(gen: Emitter, option: Val, t: types.Option) -> Val:
 def _convert_set(gen: Emitter, collection: Val, t: types.Type) -> Val:
     elem = element_type(t)
     if element_type(collection.type) == elem and is_mask_set(collection.type) and is_mask_set(t):
+        # Masks over the same elements have the same bits, whatever their capacities are.
         return Val(t, collection.register, collection.mem)
     result = allocate(gen, t)
     with each_element(gen, collection) as (element, _):

@@ -25,6 +25,7 @@ def compare_numbers(gen: Emitter, predicate: str, a: Val, b: Val) -> Bit:
     """Compares two integers. `predicate` is "eq" for a == b, or "slt" for a < b."""
     bits = max(register_bits(a.type), register_bits(b.type))
     if bits > WORD and _are_disjoint(a.type, b.type):
+        # The ranges of the types decide, which saves a comparison of several words.
         return predicate == "slt" and get_bounds(a.type) < get_bounds(b.type)
     return gen.fn.icmp(predicate, as_number(gen, a, bits), as_number(gen, b, bits), bits)
 
@@ -44,6 +45,7 @@ def locate_in_range(gen: Emitter, value: Val, t: types.Type) -> tuple[Bit, Num]:
     lo, hi = get_bounds(t)
     bits = max(register_bits(value.type), register_bits(t))
     offset = fn.sub(as_number(gen, value, bits), lo, bits)
+    # One unsigned comparison tests both ends, since a negative offset counts as huge.
     inside = (lo <= least and greatest <= hi) or fn.icmp("ult", offset, hi - lo + 1, bits)
     return inside, fn.resize(offset, bits, WORD)
 

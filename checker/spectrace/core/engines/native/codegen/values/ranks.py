@@ -82,6 +82,7 @@ def to_rank(gen: Emitter, value: Val) -> Num:
                 first += types.card(record)
             return result
         case types.Seq(elem, int(capacity)):
+            # The elements beyond the length are zero, so they add nothing to the number.
             digits = _combine_ranks(gen, [get_element(gen, value, i) for i in range(capacity)])
             length = get_length(gen, value)
             result = digits

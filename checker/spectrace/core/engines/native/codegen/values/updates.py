@@ -230,6 +230,7 @@ def _insert_by_words(gen: Emitter, collection: Val, element: Num, array: Array) 
     if isinstance(collection.type, types.Set):
         is_duplicate = fn.and1(matches, fn.icmp("slt", shift, fn.mul(fn.load(remaining), bits)))
     fn.jump_if(is_duplicate, finish)
+    # The slots below `shift` stay, the element goes there, and the rest move up by one slot.
     lower = fn.and_(word, fn.sub(fn.shl(1, shift), 1))
     write_word(fn.join([(lower, 0), (element, shift), (fn.xor(word, lower), bits)]))
     fn.store(get_last_slot(word), carried)
@@ -264,6 +265,7 @@ def _find_first_not_less(
     differs = fn.xor(word, repeated)
     # Where the top bits differ, the slot's own decides; elsewhere the lower bits do.
     not_less = fn.or_(fn.and_(differs, word), fn.and_(fn.invert(differs), low_not_less))
+    # Slot `last` always counts as not less, so that the search ends there at the latest.
     sentinel = fn.shl(1 << top, fn.mul(last, array.bits))
     return fn.sub(fn.trailing_zeros(fn.or_(fn.and_(not_less, top_bits), sentinel)), top)
 
