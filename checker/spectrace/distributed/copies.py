@@ -25,7 +25,7 @@ from spectrace.core.system.files import flush
 from spectrace.distributed.share import reopen_levels, split_by_owner
 
 MANIFEST = "checkpoint.json"  # records how much of the append-only files is valid
-SORTED_FILES = ("sorted", "index", MANIFEST)
+SORTED_FILES = ("sorted", "index", MANIFEST)  # the files of a share of a `.spec` search
 RECORD_FILES = ("records", "links")  # what a share of a TLA+ search has instead
 BLOCKS_PER_READ = 512  # blocks that are read at once
 
@@ -38,6 +38,7 @@ class ShareCopy:
     ) -> None:
         self._names = names
         self.path = folder / f"{me}-of-{owners}"
+        # For each file that only grows, the number of its bytes that the copy has.
         self._copied = {name: 0 for name in names if name != MANIFEST}
 
     def update(self, source: Path) -> None:
@@ -52,6 +53,7 @@ class ShareCopy:
                 self._copied[name] = new.tell()
                 new.flush()
                 flush(new.fileno())
+        # The manifest comes last, so that it never describes data that the copy lacks.
         if MANIFEST in self._names:
             replace(self.path / MANIFEST, (source / MANIFEST).read_bytes())
 
@@ -88,6 +90,7 @@ def repartition(
 
 
 def _saved_folder(path: Path) -> SearchFolder:
+    """Returns a folder to resume from, with no settings that would have to match."""
     return SearchFolder(path, True, {}, {}, "")
 
 

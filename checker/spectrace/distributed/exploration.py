@@ -49,6 +49,7 @@ def run_locally(
     stays_local = limits.max_states is not None and limits.max_states <= LOCAL_STATES
     local = make_search(limits if stays_local else replace(limits, max_states=LOCAL_STATES))
     outcome = local.run()
+    # The cluster takes over only finished levels (`has_levels`), and only if nothing was found.
     if outcome.stopped_by == StopCause.MEMORY and local.has_levels and not outcome.events:
         return local, outcome, False
     if stays_local or outcome.stopped_by != StopCause.STATES:
@@ -79,7 +80,11 @@ def write_checkpoint(
     counters: SearchCounters,
     **more: Any,
 ) -> None:
-    """Writes the checkpoint metadata needed to resume."""
+    """Writes what a search needs to resume, besides the copies of the shares (copies.py).
+
+    sizes: the number of states in each level. more: further entries, for TLA+.
+    Raises UsageError if a worker's copy is not in the folder, as the machines then do not share it.
+    """
     owners = len(cluster.places)
     for me, place in enumerate(cluster.places):
         if not (folder.path / f"{me}-of-{owners}").exists():
@@ -92,7 +97,7 @@ def write_checkpoint(
 
 
 class DistributedExploration(Exploration):
-    """An exploration that may use a cluster."""
+    """The exploration of a `.spec` instance that may move to a cluster."""
 
     def __init__(
         self, instance: Instance, cluster: RayCluster, symmetry: bool = True, deadlock: bool = True
@@ -114,6 +119,7 @@ class DistributedExploration(Exploration):
     ) -> SearchOutcome:
         if folder:
             self._cleanup.callback(folder.hold())
+        # If there is a checkpoint, `saved[1]` has the entries that `write_checkpoint` has written.
         saved = folder.read(self._hash_layout()) if folder else None
         clock = SearchClock(perf_counter(), time.process_time(), self.end)
         if saved:
@@ -148,6 +154,7 @@ class DistributedExploration(Exploration):
         count = len(self.cluster.places)
         sizes = saved["sizes"] if saved else []
         counters = SearchCounters.from_saved(saved) if saved else local.counters()
+        # The workers need one known state to fill their caches with: see `Share`.
         rows = local.initial_states() if saved else next(local.states())
         assert rows is not None
         task = WorkerTask(
@@ -173,6 +180,7 @@ class DistributedExploration(Exploration):
 
     def _build_result(self, outcome: SearchOutcome) -> Result:
         result = super()._build_result(outcome)
+        # The name of a property that needs the whole state graph, if there is one.
         name = self._graph_property
         if self.in_memory or name is None or result.verdict is not Verdict.HOLDS:
             return result

@@ -11,7 +11,8 @@ the last level that all had saved. No parents are stored, so a trace is found ba
 are asked for a predecessor in each earlier level.
 
 The coordinator knows nothing of specs, and reaches the shares only through the protocol `Shares`.
-A state is a *row* of 64-bit words.
+A state is a *row* of 64-bit words, and the *kernel* is the spec's compiled code. Only the few
+states that a report refers to get an id, which is a position in `_rows_by_id`.
 
 Invariant: counts, events and path lengths equal those of a search on one machine.
 """
@@ -68,7 +69,10 @@ class Shares(Protocol):
     def count(self) -> int: ...
 
     def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
-        """Calls a method on all shares in parallel, and returns the results. Raises ShareLost."""
+        """Calls a method on all shares in parallel, and returns the results. Raises ShareLost.
+
+        meanwhile: is called from time to time until all have answered.
+        """
 
     def one(self, owner: int, step: str, *args: Any) -> Any:
         """Calls a method on one share. Raises ShareLost."""
@@ -137,12 +141,12 @@ class DistributedSearch(StateStore):
             witnesses,
         )
         self._saved = copy.deepcopy(self._current)
-        self._exhausted = False
-        self._loads: list[ShareLoad] = []
+        self._exhausted = False  # has a level brought no new state?
+        self._loads: list[ShareLoad] = []  # the latest progress of each share
         self._reported = self._last_saved = perf_counter()
         self._save_interval = 0.0
         self.record = record
-        self.recorded = False
+        self.recorded = False  # has `record` been called, so that the search can be resumed?
         self.lost = 0  # how often the search had to roll back because a share was lost
         self._losses: list[int] = []  # the levels of the most recent losses
 
@@ -232,6 +236,7 @@ class DistributedSearch(StateStore):
         if left is not None and left <= 0:
             raise LimitReached(StopCause.TIME)
         replies = self.shares.all(step, *args, left, meanwhile=self._report_progress)
+        # `end_level` returns findings, and the other phases only a `StopCause` or None.
         limits_hit = [one.stopped if isinstance(one, LevelFindings) else one for one in replies]
         if any(limits_hit):
             raise LimitReached(next(filter(None, limits_hit)))
@@ -241,7 +246,9 @@ class DistributedSearch(StateStore):
         """Turns what the shares recorded in this level into events and witnesses."""
         for index in sorted({index for one in findings for index in one.events}):
             row = min(one.events[index] for one in findings if index in one.events)
-            # A predicate is evaluated in a successor; the other events name their source.
+            # The indexes below STEPS are those of state predicates, which are evaluated in a
+            # successor. The other events, such as a deadlock, come with the state that was
+            # expanded.
             depth = level + 1 if index < k.STEPS else level
             self._findings.add(index, self._new_id(row, depth), level)
 
@@ -255,6 +262,7 @@ class DistributedSearch(StateStore):
         began = perf_counter()
         self.shares.all("save")
         self._saved = copy.deepcopy(self._current)
+        # A search that has its verdict leaves nothing to resume.
         if self.record and not self._findings.events and not self._exhausted:
             self.record(list(self._current.sizes), self._make_counters())
             self.recorded = True

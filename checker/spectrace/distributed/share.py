@@ -139,11 +139,15 @@ class Share(DiskSearch):
         self.me = me
         self.owners = owners
         self.send = send
+        # The successors that the shares have sent here in this level, until `end_level` merges
+        # them.
         self._received = BlockFile(
             levels.folder.path / "received", kernel.words, 0, levels.folder.spare
         )
-        self._arrived: list[Index] = []
-        self._counted = self._sum_counters()
+        self._arrived: list[Index] = []  # where each packet of this level is in that file
+        self._counted = self._sum_counters()  # as they were at the end of the last level
+        # Each thread has a partition: a table that starts with 2**FIRST_BITS slots, and a cache of
+        # recent successors. A successor in that cache is dropped, so it may hold only known states.
         for part in self._parts:
             part.recent[:] = seed_row
             part.clear(self._chunk, FIRST_BITS)
@@ -185,6 +189,7 @@ class Share(DiskSearch):
         return stopped
 
     def _send_range(self, pieces: tuple[Callable[[], Rows], ...]) -> None:
+        """Merges the pieces that the runs have of one range of states, and sends the result."""
         self._check_halt()
         rows = merge_rows((read() for read in pieces), self.kernel.words)
         for owner, owned in enumerate(split_by_owner(rows, self.owners)):
@@ -196,7 +201,7 @@ class Share(DiskSearch):
         self._arrived.append(self._received.add(*packet))
 
     def end_level(self, seconds: float | None) -> LevelFindings:
-        """Keeps the states that are new, as a level."""
+        """Stores the received states that are new as a level, and returns what the level found."""
         runs: list[MemoryRun | FileRun] = [MemoryRun(np.empty((0, self.kernel.words), np.uint64))]
         runs += [FileRun(self._received, one) for one in self._arrived]
         self._arrived = []

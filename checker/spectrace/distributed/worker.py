@@ -98,7 +98,10 @@ class ShareExploration(Exploration):
 
 
 class ShareWorker:
-    """The actor that runs share `me`. `open` makes the share, in a way that a subclass defines."""
+    """The actor that runs share `me`. A subclass makes the share in `_open_share`.
+
+    Ray runs `step` calls one at a time. Calls in the groups POST and WATCH run beside them.
+    """
 
     copied_files: tuple[str, ...] = SORTED_FILES
 
@@ -132,6 +135,7 @@ class ShareWorker:
         self.copy = (
             ShareCopy(task.copies, self.me, task.owners, self.copied_files) if task.copies else None
         )
+        # A new worker that has to start with levels, but finds no folder, needs the copies.
         is_lost = self.folder is None and levels and not exists
         if is_lost and not self.copy:
             raise CheckpointError(f"there is no folder {path}")
@@ -227,6 +231,8 @@ class SpecWorker(ShareWorker):
             self.share.close()
         task = self.task
         layout = self.exploration.compiled.layout.words, self.exploration.layout_hash
+        # With as many shares as before, this share's own copy has its states. With another number,
+        # it picks them from all copies.
         if self.copy and old_owners == task.owners:
             self.copy.verify(*layout, levels)
             self.copy.fetch(folder.path)
@@ -315,6 +321,7 @@ class Workers:
             raise ShareLost from None
 
     def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
+        # Progress is asked for while a phase runs, so that call must not queue behind it.
         if step == "load":
             return self._gather(
                 [actor.load.options(concurrency_group=WATCH).remote() for actor in self.actors]
@@ -347,6 +354,8 @@ class Workers:
                 return str(self._gather([call])[0])
             except ShareLost:
                 self.cluster.ray.kill(self.actors[me])
+                # It reserves no processors, as it may have to run where another worker has them
+                # all.
                 self.actors[me] = self._start_actor(me, 0)
             except (CheckpointError, OSError) as error:
                 raise StatesLost(

@@ -45,6 +45,7 @@ DECLARE = "list it in the driver's `not_checked`"
 
 
 def list_unused(result: DriveResult, player: Player, has_threads: bool) -> list[NotChecked]:
+    """Returns the entries for all that the spec and the driver have, and the run has not used."""
     graph = player.graph
     account = Account()
     if result.reproduced is None:  # a replay is meant to take only its own steps
@@ -65,6 +66,7 @@ def list_unused(result: DriveResult, player: Player, has_threads: bool) -> list[
 
 
 def _enter_steps(account: Account, result: DriveResult, graph: InputGraph, budget: str) -> None:
+    """Supplies the kinds of steps that were never taken. budget: the option that allows more."""
     # The coverage tells the handlers of one message apart, but it has no faults.
     gaps = result.coverage.data()["never_taken"]
     places = {x["action"]: f"{x['file']}:{x['line']}" for x in gaps if x["kind"] != "branch"}
@@ -72,6 +74,8 @@ def _enter_steps(account: Account, result: DriveResult, graph: InputGraph, budge
     for signature in graph.spec.actions:
         name = signature.name
         place = places.get(f"on {name}" if signature.kind == "handler" else name)
+        # Several kinds of processes have this name. Then a gap in the coverage may be another
+        # one's.
         if counts[name] > 1 and signature.process:
             name = f"{signature.process}.{name}"
             place = None if signature in graph.taken_steps else place
@@ -86,6 +90,7 @@ def _enter_steps(account: Account, result: DriveResult, graph: InputGraph, budge
 def _enter_refusals(
     account: Account, result: DriveResult, player: Player, has_threads: bool
 ) -> None:
+    """Supplies the refused inputs that the code never got, including timers that fire late."""
     for name in sorted(signature.name for signature in player.graph.methods.unrefused):
         entry = NotChecked(Unchecked.ACTION, f"{REFUSED} {name}", "in `skip`", "remove it there")
         account.supply(replace(entry, intended=True))
@@ -101,6 +106,7 @@ def _enter_refusals(
 
 
 def _enter_requests(account: Account, player: Player, is_replay: bool) -> None:
+    """Supplies the requests of clients that were not made, not answered, or not compared."""
     methods = player.graph.methods
     service = methods.requests.service if methods.requests else None
     followed = service.requests if service else {}
@@ -127,6 +133,8 @@ def _enter_members(account: Account, methods: DriverMethods) -> None:
     driver = methods.driver
     classes = [cls for cls in driver.__mro__ if issubclass(cls, Driver) and cls is not Driver]
     members = [member for cls in classes for member in vars(cls).items()]
+    # `called` collects the members that `drive` may call. The hook for a fault, such as `restart`,
+    # is among them only if the instance has that fault.
     hooks = {"crash", *FAULT_HOOKS.values()}
     is_record = isinstance(methods.spec, DrivenRecord)  # it knows only the faults of its own run
     called = set(dir(Driver)) | hooks if is_record else set(dir(Driver)) - hooks
@@ -145,6 +153,7 @@ def _enter_members(account: Account, methods: DriverMethods) -> None:
 
 
 def _enter_comparisons(account: Account, result: DriveResult, player: Player) -> None:
+    """Supplies the variables, messages and results, and takes out those that were compared."""
     graph = player.graph
     methods = graph.methods
 
@@ -162,6 +171,7 @@ def _enter_comparisons(account: Account, result: DriveResult, player: Player) ->
         supply(Unchecked.EVENT, name, "give `self.network` to the code", is_ignored)
     if result.compared_messages:
         account.use(Unchecked.EVENT, *graph.spec.messages.keys() - methods.ignored_messages)
+    # The methods of these steps get all parameters as arguments, even one called `result`.
     given = graph.taken_steps - methods.outputs - methods.returning - methods.requested
     for name in sorted(s.name for s in given if s.kind == "action" and RESULT in s.parameters):
         supply(Unchecked.RESULT, name, "let its method return `result` instead of taking it")
@@ -208,6 +218,7 @@ def _list_steps(graph: InputGraph) -> Iterator[tuple[Key | None, Key]]:
 
 
 def _holds(prop: Property, steps: list[tuple[Key | None, Key]], table: StepTable) -> bool:
+    """Does a property hold on these steps? An evaluation error counts as a violation."""
     if prop.kind in ("invariant", "lemma"):
         steps = list(dict.fromkeys((None, key) for _, key in steps))
     states = {key: table.state(key) for _, key in steps}

@@ -104,6 +104,8 @@ class Calls:
         """Yields a warning for each step whose calls stay unfinished in a suspicious way."""
         ending = {input.name for input in self.ended}
         for name, count in self.count_unfinished().items():
+            # A step has one input for each choice of its arguments. `never` has those whose calls
+            # have never ended, and have no gate as an excuse.
             own = [input for input in self._unfinished if input.name == name]
             never = [s for s in own if s not in self.ended and s not in self._held]
             frequent = [s for s in never if self._unfinished[s] >= MIN_CALLS]

@@ -145,8 +145,11 @@ class Session:
     start: Key
     """The initial state that the test wants."""
     mailbox: Mailbox
+    """What the code has sent."""
     dispatch: Callable[[Driver, Input], Any]
+    """Calls the driver's method for a step."""
     uses_network: bool = False
+    """Has the driver read `self.network`? Only then are messages compared."""
     dictated: set[str] = field(default_factory=set)
     """The variables whose initial values the driver has read."""
     reports: list[tuple[str, tuple[Any, ...], dict[str, Any]]] = field(default_factory=list)

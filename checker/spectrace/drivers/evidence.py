@@ -15,8 +15,7 @@ from spectrace.drivers.models.machine import Signature
 
 @dataclass
 class Evidence:
-    """What the code has shown in agreement with the spec. `Observer` keeps track of the
-    variables."""
+    """What the code has shown in agreement with the spec. `Observer` has the variables."""
 
     steps: int = 0
     """The steps that were followed by a comparison, even an empty one."""
@@ -35,7 +34,8 @@ class Evidence:
     left_waiting: set[str] = field(default_factory=set)
     """The requests that the code has not taken although the spec did not hold them back."""
     given_up: set[tuple[str, bool]] = field(default_factory=set)
-    """The requests that the code has given up, in whichever state it was: see `OpenCalls`."""
+    """The requests that the code has answered with "unknown" although they ran or had a reply in
+    the spec, each with whether it had one."""
     outputs: int = 0
     initial_outputs: int = 0
     """The outputs before the first step of the test."""

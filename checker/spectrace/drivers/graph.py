@@ -43,7 +43,7 @@ class AbstractInput:
     """
 
     label: Label | None
-    """One of its outcomes; None for a turn of the event loop."""
+    """The label of one of these steps; None for TURN, which only lets the event loop run."""
     choices: tuple[str, ...]
     """The choices that the test makes."""
     text: str
@@ -149,7 +149,9 @@ class InputGraph:
             raise UnsupportedError(text, "drive a smaller instance")
         self.nodes: dict[Key, Node] = {}
         self.situations: dict[Hashable, Situation] = {}
+        """The situations so far, except the `situation` that each node has for itself."""
         self.stored_edges = 0
+        """A measure of the memory that `forget_steps` would free."""
         self.has_bound = False
         """Is there a label so far that leads outside the bound?"""
         self.taken = 0
@@ -181,8 +183,7 @@ class InputGraph:
         return self._roles[number]
 
     def _find_input(self, label: Label) -> AbstractInput | None:
-        """Returns the input for a label. Labels that agree in all that the test chooses share
-        one."""
+        """Returns a label's input. Labels share one if they agree in all that the test chooses."""
         signature = label.signature
         is_skipped = signature in self.methods.skipped
         is_skipped |= label.is_forged and "byzantine" in self.methods.driver.skip
@@ -230,6 +231,7 @@ class InputGraph:
                 inputs[input] += ((label, target),)
             else:
                 inputs[input] = ((label, target),)
+        # A client's request is an input, too. Its outcomes are the edges of the action behind it.
         if requests := self.methods.requests:
             labelled = [(roles[number][0], target) for number, target in edges]
             for label, caused in requests.assign_steps(node.key, labelled):
@@ -246,6 +248,7 @@ class InputGraph:
         return inputs
 
     def situation(self, nodes: tuple[Node, ...]) -> Situation:
+        """Returns the situation with these states, which is the same object each time."""
         if len(nodes) == 1:
             (node,) = nodes
             if node.situation is None:

@@ -43,6 +43,7 @@ def add_evidence(result: DriveResult, player: Player) -> None:
     result.output_count = evidence.outputs + evidence.initial_outputs
     # Code that takes all its steps by itself reports them before any step of the test.
     result.compared_outputs = bool(evidence.outputs if player.steps else result.output_count)
+    # If messages or outputs are compared, it is also a check that a step has none.
     is_each_step = result.compared_messages or result.compared_outputs
     result.compared_steps = evidence.steps if is_each_step else evidence.observed_steps
     result.result_count = evidence.results
@@ -85,6 +86,7 @@ class Judge:
             self.warn(Unchecked.STATES, "states", reason, "replay a longer one")
 
     def _doubt(self, reason: str) -> None:
+        """Makes the verdict inconclusive. The first reason is the one that is reported."""
         if self.result.verdict != "inconclusive":
             self.result.verdict = "inconclusive"
             self.result.reason = reason
@@ -117,6 +119,7 @@ class Judge:
             return True
 
     def _judge_steps(self) -> None:
+        """Warns of unfinished calls, of errors in the background, and of too few comparisons."""
         player = self.player
         self.result.add_not_checked(*player.calls.list_unfinished(), warns=True)
         for name in player.runtime.background.list_endless():
@@ -181,6 +184,7 @@ class Judge:
             self.warn(Unchecked.EVENT, name, reason, "use it, or list them in `ignored_messages`")
 
     def _judge_blind(self) -> None:
+        """Raises DriverError for a driver that compares nothing, or warns if it has assertions."""
         driver = self.graph.methods.driver
         if driver.checks_itself is None and has_assertions(driver):
             self.warn(

@@ -34,7 +34,9 @@ from spectrace.drivers.models.shapes import SCALARS
 WRITTEN = ("action", "handler")  # the kinds of steps that a spec writes out, unlike faults
 FAULTS = ("crash", "stop", "loss", "duplication", "byzantine")
 VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
+# The methods of `Driver` that a subclass may override, and that need no decorator.
 HOOKS = ("setup", "teardown", "observe", "perform", "crash", "restart", "stop", "lose", "duplicate")
+# For each kind of fault, the driver's method for it. A crash calls `crash` before `restart`.
 FAULT_HOOKS = {"crash": "restart", "stop": "stop", "loss": "lose", "duplication": "duplicate"}
 ACTOR = "#actor"  # sources of arguments that are no names in the spec
 MESSAGE = "#message"
@@ -69,9 +71,11 @@ class DriverMethods:
         self.spec = spec
         self.outputs = self.select("outputs", [s for s in spec.actions if s.kind in WRITTEN])
         self.requests = self._open_requests(is_concurrent)
+        """The clients' requests for which the driver has methods; None if there are none."""
         self._requests = list(self.requests.actions) if self.requests else []
         self.requested = {*filter(None, self.requests.actions.values() if self.requests else ())}
         """The actions that the test takes by making requests."""
+        # The test gives these to the code even where the spec refuses them (refusals.py).
         guarded = [s for s in spec.actions if s.kind == "handler"] + self._requests
         refused = {f"{REFUSED} {s.name}" for s in guarded}
         self.skipped = self.select("skip", spec.actions, also={*FAULTS, REFUSED, *refused})
@@ -91,6 +95,7 @@ class DriverMethods:
         self._check_hooks()
         for method, signature in self._find_marked():
             self._bind(method, signature)
+        # A driver with its own `perform` gets every step there, and needs no methods.
         if driver.perform is Driver.perform:
             self._check_complete()
 
@@ -175,6 +180,7 @@ class DriverMethods:
             raise self._error(f"`{name}` has a `yield`, so its body would never run", hint)
 
     def _overrides(self, name: str) -> bool:
+        """Does the driver define this hook? A method with its name for an action does not count."""
         method = getattr(self.driver, name)
         return method is not getattr(Driver, name) and not hasattr(method, MARKS)
 
@@ -206,6 +212,7 @@ class DriverMethods:
         raise self._error(f"`{method}`: {self.spec.name} has no {what} `{name}`", hint)
 
     def _check_complete(self) -> None:
+        """Raises DriverError if the test would take a step for which the driver has no method."""
         others = self.outputs | self.skipped | self.requested
         wanted = [s for s in self.spec.actions if s not in others and not s.is_switched_off]
         missing = [s for s in wanted if s.kind in WRITTEN and _key(s) not in self._bindings]
@@ -229,6 +236,7 @@ class DriverMethods:
     # parameters
 
     def _bind(self, method: str, signature: Signature) -> None:
+        """Notes how a method is called for a step. Raises DriverError if it does not fit."""
         if signature in self.outputs:
             raise self._error(
                 f"`{signature.name}` has the method `{method}`, but is also in `outputs`",
@@ -374,11 +382,14 @@ def _match_parameters(
         elif parameter.default is Parameter.empty:
             return None
 
+    # Arguments are passed by position up to the first parameter that keeps its default or is
+    # keyword-only. What stays in `sources` is passed by name.
     positional = []
     for parameter in plain:
         if parameter.name not in sources or parameter.kind is Parameter.KEYWORD_ONLY:
             break
         positional.append(sources.pop(parameter.name))
+    # Required values that no parameter has taken go to `*args` or `**kwargs`.
     kinds = {parameter.kind for parameter in parameters}
     if Parameter.VAR_POSITIONAL in kinds:
         positional += remaining

@@ -109,6 +109,8 @@ class Mailbox:
                 self.outbox.append(_Sent(name, values + address, original))
         except ConversionError as error:
             text = f"the code sends {show_plain(translated)}: {error.describe(name)}"
+            # A value of the right kind, such as a wrong name, is the code's fault. Any other is the
+            # driver's.
             if error.has_shape:
                 raise Mismatch(text) from None
             raise DriverError(text, "`translate(self, message)` can convert messages") from None
@@ -118,6 +120,7 @@ class Mailbox:
 
         These are the receiver, if the spec's message has one, and the sender, if that is compared.
         """
+        # `part` is what an error message blames.
         part = ".sender"
         try:
             origin: tuple[Value, ...] = ()
@@ -148,6 +151,7 @@ class Mailbox:
         """Pairs each message in the outbox with one of those that the spec sends.
 
         Returns the spec's messages with the code's objects, or None if the two send different ones.
+        In a set network, it does not matter how often either sends a message.
         """
         is_set = self.spec.network == "set"
         remaining = self._drop_ignored(expected)
@@ -217,6 +221,7 @@ class Mailbox:
         originals = None if label.is_forged else self._in_transit.get(label.message)
         if not originals:
             return _make_message(self.spec, label.message)
+        # A set network keeps a message after its delivery, and any other hands out the oldest copy.
         if self.spec.network == "set":
             return snapshot(originals[-1])
         if label.signature.kind == "duplication":
@@ -232,4 +237,5 @@ def _make_message(spec: DrivenModel, message: Message) -> Record:
 
 
 def _is_same(sent: _Sent, message: Message) -> bool:
+    """Is a message of the code one of the spec? Its values may lack the last one, the sender."""
     return sent.name == message.name and sent.values == message.values[: len(sent.values)]

@@ -23,7 +23,7 @@ from spectrace.drivers.models.shapes import Value
 from spectrace.drivers.values import fingerprint, is_blank, is_plain
 
 MAX_REMEMBERED = 100_000  # values of each variable
-_NEW = object()
+_NEW = object()  # in place of the fingerprint of a value that has none yet
 
 
 class Observer:
@@ -43,7 +43,7 @@ class Observer:
         self._start: Key = None
 
     def begin(self, start: Key) -> None:
-        """Begins a behaviour, after its initial state was compared. Those values are no
+        """Begins a behaviour. The values of its initial state were compared, but are no
         evidence."""
         self.converted.clear()
         if start != self._start:
@@ -54,8 +54,10 @@ class Observer:
     def compare(self, observation: Mapping[str, Any], key: Key, is_first: bool) -> Mismatch | None:
         """Returns the mismatch of the first variable that differs from the state `key`, or None.
 
-        is_first: no step was taken yet, so even a wrong name is taken for the driver's fault.
-        Raises DriverError for a value of the wrong shape.
+        A value that cannot be converted is a mismatch if it is of the right kind, such as an
+        unknown name of a process. Any other raises DriverError.
+
+        is_first: no step was taken yet, so both are taken for the driver's fault.
         """
         difference = None
         for name, given in observation.items():

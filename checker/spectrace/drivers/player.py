@@ -151,16 +151,20 @@ class Player:
         self.waits_for_background = False
         """Does each behaviour wait for its threads and finalizers?"""
         self.refusals = Refusals.find(graph)
+        """Finds the refused inputs; None if the spec can refuse none."""
         self.offers_refused = False
         """Do the situations offer the inputs that the spec refuses?"""
         self.checks_history = True
-        """Is the history of each behaviour checked? That takes longer than its steps."""
+        """Are the replies of each behaviour checked for linearizability? That takes longer than
+        its steps."""
         # The runner repeats the following plans with time passing, to see what timers would do.
         self.has_time_passed = False
         self.with_timers: Plan | None = None
         """The longest behaviour that has ended with timers that steps may have set."""
         self.with_calls: dict[tuple[str, str], Plan] = {}
-        """For each stage of a request: the shortest behaviour that ends in it, with timers."""
+        """For each request and stage of its call, such as "running" (serving.py): the shortest
+        behaviour that ends in it, with timers."""
+        # For `list_starts`: the initial states, grouped by the values of each set of variables.
         self._start_groups: dict[frozenset[str], dict[tuple[Any, ...], list[Node]]] = {}
 
     def play(self, plan: Plan, choose: Chooser, fires_timers: bool = False) -> Behaviour:
@@ -234,8 +238,10 @@ class _Run:
         tracking = ServingCandidates if graph.methods.requests else Candidates
         self.candidates = tracking(graph, player.observer, player.evidence, graph.node(self.start))
         self.waiting: list[WaitingCall] = []  # the calls of async steps that have not ended
+        # The same candidates, if the driver makes the requests of clients.
         self.serving = self.candidates if isinstance(self.candidates, ServingCandidates) else None
-        self.past = Outstanding()  # only if refusals are offered
+        # The messages and timers that may still come as refused inputs, if those are offered.
+        self.past = Outstanding()
         # The tasks of async methods that got their `result` as an argument, with their steps.
         self.given_results: dict[asyncio.Future[Any], Label] = {}
         self.observes = graph.methods.driver.observe is not Driver.observe
@@ -298,6 +304,8 @@ class _Run:
         self.waiting = []
 
     def _catch_failure(self, function: Callable[..., Any], *args: Any) -> None:
+        """Calls a function, and keeps its exception as the behaviour's error if that has none
+        yet."""
         try:
             function(*args)
         except CannotFollow:
@@ -309,6 +317,7 @@ class _Run:
                 raise
 
     def _run(self, choose: Chooser) -> None:
+        """Sets the code up, takes inputs until the chooser has none, and waits for what is due."""
         runtime = self.runtime
         driver = self.driver
         situations = self.behaviour.situations
@@ -318,6 +327,8 @@ class _Run:
         self.candidates.is_first = False
         self.player.observer.begin(self.candidates.links[0].node.key)
         began = runtime.now
+        # TURN is offered only if the driver has turned off `settle`, which runs the loop to rest
+        # after each step.
         while input := choose(situation, not (driver.settle or runtime.at_rest)):
             self.inputs.append(input)
             self.player.steps += 1
@@ -355,8 +366,7 @@ class _Run:
                 plans[stage] = Plan(plan.start, plan.seed, list(self.inputs))
 
     def _leave_timers(self) -> None:
-        """Ends a behaviour that still has timers: remembers its plan, and fires them if asked
-        to."""
+        """Remembers the plan of a behaviour that ends with timers, and fires them if asked to."""
         longest = self.player.with_timers
         if longest is None or len(longest.inputs) < len(self.inputs):
             self.player.with_timers = self.behaviour.plan
@@ -377,11 +387,11 @@ class _Run:
         self.candidates.begin(starts)
 
     def _perform(self, input: AbstractInput, before: Situation) -> None:
-        """Takes an input in the candidates and in the code, and notes whether its call has
-        ended."""
+        """Takes an input in the candidates and in the code, and notes whether its call ended."""
         self.candidates.take(input)
         label = input.label
         assert label is not None
+        # A Byzantine process has no code. Its step only adds a message to the spec's network.
         if label.signature.kind == "byzantine":
             return
         self.runtime.act_as(label.actor if label.signature.process else None)
@@ -399,6 +409,8 @@ class _Run:
         elif input.is_refused:  # it has no step, and hence no `result`
             step = make_input(self.graph.methods, self.session, input, label)
             task = self.runtime.step(self.driver.perform, step)
+        # An action's parameter `result` is what its call returns. The method either returns it,
+        # which selects among the candidates, or gets it as an argument.
         elif label.signature in self.graph.methods.returning:
             step = make_input(self.graph.methods, self.session, input, label)
             task = self.runtime.step(self._perform_with_result, step)
@@ -476,6 +488,8 @@ class _Run:
                 check_observation(observation)
             self.candidates.compare(self.session, observation)
             observer = self.player.observer
+            # A step is blind if `observe` has returned nothing, or only `...`. `learn` counts such
+            # blank values. It is not needed if all values were recognised, as those are not blank.
             has_news = observer.converted or not observation
             if has_news and self.inputs and observer.learn() == len(observation):
                 self.blind_steps.add(len(self.inputs))
@@ -487,6 +501,8 @@ class _Run:
         situation = self.candidates.find_situation()
         if situation.nodes[0].outputs:
             self.player.evidence.was_output_enabled = True
+            # A due output is lost if nothing can wake the code. If a timer still can, the runner
+            # repeats the behaviour up to here, and lets time pass.
             if situation.nodes[0].due and runtime.at_rest and self.candidates.is_output_due():
                 if runtime.idle:
                     raise self.candidates.describe_lost_wake_up("the code is idle")
@@ -509,6 +525,7 @@ class _Run:
             self._await_replies(self.serving, owed)
 
     def _await_outputs(self) -> None:
+        """Fires timers until each due output has come or is disabled. Raises Mismatch otherwise."""
         runtime = self.runtime
         candidates = self.candidates
         due = candidates.list_due()

@@ -75,6 +75,7 @@ class Refusals:
         self._deliveries: dict[Message, list[AbstractInput]] = {}
         self._refused_forms: dict[AbstractInput, AbstractInput] = {}
         self._situations: dict[Hashable, Situation] = {}
+        # For `pick_new`: each refused input so far, with the variables that its process then had.
         self._tried: set[Hashable] = set()
 
     @staticmethod
@@ -90,7 +91,9 @@ class Refusals:
 
     def extend(self, plain: Situation, links: Sequence[Link], past: Outstanding) -> Situation:
         """The situation of these candidates, with the refused inputs beside those of `plain`."""
-        # Many behaviours can share a situation, so its key has only what changes the inputs.
+        # Many behaviours can share a situation, so its key has only what changes the inputs. Sent
+        # messages do if a handler has a `discard`, and those that the code may have kept (`held`)
+        # if the network counts copies.
         has_copies = self.graph.spec.network != "set"
         sent = past.sent if self.receivers and self.receivers.discards else frozenset()
         has_room = all(len(link.calls.waiting) < MAX_WAITING for link in links if link.calls)
@@ -99,6 +102,7 @@ class Refusals:
         if key not in self._situations:
             if len(self._situations) > MAX_SITUATIONS:
                 self._situations.clear()
+            # The messages, the requests and the timers, each only if all candidates agree.
             first, *others = (self._add_messages(plain.inputs, link, sent) for link in links)
             common = set(first).intersection(*others)
             inputs = [input for input in first if input in common]
@@ -127,6 +131,8 @@ class Refusals:
         key = link.node.key
         if call.signature in methods.unrefused or not self.receivers.is_running(call.label, key):
             return False
+        # If its action is enabled, only a running request can be in its way. If not, that must not
+        # be due to a limit that merely keeps the model finite (models/bounds.py).
         if call in self.graph.expand(link.node):
             return not requests.service.admits(link.calls, requests.calls[call.label])
         return not requests.is_beyond_model(call.label, key)

@@ -60,7 +60,11 @@ def open_recorded(spec: Any, source: object, has_own_sizes: bool) -> DrivenRecor
 
 
 def _follow_record(spec: DrivenRecord, methods: DriverMethods) -> Script:
-    """Tells the machine of a record what the code decides, and finds the recorded path in it."""
+    """Tells the machine of a record what the code decides, and finds the recorded path in it.
+
+    `spec.run` is that machine: it supplies the steps of the spec at the sizes of the recorded run
+    (models/recorded.py).
+    """
     run = spec.run
     signatures = dict(zip(run.actions, spec.signatures))
     run.outputs = [action for action, s in signatures.items() if s in methods.outputs]
@@ -219,11 +223,13 @@ def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
     graph = player.graph
     first, edges = script.path
     inputs: list[AbstractInput] = []
+    # A request that only reads is no step of the path, so those of a record are inserted.
     reads = _list_recorded_reads(graph)
     keys = _list_keys(script.path)
     for position, (number, _) in enumerate(edges):
         inputs += reads.get(position, [])
         label, input = graph.classify(number)
+        # The test takes such an action by making the request that causes it.
         if label.signature in graph.methods.requested:
             input = graph.find_input(keys[position], label)
         if input:
@@ -237,6 +243,8 @@ def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
     turns = iter(range(MAX_TURNS))
 
     def choose(situation: Situation, is_busy: bool) -> AbstractInput | None:
+        # The event loop comes to rest before each input. The replay ends at an input that is not
+        # possible in the situation that the code has reached.
         if is_busy and next(turns, None) is not None:
             return TURN
         while remaining and remaining[-1] in every_read:  # also if the spec holds it back

@@ -34,6 +34,7 @@ from spectrace.core.interface.search import Trace
 from spectrace.drivers.errors import Mismatch, describe_exception
 from spectrace.drivers.graph import REFUSED_SUFFIX
 
+# The folders whose frames a traceback leaves out.
 OWN_FOLDERS = tuple(
     os.path.join(os.path.dirname(os.path.dirname(__file__)), part, "")
     for part in ("drivers", "races")
@@ -83,7 +84,7 @@ def describe_failure(
     """Makes the `Failure` for a mismatch, or for an exception of the code.
 
     method: `file:line` of the driver's method for the last step.
-    is_shown: selects the frames of the traceback by their files.
+    is_shown: selects the frames of the traceback by their files; by default all.
     """
     cause = (error.__cause__ or error) if isinstance(error, Mismatch) else error
     place = _locate(cause, is_shown) or method
@@ -250,6 +251,7 @@ class DriveResult(CommandResult):
 
     def _format_claim(self) -> str:
         length = len(self.report.labels) if self.report else 0
+        # A refused input is a step of the test, but is not in the spec's trace.
         length += sum(step.endswith(REFUSED_SUFFIX) for step in self.inputs)
         if self.verdict == "reject":
             where = f"after {format_count(length, 'step')}" if length else "from the start"

@@ -134,6 +134,7 @@ class Runner:
         player = self.player
         background = player.runtime.background
         for name, behaviours in self._list_phases(store):
+            # The phase "refused" comes twice, and its steps add up.
             before = player.steps - self.result.phases.get(name, 0)
             for behaviour in self._add_probes(behaviours):
                 self.result.phases[name] = player.steps - before
@@ -156,6 +157,8 @@ class Runner:
         They may take steps that the spec does not have, so this is only a warning.
         """
         player = self.player
+        # First, time passes in each stage of each request of a client. Then, unless some step has
+        # moved the clock anyway, it passes after the longest behaviour that has left timers.
         errors = [self._fire_timers(plan) for plan in player.with_calls.values()]
         if wrong := next((x for x in errors if x and not _is_timeout(x)), None):
             raised = f"the code raises {describe_exception(wrong)}"
@@ -261,6 +264,7 @@ class Runner:
             store.save(failure.plan)
         if not self.options.shrink:
             return failure
+        # The trials add no coverage, and repeat only the costly checks that this failure needs.
         player.is_covering = False
         player.offers_refused = any(input.is_refused for input in failure.plan.inputs)
         player.checks_history = isinstance(failure.error, WrongHistory)

@@ -41,8 +41,11 @@ class SavedSchedule(msgspec.Struct, omit_defaults=True):
     threads: list[int]
     """The thread of each step."""
     prefix: int
+    """How many of the first steps run one after another."""
     switches: list[tuple[tuple[int, int, int], int]]
+    """The scheduler's exceptions from its default order: a point in a call, and a thread."""
     observes_start: bool = True
+    """Does `observe` run after `setup`?"""
 
 
 class SavedFailure(Versioned, kw_only=True, dict=True):
@@ -55,6 +58,7 @@ class SavedFailure(Versioned, kw_only=True, dict=True):
     schedule: SavedSchedule | None = None
 
     def is_like(self, other: SavedFailure) -> bool:
+        """Is this the other failure, of the same test or of none in particular?"""
         is_same_test = self.test in ("", other.test)
         has_same_steps = (self.steps, self.start) == (other.steps, other.start)
         return is_same_test and has_same_steps and self.schedule == other.schedule
@@ -89,6 +93,7 @@ class FailureStore:
         player.offers_refused = False
 
     def list_failures(self) -> list[SavedFailure]:
+        """Returns the failures of this test, and then some of other tests with the same driver."""
         failures = [failure for file in self._list_files() for failure in self._read(file)[0]]
         own = [failure for failure in failures if failure.test == self._test]
         others = [failure for failure in failures if failure.test != self._test]

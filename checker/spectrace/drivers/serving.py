@@ -3,7 +3,8 @@
 The test does not always know the state of the code, so tracking.py keeps *candidates*: states of
 the spec that fit all that the code has shown. Each is a `Link`. Here, each candidate also has its
 *calls* without a reply. A call is one request of a client to a process, its *node*, and usually
-stands for an action of the spec. It goes through these stages:
+stands for an action of the spec. (The class `Node`, as in `link.node`, is something else: a state
+of the spec. The process of an input is its `owner`.) A call goes through these stages:
 
     waiting    the node has not taken it. It is *held back* while the spec disables its action,
                and *ready* if it is not, and is the first in line at its node
@@ -69,6 +70,7 @@ class ServingCandidates(Candidates):
     # ── steps ──
 
     def take(self, input: AbstractInput) -> None:
+        """Replaces each candidate by its outcomes. A request also becomes a new call in each."""
         self._has_held |= input.is_refused
         if input.label not in self.graph.calls:
             self._take_after_held(input)
@@ -98,6 +100,7 @@ class ServingCandidates(Candidates):
         link.calls = self.requests.service.arrive(link.calls, call, state)
         if may_wait:  # `compare` adds the candidates in which the node has taken it
             return [link]
+        # A call that is held back, or that only reads, leaves the state as it is.
         return list(self._take_call(link, input)) or [link]
 
     def _list_waiting(self, link: Link) -> list[AbstractInput]:
@@ -119,11 +122,14 @@ class ServingCandidates(Candidates):
             yield from self._follow(link, edge, link.held)
 
     def _list_late_receipts(self, link: Link) -> Iterator[Link]:
+        """Yields the candidates after the code has taken a kept message or a waiting call."""
         yield from super()._list_late_receipts(link)
         for input in self._list_waiting(link) if is_within_bound(link) else ():
             yield from self._take_call(link, input)
 
     def _follow(self, link: Link, edge: Edge, held: tuple[Receipt, ...]) -> Iterator[Link]:
+        """Yields the candidates after an edge: one for each waiting call that may have caused
+        it."""
         assert link.calls
         label, target = edge
         spec = self.graph.spec
@@ -143,6 +149,7 @@ class ServingCandidates(Candidates):
         plain = super().find_situation()
         admits = self.requests.service.admits
         opened = [link.calls for link in self.links if link.calls and link.calls.calls]
+        # Each waiting call multiplies the candidates, so no call is offered while too many wait.
         is_full = any(len(calls.waiting) > MAX_WAITING for calls in opened)
         is_full &= not isinstance(self.graph.spec, DrivenRecord)  # a replay makes every call
         blocked = set()
@@ -176,10 +183,12 @@ class ServingCandidates(Candidates):
         """Keeps the candidates that allow each new reply. Raises Mismatch if none is left."""
         while session.replies:
             number, status, value = session.replies.pop(0)
+            # `fits` says whether one of the replies that the spec allows has the code's value.
             fits = partial(self.requests.has_value, value)
             shown = show_plain(value)
             kept = []
             reason = ""
+            # The report notes a call that is turned away although nothing has hindered it.
             is_suspect = status != "ok" and number in self._unhindered
             for link in self.links:
                 assert link.calls
@@ -299,6 +308,8 @@ class ServingCandidates(Candidates):
     def _list_ready(self, link: Link) -> dict[Hashable, str]:
         """The id and request of each call that is first in line at its node, and not held back."""
         assert link.calls
+        # The first call at each node, or None if that one is held back. A call that was given up
+        # has no id.
         first: dict[Hashable, Call | None] = {}
         for call in link.calls.waiting if is_within_bound(link) else ():
             input = self._find_input(call)
@@ -310,7 +321,8 @@ class ServingCandidates(Candidates):
         return {call.id: call.name for call in first.values() if call}
 
     def check_history(self) -> None:
-        """Checks the history of the clients, which all candidates share."""
+        """Raises WrongHistory unless the calls and replies, alike in all candidates, are
+        linearizable."""
         opened = [link.calls for link in self.links if link.calls]
         if violation := call_spec(self.requests.service.check_history, opened[0]):
             raise WrongHistory(violation[1])

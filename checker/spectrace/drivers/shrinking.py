@@ -119,6 +119,8 @@ class Shrinker:
             yield [x for x in self._inputs if not x.label or x.label.actor != actor]
         for signature in dict.fromkeys(input.signature for input in self._inputs):
             yield [x for x in self._inputs if x.signature is not signature]
+        # Blocks are deleted from the end to the start. Their size is halved while it is above 4.
+        # Only the smaller ones are tried at every position.
         size = len(self._inputs) // 2
         while size > 0:
             start = len(self._inputs) - size
@@ -128,6 +130,7 @@ class Shrinker:
             size = size // 2 if size > 4 else size - 1
         if len(self._inputs) <= MAX_LENGTH_FOR_PAIRS:
             for pair in combinations(range(len(self._inputs)), 2):
+                # The best failure may have become shorter meanwhile.
                 if pair[1] < len(self._inputs):
                     yield [x for i, x in enumerate(self._inputs) if i not in pair]
 
@@ -147,7 +150,10 @@ class Shrinker:
     # other ways
 
     def _search_nearest(self) -> bool:
-        """Tries the failing kind of step in the nearest situations, each by a shortest way."""
+        """Tries the failing kind of step in the nearest situations, each by a shortest way.
+
+        Returns whether that has found a shorter failure.
+        """
         if not self.best.situations or not self._inputs:
             return False
         limit = self.player.steps + NEAREST_STEPS
@@ -167,6 +173,8 @@ class Shrinker:
                 is_improved |= self._try([*way, *suffix])
             for input in situation.inputs:
                 target = self._predict(situation, input)
+                # The code runs only to try the failing kind of step, or to see where an input
+                # leads.
                 if target is None or input.signature is failing:
                     is_improved |= self._try([*way, input])
                     target = target or situation.results.get(input)
@@ -179,6 +187,7 @@ class Shrinker:
         """The next situation, if it is known without running the code."""
         if known := situation.results.get(input):
             return known
+        # The spec alone tells only if there is one state, and the code has nothing to decide.
         if self.graph.methods.outputs or self.player.offers_refused or len(situation.nodes) > 1:
             return None
         edges = self.graph.expand(situation.nodes[0])[input]
@@ -203,6 +212,8 @@ class Shrinker:
 
 
 class _SimilarWalker(Walker):
+    """A walk that is shorter than a failure, may begin like it, and prefers its kinds of steps."""
+
     def __init__(self, rng: random.Random, failure: Sequence[AbstractInput]) -> None:
         super().__init__(rng, len(failure) - 1)
         self.prefix = list(reversed(failure[: rng.choice([0, rng.randrange(len(failure))])]))

@@ -122,7 +122,7 @@ class Strategies:
         self.rng = random.Random(seed)
         self.depth = depth
         self.is_tour_complete = False
-        self._reached: list[Situation] = []
+        self._reached: list[Situation] = []  # the situations that have an `origin`
 
     def _draw_start(self) -> Plan:
         return Plan(self.rng.randrange(len(self.graph.starts)), self.rng.getrandbits(32))
@@ -255,6 +255,7 @@ class Strategies:
     def _extend(self, plan: Plan) -> Behaviour:
         """Plays a plan, and goes on as long as untried steps are near."""
         route = deque(plan.inputs)
+        # A longer way costs more to repeat, so it is used for more new steps.
         left = 2 * len(route) + self.depth
         rng = self.rng
 
@@ -321,9 +322,10 @@ class _Corpus:
     def __init__(self, spec: DrivenModel) -> None:
         self.spec = spec
         self.counts = Counter[Feature]()
-        self.tried: set[AbstractInput] = set()
+        self.tried: set[AbstractInput] = set()  # in any situation
         self.features: dict[str, list[Feature]] = {}
-        """By their variable, so that one with many values does not hide the others."""
+        """The features by their variable, so that one with many values does not hide the others."""
+        # For each feature: a plan, and the number of its inputs that lead there.
         self._ways: dict[Feature, tuple[Plan, int]] = {}
 
     def list_values(self, key: Hashable) -> Iterator[Feature]:
@@ -382,11 +384,12 @@ class _GuidedWalker(Walker):
         self.taken = 0
         # For each enabled input, the step since which it has been enabled.
         self.enabled_at: dict[AbstractInput, int] = {}
-        self.longest = len(prefix) + 2 * length
+        self.longest = len(prefix) + 2 * length  # up to which new cases may prolong the walk
         self.reached: dict[Feature, int] = {}
         """The length of the walk at which it first met each feature."""
 
     def __call__(self, situation: Situation, is_busy: bool) -> AbstractInput | None:
+        # Values are counted only in new situations, in which no input was tried yet.
         if not situation.results:
             for feature in self.corpus.list_values(situation.nodes[0].key):
                 if feature not in self.reached:

@@ -61,6 +61,7 @@ class Tour:
         table = spec.table
         self.edges: dict[Key, list[Edge]] = {}
         self.size = 0
+        # For each state, the state and the label before it on a shortest way; None at the start.
         self._parents: dict[Key, tuple[Key, int] | None] = dict.fromkeys(table.initial())
         if not self._parents:
             raise UsageError(f"{spec.name} has no initial state")
@@ -77,6 +78,7 @@ class Tour:
                 if target not in self._parents:
                     self._parents[target] = key, number
                     queue.append(target)
+        # The edges that no path has yet, reversed so that `pop` gives them in order.
         self.untaken = {key: edges[::-1] for key, edges in self.edges.items()}
 
     def list_paths(self, depth: int) -> Iterator[KeyPath]:
@@ -167,6 +169,8 @@ def unify_functions(places: list[tuple[Any, Any]]) -> None:
     In TLA+, a function on {1} is a sequence, and one on {2} is not. So a map that grows would be a
     list in some states and a `#map` in others.
     """
+    # In ITF, a sequence is a list, a record has its fields as keys, and other values have a key
+    # such as "#map" or "#set". `parts` groups the places one level down that need one form in turn.
     forms = {key for x, at in places if isinstance(x[at], dict) for key in x[at]}
     has_records = any(not key.startswith("#") for key in forms)
     parts: dict[str, list[tuple[Any, Any]]] = defaultdict(list)
@@ -174,6 +178,7 @@ def unify_functions(places: list[tuple[Any, Any]]) -> None:
         value = container[at]
         if isinstance(value, list) and "#map" in forms:
             value = {"#map": [[{"#bigint": str(n)}, x] for n, x in enumerate(value, 1)]}
+        # The empty sequence is also the empty record.
         container[at] = {} if value == [] and has_records else value
         match value:
             case {"#map": pairs}:

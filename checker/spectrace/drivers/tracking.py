@@ -94,7 +94,8 @@ class Candidates:
         self.links = [Link(start)]
         self.is_first = True
         """Has the test taken no step yet?"""
-        merged: dict[Link, list[Link]] = defaultdict(list)  # the links that were dropped for each
+        # For each link, those that were dropped in its favour. Their paths count for the coverage.
+        merged: dict[Link, list[Link]] = defaultdict(list)
         self._merged = merged
 
         def give_up() -> None:
@@ -145,6 +146,8 @@ class Candidates:
         links = []
         for link in filter(is_within_bound, self.links):
             inputs = call_spec(self.graph.expand, link.node)
+            # After a held message, a candidate may accept what was refused before. Where it does
+            # not, a late timer changes nothing, and a message becomes held.
             alike = [x for x in inputs if x.is_like(input)] if input.is_refused else [input]
             edges = [edge for x in alike for edge in inputs.get(x, ())]
             links += [after for edge in edges for after in self._follow(link, edge, link.held)]
@@ -201,6 +204,8 @@ class Candidates:
         self._handle_held()
         if session.reports:
             self._follow_reports(session)
+        # A step that leaves the bound is still compared, if its state is known. `find_situation`
+        # then ends the behaviour.
         if self.graph.has_bound:
             self._stop_if_beyond(only_unknown=True)
         if session.replies:
@@ -219,6 +224,7 @@ class Candidates:
         raise NotImplementedError
 
     def find_situation(self) -> Situation:
+        """Merges equal candidates, and returns their situation, from which the next input comes."""
         graph = self.graph
         if graph.has_bound:
             self._stop_if_beyond()
@@ -365,6 +371,7 @@ def _identify_by_messages(network: str, link: Link) -> Hashable:
 
 
 def has_result(label: Label, returned: Any) -> bool:
+    """Is what a method has returned the value of the label's parameter `result`?"""
     value, shape = label.values[RESULT]
     try:
         return returned is not ... and bool(shape.from_plain(returned, value) == value)

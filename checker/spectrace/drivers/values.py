@@ -18,7 +18,8 @@ from typing import Any
 from spectrace.drivers.models.shapes import SCALARS
 
 KNOWN_SCALARS = SCALARS - {type(...)}
-OWN_FINGERPRINTS = frozenset({int, str, type(None)})  # no two of these types have equal values
+# Values of these types are their own fingerprints, since no two of the types have equal values.
+OWN_FINGERPRINTS = frozenset({int, str, type(None)})
 
 
 def fingerprint(value: Any) -> object:
@@ -39,7 +40,7 @@ def fingerprint(value: Any) -> object:
             return type(value), fingerprint(list(value)), fingerprint(list(value.values()))
         if isinstance(value, list | tuple | set | frozenset):
             return type(value), *map(fingerprint, value)
-        return object()
+        return object()  # equals no other fingerprint, so the value is never recognised
 
 
 def is_plain(value: Any) -> bool:

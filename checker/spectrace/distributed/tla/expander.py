@@ -54,7 +54,7 @@ class Expander(TlaDiskSearch):
         machine.heap.words[h.EXACT_ORDER] = 1
         self.machine = machine
         self._take = take
-        self._start_afresh()
+        self._start_afresh()  # empties the heap of values
 
     def forget_successors(self) -> None:
         """Forgets the successors that the threads have seen, so states can be expanded again."""
@@ -74,25 +74,34 @@ class Expander(TlaDiskSearch):
             with self.machine.fallback.evaluator.session(), self._halt(end):
                 self._run_rounds(work, ids.start, ids.stop)
         finally:
+            # The compiled code leaves some terms to the Python evaluator, which keeps its error.
             if self.machine.fallback.error:
                 self.machine.raise_error()
 
     def _store(self, batch: Batch) -> bool:
+        """Hands a finished batch on, where the base class would store its new states."""
         self._take(batch)
         return True
 
     def _expand(self, part: Partition, first: int, last: int) -> Batch:
+        """Lists the successors of the states first..last-1, with their keys and parents.
+
+        part: the thread's own table and counters.
+        """
         context = self.machine.context_of(part)
         counters = part.counters
         rows, parents = self._list_successors(part, first, last)
         keys = self._write_keys(rows, context)
+        # If the whole state is compared, it is its own key.
         states = self._write_states(rows, context) if self.kernel.compared else keys
+        # The third part would have the action of each step, which the shares do not store.
         successors = states, parents, np.zeros(0, np.uint64)
         events = {index: first + source for index, source in part.take_events().items()}
         self._require_running()
         return Batch(first, last, keys, successors, part.counters - counters, events)
 
     def _check(self, part: Partition, first: int, last: int) -> Batch:
+        """Returns a batch whose event is the first of these states that violates an invariant."""
         context = self.machine.context_of(part)
         rows = np.zeros((last - first, self.kernel.words), np.uint64)
         states, _ = self.levels.states.read(first, last)

@@ -5,7 +5,8 @@ levels that exist by then, or those of a checkpoint, are divided among the *shar
 worker. States are compressed with a *dictionary*. It is frozen after that, and saved with each
 checkpoint, so that equal keys have equal bytes on all machines.
 
-A spec that uses registers, chance or files is refused, since the machines do not share those.
+A spec that uses registers (`TLCSet`), chance or files is refused, since the machines do not share
+those.
 """
 
 from __future__ import annotations
@@ -45,12 +46,15 @@ from spectrace.distributed.tla.share import reject_data
 from spectrace.distributed.tla.worker import TlaWorker, pack_model
 from spectrace.distributed.worker import Workers, WorkerTask
 
-DICTIONARY_MEMORY = 512 << 20  # as for a search with this much; each checkpoint has the dictionary
+# The dictionary is sized as for a search with this much memory. Each checkpoint contains it.
+DICTIONARY_MEMORY = 512 << 20
 RESUMED_STATES = 1 << 15  # states of a checkpoint that are sent to the shares at once
 
 
 class DistributedTlaExploration(TlaExploration):
-    may_split = may_archive = False  # the machines empty their heaps again and again
+    # Variables are not split into parts, and growing values are not archived, since the machines
+    # empty their heaps of values again and again.
+    may_split = may_archive = False
 
     def __init__(self, opened: OpenModel, cluster: RayCluster) -> None:
         super().__init__(opened.model, opened.evaluator, opened.model.check_deadlock)
@@ -79,6 +83,8 @@ class DistributedTlaExploration(TlaExploration):
         kernel = self._make_kernel()
         clock = SearchClock(perf_counter(), time.process_time(), self.end)
         owners = len(self.cluster.places)
+        # The first levels come from a checkpoint, whose entries are `saved[1]`, or from a search on
+        # this machine.
         if saved:
             sizes = saved[1]["sizes"]
             counters = SearchCounters.from_saved(saved[1])
@@ -92,6 +98,7 @@ class DistributedTlaExploration(TlaExploration):
             sizes = local.finished_levels
             counters = local.counters()
             serialiser = Serialiser(DICTIONARY_MEMORY, np.zeros(0, np.uint8), 0)
+        # Only now is it known whether the search so far has read outside data.
         reject_data(self.model)
         # For each level, the number of its states that each share gets.
         counts = [divide(size, owners) for size in sizes]
@@ -112,6 +119,7 @@ class DistributedTlaExploration(TlaExploration):
                 states.close()
                 return replace(outcome, stopped_by=stopped)
             self.search = self._serialised = states
+            # Sending those states has filled the dictionary, so it can be frozen.
             start = kernel, limits, shares, counters, clock, progress, sizes
             states.coordinator = TlaCoordinator(self.machine, counts, serialiser.freeze(), *start)
             return self._run_on_cluster(states, folder)
@@ -149,6 +157,7 @@ def _send_copies(folder: SearchFolder, counts: Counts, target: SharedRecords) ->
         files = [
             stack.enter_context(closing(RecordFile.reopen(replace(folder, path=x)))) for x in paths
         ]
+        # The copies answer the calls of `read` in place of the shares that saved them.
         source = SharedRecords(counts, lambda owner, _, *span: files[owner].read(*span))
         for first in range(0, len(source), RESUMED_STATES):
             target.add(*source.read(first, min(first + RESUMED_STATES, len(source))))

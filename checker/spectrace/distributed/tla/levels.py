@@ -31,6 +31,7 @@ Counts = list[list[int]]  # for each level, the number of states that each share
 
 
 def divide(total: int, parts: int) -> list[int]:
+    """Returns `parts` sizes with this sum that differ by at most 1, such as [2, 2, 3] for 7."""
     return [(total + part) // parts for part in range(parts)]
 
 

@@ -101,6 +101,7 @@ class TlaCoordinator(DistributedSearch):
         """Queries a share after the search, and replaces lost ones."""
         for _ in range(ATTEMPTS):
             try:
+                # The other queries need the sets of keys, which are empty after a loss.
                 if method != "read":
                     self._distribute_keys()
                 return self.shares.one(owner, method, *args)
@@ -116,10 +117,11 @@ class TlaCoordinator(DistributedSearch):
 class SharedStates(TlaDiskSearch):
     """The states of all shares, with the interface of a search on one machine.
 
-    It sends the first levels to the shares. After the search, traces and the audit read from it.
+    It sends the first levels to the shares. After the search, traces are read from it, and so are
+    the states that the reference interpreter checks again.
     """
 
-    sample_runs = 64
+    sample_runs = 64  # a sample has few ranges of adjacent states, since each takes a remote call
     coordinator: TlaCoordinator
 
     def _write_states(self, rows: Rows, context: Context) -> Records:

@@ -80,6 +80,9 @@ class TlaShare:
     """Share `me` out of `owners`.
 
     ask: calls a method of any share, as `ask(share, method, *arguments)`.
+
+    The `counts` that the phases get have, for each level, the number of states in each share
+    (levels.py). Their `seconds` are the time that is left.
     """
 
     def __init__(
@@ -110,6 +113,7 @@ class TlaShare:
         self._begin_level()
 
     def _open_scratch(self) -> AppendFile:
+        """Opens a file and removes its name, so that all scratch files can use the same one."""
         file = AppendFile(self._folder.path / "received", 0, self._folder.spare)
         file.path.unlink()
         return file
@@ -118,8 +122,10 @@ class TlaShare:
         self._spool.truncate()
         # For each batch, the bounds in the spool of each owner's keys, and then of the successors.
         self._batches: list[list[int]] = []
-        # The transitions, those that a constraint has cut, and then the transitions by action.
+        # The transitions, those that a constraint has cut, the states in the middle of composed
+        # actions, and then the transitions by action.
         self._counters = np.zeros(3 + len(self._model.actions), np.int64)
+        # For each kind of finding, such as a deadlock, the first state that has it.
         self._events: dict[int, int] = {}
         self._unexpanded = 0
 
@@ -184,9 +190,11 @@ class TlaShare:
 
     def expand(self, counts: Counts, atoms: Atoms, seconds: float | None) -> StopCause | None:
         expander = self._prepare(atoms)
+        # Batches are left if this phase is repeated, after a conflict between the ids of atoms.
         if self._batches:
             expander.forget_successors()
         self._begin_level()
+        # This share expands its equal range of the last level, whichever shares store those states.
         states = SharedRecords(counts, self._ask)
         sizes = divide(sum(counts[-1]), self._owners)
         first = len(states) - sum(sizes[self._me :])
@@ -198,6 +206,7 @@ class TlaShare:
         """Spools a batch of the expander: the keys for each owner, and then the successors."""
         self._check_time()
         self._events = batch.events | self._events
+        # A batch of the task "check" has only events.
         if batch.keys is None:
             return
         self._counters += batch.counters
@@ -220,6 +229,7 @@ class TlaShare:
                 for keys in map(pickle.loads, pieces):
                     is_new = self._keys.find(keys) < 0
                     new = keys.select(np.flatnonzero(is_new))
+                    # `add` returns None if its table is full, and a merge empties that.
                     while self._keys.add(new, self._numbers[share]) is None:
                         self._keys.merge_if_due(self._check_time)
                     self._keys.merge_if_due(self._check_time)
@@ -244,6 +254,8 @@ class TlaShare:
         answers = [self._ask(owner, "list_new", self._me) for owner in range(self._owners)]
         for bounds, *new_bits in zip(self._batches, *answers, strict=True):
             self._check_time()
+            # The last piece of a batch is what `_take` has spooled after the keys. `successors` are
+            # the states and their parents.
             first, owners, successors = pickle.loads(self._spool.read_bytes(*bounds[-2:]).data)
             is_new = np.zeros(len(owners), np.bool_)
             for owner, bits in enumerate(new_bits):
@@ -291,6 +303,7 @@ class TlaShare:
         return self._keys.find(keys)
 
     def find_position(self, owner: int, serial: int) -> int:
+        """Returns the position of the state whose key has this serial number at its owner."""
         return int(self._positions[owner].read_bytes(8 * serial, 8 * serial + 8).view(np.int64)[0])
 
     def list_atoms(self) -> Atoms:

@@ -77,4 +77,5 @@ class TlaWorker(ShareWorker):
         return self.ray.get(self.peers[owner].answer.options(concurrency_group=POST).remote(*call))
 
     def answer(self, method: str, *args: Any) -> Any:
+        """Calls a method of the share for another share, even while a phase is running here."""
         return getattr(self.share, method)(*args)

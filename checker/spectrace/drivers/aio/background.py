@@ -49,8 +49,10 @@ GRACE_SECONDS = 1.0  # for the threads and jobs that steps have left running
 IDLE_SECONDS = 0.1  # for those of `setup`, which mostly wait for work
 OWN_MARK = "_is_of_driver"  # an attribute of the threads that a run has started
 NEVER_AWAITED = "was never awaited"
-EXECUTORS = ("concurrent.futures.", "asyncio.tasks")  # the second for `run_coroutine_threadsafe`
-PRINTING_HOOKS = ("_thread", "threading", "sys", "_pytest")  # the modules that define them
+# The modules whose futures stand for jobs; the second has `run_coroutine_threadsafe`.
+EXECUTORS = ("concurrent.futures.", "asyncio.tasks")
+# The modules whose exception hooks only report an exception.
+PRINTING_HOOKS = ("_thread", "threading", "sys", "_pytest")
 
 Work = Any  # a thread, a future, or the result of a pool of `multiprocessing`
 ListErrors = Callable[[], Iterable[type[BaseException]]]
@@ -154,7 +156,10 @@ class Background:
 
 
 class Scope:
-    """The part of the background that belongs to one behaviour."""
+    """The errors, threads and jobs of one behaviour.
+
+    list_allowed: returns the driver's `allowed_errors`, the exceptions that are no failures.
+    """
 
     behaviour: Any = None
     step: str | None = None
@@ -197,6 +202,7 @@ class Scope:
             self.background.warn(circumstance, error)
 
     def track(self, work: Work) -> None:
+        """Notes a thread or a job, so that `Background.wait` waits for it."""
         self.started.append(work)
         self.background.running[work] = self.step
 
@@ -285,6 +291,7 @@ def _start_raw_thread(start: Callable[..., int], function: Any, args: Any, *kwar
 
 
 def _start_thread(start: Callable[[threading.Thread], None], thread: threading.Thread) -> None:
+    """Wraps `Thread.start`, so that the thread runs in the scope of the code that starts it."""
     scope = _find_starter()
     if scope is None or thread.ident is not None:
         start(thread)
@@ -351,6 +358,7 @@ class _Job(Future[Any]):
 
 
 def _create_future(initialize: Callable[..., None], future: Any, *args: Any, **kwargs: Any) -> None:
+    """Wraps `Future.__init__`, and turns the future of an executor into a `_Job`."""
     initialize(future, *args, **kwargs)
     scope = _find_starter()
     if scope and type(future) is Future and _is_called_by_executor():
@@ -426,6 +434,7 @@ def _leave_shielded_errors() -> AbstractContextManager[object]:
 
 
 def _handle_unraisable(hook: Callable[[Any], object], unraisable: Any) -> None:
+    """Wraps `sys.unraisablehook`, which gets the errors of finalizers and missing `await`s."""
     scope = _find_scope()
     error = unraisable.exc_value
     is_taken = False
@@ -483,6 +492,11 @@ def _is_collecting() -> bool:
 
 
 class _InScope(type):
+    """A metaclass whose classes match a RuntimeWarning only in a thread that has a scope.
+
+    Filters for warnings are global, but they test the category with `issubclass`.
+    """
+
     def __subclasscheck__(cls, category: type) -> bool:
         return category is RuntimeWarning and _find_scope() is not None
 

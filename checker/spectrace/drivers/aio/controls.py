@@ -163,6 +163,7 @@ class AsyncControls:
         loop = self._scheduler.loop
         is_own_step = INCARNATION.get() is loop.incarnation(process)
         loop.kill(process)
+        # What the rest of this step starts, as in `restart`, belongs to the new incarnation.
         if is_own_step:
             INCARNATION.set(loop.incarnation(process))
 

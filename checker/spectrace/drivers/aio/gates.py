@@ -36,6 +36,7 @@ class HeldCall:
         return not self.future.done() and not killed
 
     def matches(self, name: str, first_args: tuple[Any, ...]) -> bool:
+        """Has the call this name, and these first arguments? If it has none, its process is one."""
         values = (*self.args, *self.kwargs.values())
         if not values and self.incarnation is not None:
             values = (self.incarnation.process,)
@@ -65,6 +66,7 @@ class Gated:
         self.__dict__.update(gates)
 
     def __getattr__(self, name: str) -> Any:
+        # `self.__wrapped` would call this method again if it were not set yet, as in a copy.
         wrapped = self.__dict__.get("_Gated__wrapped")
         if wrapped is None:
             raise AttributeError(f"`{name}` is not among the names given to `self.gated`")

@@ -46,6 +46,8 @@ INCARNATION: ContextVar[Incarnation | None] = ContextVar("incarnation", default=
 
 
 class _Callback(asyncio.Handle):
+    """A handle that keeps its call in attributes of its own, since those of asyncio are private."""
+
     __slots__ = ("args", "context", "function")
     function: Callable[..., object]
     args: tuple[Any, ...]
@@ -79,8 +81,8 @@ class VirtualLoop(asyncio.BaseEventLoop):
         self.is_in_turn = False
         # the tasks and calls of executors whose outcome has not been looked at, oldest first
         self.tasks: list[asyncio.Future[Any]] = []
-        self.has_killed = False
-        self.callbacks: deque[_Callback | _Timer] = deque()
+        self.has_killed = False  # was a process killed, so that callbacks may have to be parked?
+        self.callbacks: deque[_Callback | _Timer] = deque()  # those that are ready
         self.timers: list[_Timer] = []  # a heap
         self._generators: WeakSet[Any] | None = None
         self._incarnations: dict[Hashable, Incarnation] = {}
@@ -194,6 +196,7 @@ class VirtualLoop(asyncio.BaseEventLoop):
         """Creates a task and runs it up to its first wait, without running anything else."""
         waiting = len(self.callbacks)
         task = self.create_task(coroutine)
+        # The new callback is the task's first step, unless the code has its own task factory.
         if len(self.callbacks) == waiting + 1 and self.get_task_factory() is None:
             self._run(self.callbacks.pop())
         return task

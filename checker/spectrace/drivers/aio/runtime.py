@@ -53,7 +53,7 @@ class Runtime:
         self.watchdog = Watchdog(step_timeout)
         self.steps_with_values: set[str] = set()
         """The steps whose methods have returned something."""
-        self._calls = 0
+        self._calls = 0  # numbers the calls for the watchdog
         self.background = Background(self._is_in_code)
 
     def __enter__(self) -> Runtime:
@@ -78,7 +78,7 @@ class Runtime:
         self.scope = self.background.begin(partial(getattr, driver, "allowed_errors"))
         self._loop = VirtualLoop(partial(_add_loop_error, self.scope))
         self.scope.has_cancelled = self._has_cancelled
-        self._dropped_cancelled = False
+        self._dropped_cancelled = False  # has a cancelled task been removed from `loop.tasks`?
         self._scheduler = Scheduler(self._loop, self._is_in_code)
         driver._scheduler = self._scheduler
         token = INCARNATION.set(None)
@@ -95,6 +95,7 @@ class Runtime:
             INCARNATION.reset(token)
             self._scheduler.restore_time()
             self._loop.close()
+            # The scope outlives the behaviour, and must not keep the driver alive.
             self.scope.list_allowed = partial(tuple, driver.allowed_errors)
             del self._driver, self._scheduler  # so the code's finalizers run now
 
@@ -169,6 +170,7 @@ class Runtime:
         except Interrupted as interruption:
             watchdog.call = 0
             raise self.describe_hang() from interruption
+        # The code may have caught the interruption, and returned too late.
         if watchdog.late_call == self._calls:
             raise self.describe_hang()
         return result
@@ -193,6 +195,7 @@ class Runtime:
         return result
 
     def _await_result(self, coroutine: CoroutineType[Any, Any, Any]) -> Any:
+        """Runs a coroutine to its end, and lets virtual time pass whenever the loop is at rest."""
         task = self._start(coroutine)
         for _ in range(self._driver.max_turns):
             if task.done():
@@ -215,6 +218,8 @@ class Runtime:
         result = method(*args)
         loop = self._loop
         task: asyncio.Future[Any] | None = None
+        # A method may return a future, another awaitable, or a plain value. The last is noted for
+        # the report, since nothing compares it here.
         if result is not None and type(result) is not CoroutineType:
             refuse_generator(result)
             if asyncio.isfuture(result):
@@ -229,6 +234,7 @@ class Runtime:
             self._scheduler.name_task(task, name)
             if self._driver.settle:
                 self._run_through_sleeps(task)
+            # A step that something has cancelled on purpose has no result to look at.
             if task.done() and not task.cancelling():
                 refuse_generator(value := _result_of(task))
                 if value is not None:
@@ -304,7 +310,8 @@ class Runtime:
             loop.tasks = [task for task in loop.tasks if not task.done()]
         for task in finished:
             self._dropped_cancelled |= task.cancelled()
-            # Without this attribute, a task reports an unretrieved error only when it is freed.
+            # asyncio sets this attribute while nothing has retrieved the task's exception. Without
+            # it, a task reports such an error only when it is freed.
             if _peek(task, "_log_traceback"):
                 loop.on_error({"exception": task.exception()})
 
@@ -380,7 +387,11 @@ def _result_of(task: asyncio.Task[Any]) -> Any:
 
 
 def _is_sleeping(future: Any, waiters: tuple[Any, ...] = ()) -> bool:
-    """Does a task wait in `asyncio.sleep`, or only for other tasks that do?"""
+    """Does a task wait in `asyncio.sleep`, or only for other tasks that do?
+
+    It follows `gather`, `wait_for`, task groups and a plain `await` of a task. waiters: the tasks
+    through which it has come here.
+    """
     if future in waiters:  # a deadlock
         return False
     parts = [part for part in _peek(future, "_children") or () if not part.done()]  # of `gather`

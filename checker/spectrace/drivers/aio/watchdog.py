@@ -78,8 +78,8 @@ class Watchdog:
         self.late_call = -1
         # where that call was; the code may swallow or replace the exception
         self.late_frames: Stack = []
-        self._limit = seconds or 0.0
-        self._slowest = 0.0
+        self._limit = seconds or 0.0  # the time that a call gets; less after the first hang
+        self._slowest = 0.0  # the longest time of a call that has returned in time
         self._stopped = threading.Event()
         self._thread: threading.Thread | None = None
         self._handling = ExitStack()
@@ -132,6 +132,7 @@ class Watchdog:
             )
 
     def _on_signal(self, number: int, frame: FrameType | None) -> None:
+        # The call may have ended between the decision to interrupt it and the signal.
         if self.call == self.late_call:
             if perf_counter() >= _deferral.end:
                 raise Interrupted

@@ -38,6 +38,7 @@ class ModelBounds:
         raised = {name: 2 * x + MARGIN for name, x in bounds.items() if type(x) is int}
         if not raised:
             return None
+        # `bind` needs the model as it is written, with any ghost variables that the instance hides.
         model = instance.unhidden or instance.model
         name = self.spec.selection.get("instance")
         try:
@@ -46,7 +47,10 @@ class ModelBounds:
             return None
 
     def disable(self, label: Label, action: str, arguments: Mapping[str, Value], key: Key) -> bool:
-        """Is it only a bound that disables this action of the label's process?"""
+        """Is it only a bound that disables this action of the label's process, in the state `key`?
+
+        The caller knows that the action is disabled there.
+        """
         larger = self._larger
         if larger is None:
             return False

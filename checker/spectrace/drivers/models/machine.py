@@ -91,6 +91,7 @@ class Label:
     """A step of the spec without its two states: an entry of the step table, with shapes."""
 
     number: int
+    """Its position in the table; -1 for a request or a refused message, which are not there."""
     signature: Signature
     values: Mapping[str, Argument]
     """The parameters and choices, and the process as `self` if it has an identity."""
@@ -105,7 +106,7 @@ class Label:
     sent: tuple[Message, ...] = ()
     is_fair: bool = False
     is_beyond: bool = False
-    """Does it lead outside the bound?"""
+    """Does it lead outside the bound, the state constraint of the instance?"""
 
 
 class DrivenModel(ABC):
@@ -142,8 +143,7 @@ class DrivenModel(ABC):
         return self.presenter.omissions
 
     def is_known(self, key: Key) -> bool:
-        """Are the values of a state the true ones? For a state beyond the bound, they may not
-        be."""
+        """Are the values of a state the true ones? Beyond the bound, they may not be."""
         return True
 
     def has_values(self, key: Key, values: State) -> bool:

@@ -50,7 +50,10 @@ class Receivers:
                 self.handlers.setdefault(signature, []).append(action)
         self.handlers = {s: own for s, own in self.handlers.items() if all(map(_is_guarded, own))}
         self.discards = any(a.receive and a.receive.discard for a in instance.actions)
+        """Does some handler have a `discard`, which removes useless messages from the network?"""
+        # The variables that hold the messages of these handlers while they are in transit.
         self._networks = {instance.messages[s.name].var for s in self.handlers}
+        # For `_holds`: its results, and by the id of each guard the variables that it reads.
         self._results: dict[Hashable, bool] = {}
         self._reads: dict[int, list[str]] = {}
 
@@ -59,6 +62,7 @@ class Receivers:
         copies = Counter[Rec]()
         for name in self._networks:
             content = self.spec.table.readers[name](key)
+            # A fifo network is a map of maps of queues, with one queue for each pair of processes.
             if self.instance.network == "fifo":
                 copies.update(q[0] for row in content.values() for q in row.values() if q)
             elif self.instance.network == "bag":
@@ -71,6 +75,8 @@ class Receivers:
         """The receipt of a message by each of its receivers, with its text."""
         kind = self.instance.messages[message.name]
         for signature, (action, *_) in self.handlers.items():
+            # `own` is the type of the process's identities, or None for a single process. If a
+            # message has an address (`to`), that value follows its fields.
             own = dict(action.params).get("self")
             for me in (types.values(own) if own else [None]) if signature.name == kind.name else ():
                 if me is None or not kind.to or message.values[len(kind.payload.fields)] == me:
@@ -88,6 +94,7 @@ class Receivers:
             return False
         if not is_gone:
             return True
+        # `discard P` has become the handler's first own guard, `require not P`.
         guards = (s for s in action.body[len(running) :] if isinstance(s, ir.Require))
         discard = next(guards, None) if action.receive and action.receive.discard else None
         return discard is not None and not self._holds(discard, action, label, key)
@@ -101,8 +108,7 @@ class Receivers:
         return all(self._holds(x, action, label, key) for x in _list_implicit_guards(action))
 
     def _holds(self, guard: ir.Require, action: Transition, label: Label, key: Key) -> bool:
-        """Evaluates a guard for a label, with a cache by the values of the variables that it
-        reads."""
+        """Evaluates a guard for a label, with a cache by the values of the variables it reads."""
         if id(guard) not in self._reads:
             self._reads[id(guard)] = sorted(reads(guard.cond))
         table = self.spec.table
@@ -123,6 +129,7 @@ class Receivers:
         for name, var in self.instance.vars.items():
             if var.process in (label.signature.process, None) and not (var.hidden or var.ghost):
                 value = self.spec.table.readers[name](key)
+                # A keyed variable is a map with one entry for each process.
                 values.append(value[label.values["self"].value] if var.keyed else value)
         return tuple(values)
 

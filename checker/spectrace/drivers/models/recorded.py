@@ -36,6 +36,8 @@ class DrivenRecord(DrivenSpec):
             if size > types.MAX_DENSE_KEYS
         }
         members: dict[str, list[object]] = {name: [] for name in huge}
+        # The code sees an identity as the data that a client gave for it. One without data has only
+        # a name, which `_unlisted` maps back to it.
         for identity in sorted(set(run.list_identities())):
             if self._display.data(identity) is None:
                 self._unlisted[identity.sort, self._display.identity(identity)] = identity
@@ -63,8 +65,7 @@ class DrivenRecord(DrivenSpec):
                 return
 
     def format_scenario(self, trace: Trace) -> None:
-        """Gives no scenario, since no instance of the spec need have the sizes and faults of a
-        run."""
+        """Gives no scenario, since no instance need have the sizes and faults of a run."""
 
 
 def load_record(spec: Any, file: str, has_own_sizes: bool) -> DrivenRecord | None:

@@ -33,10 +33,13 @@ class DrivenRequests:
     def __init__(self, spec: DrivenModel, names: Collection[str]) -> None:
         assert isinstance(spec, DrivenSpec)
         self.spec = spec
+        # The service interprets the declarations: the parameters that a call gives to its action,
+        # and the replies that it may get.
         self.service: Service = hooks.FollowedService(spec.instance, names)
         self._receivers = Receivers(spec)
         self._bounds = ModelBounds(self._receivers)
         self.calls: dict[Label, Call] = {}
+        """Each call that a client can make, by its label. `labels` is the inverse."""
         self.actions: dict[Signature, Signature | None] = {}
         """The action of each request; None if it only reads."""
         actions = {(s.process, s.name): s for s in spec.actions if s.kind == "action"}
@@ -86,6 +89,8 @@ class DrivenRequests:
             own = [e for e in edges if e[0].signature is action and e[0].actor == label.actor]
             if action is None and self._receivers.is_running(label, key):
                 own = [(label, key)]
+            # Of the node's steps of that action, the call causes those with the parameters it
+            # gives.
             known = self.service.find_parameters(call, state) if own else None
             if known is not None and (caused := [e for e in own if _has_values(e[0], known)]):
                 yield label, tuple(caused)
@@ -108,7 +113,7 @@ class DrivenRequests:
         return None if known is None else {"self": call.me, **known}
 
     def has_value(self, given: Any, ending: Ending) -> bool:
-        """Is this value of the code the one that a reply should have?"""
+        """Is this value of the code that of `ending`, a reply that the spec allows?"""
         if ending.type is None or given is ...:
             return given is None
         try:

@@ -70,6 +70,8 @@ def list_signatures(instance: Instance) -> list[Signature]:
         if kind == "handler":
             parameters = tuple(n for n, _ in instance.messages[name].payload.fields)
         has_identity = process is not None and instance.model.processes[process].ident is not None
+        # A shared signature has the choices of all its actions, and is switched off only if all
+        # are.
         new = Signature(kind, name, process, has_identity, parameters, is_switched_off=True)
         known = by_name.get((kind, name, process), new)
         chosen = [ir.base_name(s.name) for s in statements(action.body) if isinstance(s, ir.Choose)]
@@ -83,6 +85,7 @@ def _identify(instance: Instance, action: Transition) -> tuple[str, str, str | N
     """The kind, the name and the process of an action's signature."""
     if action.receive:
         return "handler", action.receive.message, action.process
+    # Such an action is named "byzantine SENDER MESSAGE".
     if action.kind == "byzantine" and instance.network != "set":
         return "handler", action.name.split()[-1], action.process
     if action.kind == "byzantine":
@@ -123,6 +126,7 @@ class DrivenSpec(DrivenModel):
                 type=types.show(var.type),
             )
             for name, var in instance.vars.items()
+            # Left out: the network, and the variables that say how a step has left the bound.
             if var.hidden != "network" and not describes_cut(name)
         }
 
@@ -164,6 +168,7 @@ class DrivenSpec(DrivenModel):
     def _address_shape(self, t: types.Type | None) -> Shape | None:
         if t is None:
             return None
+        # The address of a single process is an enum whose only member has the process's name.
         if isinstance(t, types.Enum) and t.members == (t.name,):
             processes = self.instance.model.processes
             others = [x for kind in processes for x in self.sorts.get(kind, ())]
@@ -178,6 +183,8 @@ class DrivenSpec(DrivenModel):
         return all(readers[name](key) == values[name] for name in names)
 
     def is_known(self, key: Key) -> bool:
+        # A step sets BEYOND if a bound with primes excludes it, or a value does not fit its
+        # variable, which then keeps the old one (core/spec/instantiate/cuts.py).
         return BEYOND not in self.table.readers or not self.table.readers[BEYOND](key)
 
     def make_label(self, number: int) -> Label:
@@ -274,6 +281,8 @@ class DrivenSpec(DrivenModel):
     def record(self, source: Key, number: int) -> None:
         found = self.table.labels[number]
         action = self.instance.actions[found.action]
+        # The branches of a label need to be recorded only once. Its further transitions are just
+        # counted, and `coverage` adds them.
         if number in self._recorded:
             self._uncounted[found.action] += 1
             return
@@ -291,6 +300,7 @@ class DrivenSpec(DrivenModel):
             text = self._display.label(replace(step, choices=(("message", found.message),)))
             position = step.chosen.get("at")
             return f"{text} (at position {position})" if position else text
+        # `found.choices` has the action's parameters first, and then the values of its `choose`s.
         count = len(self.instance.actions[found.action].params)
         chosen = [pair for pair in found.choices[count:] if ir.base_name(pair[0]) in choices]
         return self._display.label(replace(step, choices=(*found.choices[:count], *chosen)))

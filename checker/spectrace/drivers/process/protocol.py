@@ -137,6 +137,7 @@ class Program:
         return f"the program {ending} after the last step{self._child.stderr_tail()}"
 
     def reset(self, request: dict[str, Any]) -> Report:
+        """Begins a sequence of steps, and first starts the program again if it has ended."""
         if self._child is None or self._child.is_stopped:
             self.start()
         assert self._child is not None

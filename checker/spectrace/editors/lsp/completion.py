@@ -131,6 +131,7 @@ def _find_context(document: Document, place: Place) -> CursorContext | None:
     if document.reading is None:
         return None
     cursor = _context_at(document, document.reading, place)
+    # Syntax errors have the codes E1xx.
     has_syntax_error = any(
         problem.code.startswith("E1") and cursor.start <= problem.span.line <= cursor.line
         for problem in document.problems
@@ -146,6 +147,7 @@ def _find_context(document: Document, place: Place) -> CursorContext | None:
 
 
 def _context_at(document: Document, reading: Reading, place: Place) -> CursorContext:
+    """Finds the blocks around a position, by going up through the lines with less indentation."""
     number, column = document.places.parsed(place)
     line = document.source.line(number)
     before = line[: column - 1]
@@ -179,6 +181,8 @@ def complete(document: Document, place: Place) -> list[Item]:
     base = _before_dot(cursor.before)
     if base is not None:
         return [*_module_members(cursor, base), *_member_items(cursor, base)]
+    # The line's words and symbols, without the word that is being typed. The first and the last of
+    # them say what can follow.
     words = re.findall(r"[\w.]+|[^\w\s]+", re.sub(r"\w+$", "", cursor.before))
     first, last = (words[0], words[-1]) if words else ("", "")
     if not words:
@@ -284,7 +288,10 @@ def _format_params(params: Iterable[tuple[s.Ident, Type]]) -> list[str]:
 
 
 def _comment_at(document: Document, line: int) -> str:
-    """The comment of a declaration, unless that is in an imported module."""
+    """Returns the comment of a declaration, unless that is in an imported module.
+
+    The lines of modules are numbered from LINES_PER_MODULE on.
+    """
     return document.comment(line) if line < LINES_PER_MODULE else ""
 
 
@@ -320,6 +327,7 @@ def _value_items(cursor: CursorContext) -> Iterator[Item]:
         definitions = list(names.defs.values())
     for var in variables:
         is_own = process is not None and var.process is process
+        # A process sees its own entry of a variable (`cell`), and others see the whole map.
         yield Item(var.name, "variable", describe(var.cell if is_own else var.type))
     for definition in definitions:
         detail = f": {describe(definition.type)}"
@@ -354,10 +362,12 @@ def _find_locals(cursor: CursorContext) -> dict[str, Type]:
     local_types: dict[str, Type] = {}
     for span, bound in cursor.names.uses.bound.items():
         if cursor.start <= span.line < cursor.line:
+            # What a quantifier or a comprehension binds (BOUND_NAME) is not offered in later lines.
             if indent_of(source.line(span.line)) <= indent and bound.what != BOUND_NAME:
                 local_types[source.snippet(span)] = bound.type
         elif span.line == cursor.line and span.column <= len(cursor.before):
             local_types[source.snippet(span)] = bound.type
+    # The cursor's line may not parse, so its binders are also read from its text.
     for binder in BINDERS.finditer(cursor.before):
         names = cursor.names
         bound_names, type_name, domain = binder.groups()
@@ -374,6 +384,8 @@ def _find_locals(cursor: CursorContext) -> dict[str, Type]:
 def _type_of(cursor: CursorContext, text: str, bound: dict[str, Type]) -> Type:
     """The type of the expression `text` in the cursor's scope."""
     source = Source("here", text)
+    # The type checker runs on this text alone. Its errors and uses must not get into the
+    # document's.
     names = replace(cursor.names, report=Report(source), uses=Uses())
     scope = Scope(
         "process" if cursor.process else "property",

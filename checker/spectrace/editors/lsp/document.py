@@ -127,6 +127,7 @@ class Document:
     def declaration_of(self, name: Span) -> Span | ExternalDecl:
         """The span of this name's declaration, or an ExternalDecl if that is in another file."""
         references = self.reading.names.uses.references if self.reading else {}
+        # A reference may lead to another reference, so they are followed to the end.
         seen = {name}
         while isinstance(target := references.get(name), Span) and target not in seen:
             seen.add(target)

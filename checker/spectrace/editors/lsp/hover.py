@@ -47,6 +47,8 @@ def _describe_name(specs: Specs, document: Document, name: Span) -> str:
     text = document.source.snippet(name)
     owner, declared = specs.origin(document, name) or (document, name)
     uses = document.reading.names.uses
+    # A local name, such as a parameter, is shown with its type only. For any other, the text of its
+    # declaration is shown, from `owner`, the file that has it.
     bound = owner.reading.names.uses.bound.get(declared) if owner.reading else None
     t = uses.types.get(name) or (bound.type if bound else None)
     if t is None:

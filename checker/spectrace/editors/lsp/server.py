@@ -140,6 +140,10 @@ class SpecServer(LanguageServer):
             self._publish(self.uri(name), diagnostics)
 
     def _diagnose_tla(self, path: str) -> None:
+        """Publishes the diagnostics of a module, and of the open ones that may import it.
+
+        Any module that mentions its name counts as importing it, also indirectly.
+        """
         texts = self.tla_texts
         importers = [path]
         for name in importers:

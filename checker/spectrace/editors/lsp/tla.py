@@ -65,6 +65,8 @@ class TlaDocument:
     def _resolve(self, texts: Mapping[str, str]) -> ResolvedModule:
         """Resolves the module, if possible translated anew so that names lead to PlusCal."""
         folders = [Path(self.path).parent, *list_library(())]
+        # `written` uses the translation in the file, and `resolved` a new one. Both report errors.
+        # A `root` of None means that the text could not be parsed.
         resolved = written = resolve_module(self.source, folders, None, texts)
         own = [x for x in written.algorithms if x.location.source.name == self.path]
         if "--" in self.source.text and markers.BEGIN.search(self.source.text):
@@ -105,6 +107,7 @@ class TlaDocument:
         for symbol, kind in self._resolved.list_symbols() if self._resolved else ():
             if (location := self._locate(symbol)) and location.source.name == self.path:
                 body = span = location.span
+                # A definition extends to the end of its body, unless `_locate` has moved its place.
                 if isinstance(symbol, syntax.Definition) and location is symbol.location:
                     body = symbol.body.location.span
                 is_below = (body.end_line, body.end_column) > (span.end_line, span.end_column)
@@ -119,6 +122,8 @@ class TlaDocument:
         line, column = self.places.parsed(to_place(position))
         words = re.finditer(r"\w+|[^\w\s(),\[\]{}!']+", self.source.line(line))
         touching = [x for x in words if x.start() < column <= x.end() + 1]
+        # Between a name and an operator, the name is tried first. The sources of built-in modules
+        # have names that begin with "<".
         for word in sorted(touching, key=lambda x: not x[0][-1].isalnum()):
             for location in self._list_definitions(word[0], line, word.start() + 1):
                 if location and not location.source.name.startswith("<"):
@@ -144,6 +149,11 @@ class TlaDocument:
         yield _search(self.source, rf"\b(?:macro|procedure)\s+({re.escape(word)})\b", 1)
 
     def _locate(self, symbol: syntax.Symbol) -> Location | None:
+        """Returns where a symbol is declared in the current text, or None.
+
+        A `generated` location belongs to the translation of an algorithm, and points into the
+        PlusCal text only roughly. So the name is searched for from that line on.
+        """
         location = symbol.location
         if location is None or isinstance(symbol, syntax.Unknown):
             return None

@@ -37,8 +37,11 @@ CONSTANT_UNITS = 20_000  # the most work that evaluating one constant expression
 
 
 class Conditions:
+    """Turns the routes of one model into state predicates."""
+
     def __init__(self, evaluator: Evaluator) -> None:
         self._evaluator = evaluator
+        # The terms `x'` of all variables. A term's `free` has those that it mentions.
         self._primed = frozenset(evaluator.primed)
         self._permutations = Canonicalizer(evaluator).permutations
         self._relax = cache(self._relax_anew)
@@ -46,6 +49,7 @@ class Conditions:
 
     def make_predicate(self, route: Term) -> Term:
         parts = conjuncts(self._relax(_drop_time(route), frozenset()))
+        # The conjuncts before the first one with a prime need no ENABLED.
         guards = list(takewhile(lambda part: part.level is not Level.ACTION, parts))
         if rest := parts[len(guards) :]:
             primed = tuple(self._evaluator.primed)
@@ -73,12 +77,15 @@ class Conditions:
         if kind is Kind.OR:
             parts = [self._relax(part, shared) for part in operands]
             return TRUE if TRUE in parts else make(kind, *parts)
+        # The first operand is the condition or the set. It stays, and only the others are relaxed.
+        # An `\E` stays even around TRUE, since its set may be empty.
         if kind in (Kind.IF, Kind.IMPLIES, Kind.EXISTS) and self._is_exact(operands[0]):
             shared |= operands[0].free & self._primed
             parts = [self._relax(part, shared) for part in operands[1:]]
             if kind is not Kind.EXISTS and set(parts) == {TRUE}:
                 return TRUE
             return make(kind, operands[0], *parts, data=term.data)
+        # Some step satisfies `x' = e` if nothing else constrains x'.
         if kind is Kind.EQUAL and operands[0] in self._primed - shared:
             return TRUE
         return term if self._is_exact(term) else TRUE
@@ -93,6 +100,8 @@ class Conditions:
         """Does the SYMMETRY leave all constants in a term as they are?"""
         if not self._permutations:
             return True
+        # A constant expression is judged by its value, so `{n1, n2}` may be symmetric although n1
+        # is not. If the value is not to be had, the operands are judged instead.
         if not (term.free or term.has_effects):
             with suppress(EvaluationError, WorkLimitExceeded), Meter(CONSTANT_UNITS).running():
                 value = self._evaluator.evaluate(term)

@@ -44,6 +44,7 @@ def _has_temporal_premise(term: Term) -> bool:
 
 def list_doubtful_fairness(model: Model) -> list[Formula]:
     """Returns the fairness conditions that are not plainly WF or SF of actions of `Next`."""
+    # `strip` makes equal terms one object, wherever they are written.
     strip = location_stripper()
 
     def list_actions(term: Term, domains: dict[Term, Term]) -> Iterator[Hashable]:
@@ -57,6 +58,8 @@ def list_doubtful_fairness(model: Model) -> list[Formula]:
         elif term.kind is Kind.EXISTS:
             yield from list_actions(term.operands[1], domains | {term.data: term.operands[0]})
         else:
+            # Definitions are expanded, so `Send(1)` and `Send(2)` have one location. The leaves
+            # tell them apart. Bound names are left out of these, and are represented by their sets.
             sets = [domain for name, domain in domains.items() if name in term.free]
             leaves = (x for x in walk([term, *sets]) if not x.operands and x.kind is not Kind.BOUND)
             yield term.location, tuple(each.kind for each in sets), tuple(map(strip, leaves))

@@ -17,7 +17,9 @@ Routes are built from the inside out. `_end_route` says what the part itself nee
 operator around it adds its own condition in `_extend_route`.
 
 The formulas are `Term`s (../semantics/terms.py), in which definitions are expanded. The operands
-of a quantifier are its set and its body, and those of IF are the condition, THEN and ELSE.
+of a quantifier are its set and its body, and its `data` is the bound name. Those of IF are the
+condition, THEN and ELSE. A term's `free` has the variables and the outer bound names that it reads,
+and its `level` says whether it is a constant, a state predicate, an action or a temporal formula.
 
 A part is a piece of text. If its definition is used in several places, its route is the
 disjunction of the routes through them, since a helper need not take each of its branches for each
@@ -55,7 +57,7 @@ _WITHOUT_ROUTES = (
     Kind.WEAK_FAIRNESS,
     Kind.STRONG_FAIRNESS,
 )
-_WRITTEN_OUT = (Kind.RECORD, Kind.TUPLE, Kind.SET)
+_WRITTEN_OUT = (Kind.RECORD, Kind.TUPLE, Kind.SET)  # values whose operands are their components
 
 
 @dataclass(eq=False)
@@ -71,7 +73,10 @@ class Part:
 
 
 class Parts(ABC):
-    """The parts of one formula. A subclass says which operands count as parts."""
+    """The parts of one formula. A subclass says which operands count as parts.
+
+    `__init__` calls the abstract methods, so a subclass must set its own attributes first.
+    """
 
     def __init__(self, root: Term) -> None:
         self.root = root
@@ -138,6 +143,8 @@ class Branches(Parts):
     """The disjuncts of `Next`, and the actions after THEN, ELSE, `->` and `=>`."""
 
     def __init__(self, model: Model) -> None:
+        # This is `Next` with an ACTION term around each of its actions and each use of a
+        # definition.
         relation = model.mark_definitions()
         # No route leads into these operators, so it is unknown which of their branches are taken.
         opaque = [
@@ -152,6 +159,7 @@ class Branches(Parts):
         super().__init__(make(Kind.OR, relation, location=whole))
 
     def list_positions(self, term: Term) -> Sequence[int]:
+        # A guard has no branches. But an action of `Next` counts even without a prime.
         if term.level is not Level.ACTION and not any(list_actions(term)):
             return []
         return [1] if term.kind is Kind.FORALL else [n for n, _ in list_subactions(term)]
@@ -180,6 +188,8 @@ class Branches(Parts):
             return route
         if term.kind in (Kind.IF, Kind.IMPLIES):
             return _add_condition(term, position, route)
+        # A step must satisfy the whole `\A`, and take the branch for some element. Under `/\` and
+        # `\E`, the route just replaces its operand.
         if term.kind is Kind.FORALL:
             return make(Kind.AND, term, _for_some(term, route))
         return with_operands(term, [*operands[:position], route, *operands[position + 1 :]])
@@ -194,6 +204,7 @@ class Premises(Parts):
     """
 
     def __init__(self, model: Model, formulas: Sequence[Formula]) -> None:
+        # Each formula becomes a temporal one: `[]I` for an invariant, and `[]A` for `[][A]_v`.
         terms = []
         for formula in formulas:
             if formula in model.action_properties:
@@ -204,6 +215,7 @@ class Premises(Parts):
                 terms.append(formula.term)
         self._varying = _find_varying_names(terms)
         super().__init__(make(Kind.AND, *terms))
+        # What stands under `[]` or `<>` is about later states too.
         later = [x.operands[0] for x in walk(terms) if x.kind in (Kind.ALWAYS, Kind.EVENTUALLY)]
         self.initial = set(self.listed).difference(*map(self._routes_within, later))
         """The parts that are about initial states, like Q in the property `P => <>Q`."""
@@ -220,6 +232,7 @@ class Premises(Parts):
 
     def _locate(self, term: Term, position: int) -> Location | None:
         claim = term.operands[position]
+        # `P ~> Q` has become `[](P => <>Q)`. The second of its `arms` is where Q is written.
         if _is_goal(term):
             return term.location.arms[1] if term.location and term.location.arms else term.location
         has_premise = term.kind is Kind.FORALL or _is_implication(term) or _is_escapable(term)
@@ -248,7 +261,8 @@ class Premises(Parts):
             return _for_some(term, route)
         if term.kind not in (Kind.IF, Kind.IMPLIES):
             return route
-        # In `P => [](Q => R)`, Q may be true in another state than P.
+        # A premise joins the route only if both are about the same state, as in `P => Q` and
+        # `P => <>Q`. In `P => [](Q => R)`, Q may be true in another state than P.
         is_now = route is TRUE or (_is_goal(operand) and route is make(Kind.NOT, *operand.operands))
         is_later = not is_now and term.level is Level.TEMPORAL
         if is_later and term.operands[0].level is not Level.CONSTANT:
@@ -265,6 +279,7 @@ class Spellings(Parts):
     """
 
     def __init__(self, root: Term, mentioned: set[Term]) -> None:
+        # `mentioned` has all subterms of `Init` and `Next`.
         self._mentioned = mentioned
         self._negated = _find_negated(root)
         super().__init__(root)
@@ -295,6 +310,7 @@ class Spellings(Parts):
 
     def _end_route(self, part: Term) -> Term:
         left, right = part.operands
+        # For `pc \in {"cs", "CS"}`, a state with the known string "cs" must not count as a witness.
         if part.kind is Kind.IN and right.kind is Kind.SET and not self._list_unknown(left):
             doubtful = filter(self._list_unknown, right.operands)
             return make(Kind.IN, left, make(Kind.SET, *doubtful))
@@ -337,7 +353,9 @@ def locate_operands(term: Term) -> Sequence[Location | None]:
     """Where each operand is written, before definitions were expanded, if that is known."""
     location = term.location
     places = (location.parts or location.arms) if location else ()
-    if term.kind is Kind.IF:  # a CASE has become nested terms with one location
+    # A CASE has become nested IFs with one location, whose `arms` are each condition and value, and
+    # then OTHER. The IFs from this one on account for the last `count` of them.
+    if term.kind is Kind.IF:
         count, rest = 1, term
         while rest.kind is Kind.IF and rest.location is location:
             count, rest = count + 2, rest.operands[2]
@@ -346,8 +364,7 @@ def locate_operands(term: Term) -> Sequence[Location | None]:
 
 
 def list_actions(term: Term) -> Iterator[Term]:
-    """Yields the actions of `Model.next` that are within a branch. The search counts their
-    steps."""
+    """Yields the actions of `Model.next` in a branch: those whose steps the search counts."""
     if isinstance(term.data, Term) and term.kind is Kind.ACTION:
         yield term.data
     elif term.kind in (Kind.OR, Kind.EXISTS, Kind.ACTION):
@@ -421,7 +438,10 @@ def _find_varying_names(claims: Sequence[Term]) -> set[Term]:
 
 
 def _find_negated(claim: Term) -> set[Term]:
-    """The subformulas whose being false may help to make a claim true."""
+    """Returns the subformulas whose being false may help to make a claim true.
+
+    These stand under an odd number of negations and premises, or in a place that counts both ways.
+    """
     seen: set[tuple[Term, bool]] = set()
     unsigned: list[Term] = []  # such as the condition of an IF, which counts both ways
     pending = [(claim, False)]
@@ -468,6 +488,7 @@ def _is_escapable(term: Term) -> bool:
 
 
 def _is_implication(term: Term) -> bool:
+    """Is a term `P => Q`, or an IF with TRUE as one branch?"""
     if term.kind is Kind.IF and term.location:
         has_one_condition = len(term.location.arms) == len(term.operands)  # unlike a longer CASE
         return has_one_condition and TRUE in term.operands[1:]
@@ -491,6 +512,7 @@ def _drop_stuttering(step: Term) -> Term:
 
 
 def _for_some(quantifier: Term, body: Term) -> Term:
+    r"""Returns `\E n \in S : body`, with the name and the set of another binder."""
     domain = quantifier.operands[0]
     return make(Kind.EXISTS, domain, body, data=quantifier.data, location=quantifier.location)
 
@@ -499,5 +521,6 @@ def _add_condition(term: Term, position: int, route: Term) -> Term:
     """The route through a branch of an IF, or through the right side of an implication."""
     condition = term.operands[0] if position == 1 else make(Kind.NOT, term.operands[0])
     written, branch = (locate_operands(term)[n] for n in (0, position))
+    # With this location, switches.py can quote the condition as it is written.
     location = written and branch and replace(written, parts=(written, branch))
     return make(Kind.AND, condition, route, location=location)

@@ -18,8 +18,13 @@ route is switched off if each way to satisfy it has a false condition of one of 
 A threshold that is never reached, such as `votes >= Quorum`, is no switch. It may be the bug.
 So may some conditions of the first kind: see `_may_be_mistake`.
 
-Terms have the values of constants in place of their names. So it takes the source text of a
-condition to tell `crashes < MaxCrashes` from `crashes < 0`.
+Formulas are `Term`s (../semantics/terms.py), which have the values of constants in place of their
+names. So it takes the source text of a condition to tell `crashes < MaxCrashes` from `crashes < 0`.
+
+`_refute` descends through a route, with the truth value that each subformula would need. One false
+conjunct rules out a conjunction, but a disjunction needs a switch for each operand. The third kind
+depends on earlier results: the caller passes each switch that it gets to `switch_off`, and asks
+again until no new one is found.
 """
 
 from __future__ import annotations
@@ -38,9 +43,9 @@ from spectrace.core.tla.vacuity.parts import cut_body, is_unchanged, locate_oper
 ROUTE_UNITS = 50_000  # the most work that the evaluator may spend on one route
 # For each comparison, the position of the operand that is the greater one if it is true.
 _ORDERS = {"Naturals!<": 1, "Naturals!<=": 1, "Naturals!>": 0, "Naturals!>=": 0}
-_LABELS = (Kind.STRING, Kind.MODEL_VALUE)
+_LABELS = (Kind.STRING, Kind.MODEL_VALUE)  # literals that name a case, such as "crashed"
 
-Values = dict[Term, Value]
+Values = dict[Term, Value]  # of variables and bound names
 
 
 class Switches:
@@ -68,6 +73,7 @@ class Switches:
         variable, term = equation.operands
         if variable not in self._written and (value := self._evaluate(term, {})) is not None:
             self._fixed[variable] = value
+            # Of `[n \in Nodes |-> MaxCrashes]`, only the value counts: `Nodes` is no budget.
             if equation.location and self._names_constant(equation.location.text.split("|->")[-1]):
                 self._budgets.add(variable)
 
@@ -97,6 +103,7 @@ class Switches:
         """
         kind = term.kind
         operands = term.operands
+        # ACTION only names its operand. What rules out A also rules out `ENABLED A`.
         if kind in (Kind.NOT, Kind.ACTION, Kind.ENABLED) and (wanted or kind is Kind.NOT):
             return self._refute(operands[0], wanted != (kind is Kind.NOT), at, values)
         if kind in (Kind.AND, Kind.OR):
@@ -158,14 +165,16 @@ class Switches:
             written = re.split(r"(?<!<)<(?!<)|(?<![->:])>(?!>)|\\[lg]eq|[≤≥]", text)[side]
             is_zero = self._evaluate(limit, values) == 0
             is_setting = limit.level is Level.CONSTANT and self._names_constant(written)
+            # `a < b` is strict if it has to be true, and `a >= b` if it has to be false.
             is_strict = term.data.endswith("=") != wanted
-            # As `crashes < MaxCrashes`, where that constant is 0.
+            # As `crashes < MaxCrashes`, where that constant is 0, or a fixed `crashes` has it.
             if is_setting and (is_refuted or (is_zero and is_strict)):
                 return text
             # As `left > 0`, where `left` starts as such a constant and never changes.
             is_countdown = limit.free & self._budgets and not self._names_constant(text)
             if is_countdown and is_refuted and is_zero:
                 return text
+        # As `n \in Faulty`, where that set is empty. This needs no value for n.
         is_member = wanted and term.kind is Kind.IN and term.operands[1].kind is not Kind.FILTER
         if is_member and (switch := self._explain_empty(term.operands[1], text, values)):
             return switch
@@ -179,7 +188,12 @@ class Switches:
         return None
 
     def _explain(self, term: Term, text: str) -> str | None:
-        """The switch for a false condition or an empty set."""
+        """Returns the switch for a false condition or an empty set, whose source is `text`.
+
+        If it reads the state, that is the switch of the actions that would change its variables.
+        Otherwise it is the text itself, provided that this names a constant or stands for a
+        Boolean.
+        """
         if term.level is not Level.CONSTANT:
             return self.find_cause(name for name in self._fixed if name in term.free)
         is_flag = term.kind is Kind.BOOLEAN and text not in ("TRUE", "FALSE", "")  # a parameter
@@ -190,10 +204,12 @@ class Switches:
         return next((self._causes[name] for name in names if name in self._causes), None)
 
     def _names_constant(self, text: str) -> bool:
+        """Does a source text mention a CONSTANT of the model, outside strings?"""
         words = re.findall(r'"[^"]*"|\w+', text)
         return not self._evaluator.model.constant_names.isdisjoint(words)
 
     def _evaluate(self, term: Term, values: Values) -> Value | None:
+        """Returns the value of a term, or None if `values` does not determine it."""
         if term.free <= values.keys() and not term.has_effects and term.level <= Level.STATE:
             with suppress(EvaluationError):
                 return self._evaluator.evaluate(term, bound=values)
@@ -210,6 +226,7 @@ def _may_be_mistake(condition: Term) -> bool:
     if condition.kind is Kind.EQUAL and all(side.kind in _LABELS for side in condition.operands):
         left, right = condition.operands
         return left is not right and left.data.casefold() == right.data.casefold()
+    # As in `\E Q \in SUBSET Nodes : Cardinality(Q) > Quorum`, where no set is large enough.
     sizes = (term for term in walk([condition]) if term.data == "FiniteSets!Cardinality")
     return any(size.operands[0].kind is Kind.BOUND for size in sizes)
 
@@ -230,6 +247,7 @@ def _refute_all(switches: Iterable[str | None]) -> str | None:
 def _list_written(terms: Iterable[Term]) -> Iterator[Term]:
     """The variables that some formulas change, and the strings and model values that they write."""
     for term in terms:
+        # `\E r \in {"a", "b"} : role' = r` writes the strings of its set.
         if term.kind is Kind.EXISTS and term.level is Level.ACTION:
             yield from (part for part in walk(term.operands[:1]) if part.kind in _LABELS)
         is_atom = term.kind in (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ, Kind.CALL, Kind.COMPOSE)
