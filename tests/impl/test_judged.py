@@ -96,6 +96,44 @@ def test_in_flight_means_the_same_in_a_run_and_in_an_instance(
     assert outcome.finding and outcome.finding.name == "Less"
 
 
+WITHDRAWN = """
+protocol withdrawn
+network set
+message M(n: 0..1)
+single process P
+    var started: bool = false
+    var phase: 0..3 = 0
+    action Go
+        require phase == 0
+        started := true
+        phase := 1
+        send M(0)
+    action Close
+        require phase == 1
+        phase := 2
+    action Again
+        require phase == 2
+        phase := 3
+        send M(1)
+    on M(n)
+        discard n == 0 and phase > 1
+"""
+
+
+def test_a_step_that_only_discards_a_message_can_violate_an_invariant(
+    simulate: Any, tmp_path: Path
+) -> None:
+    """After `Close`, and only until `Again`, no message is in the network."""
+    spec = tmp_path / "withdrawn.spec"
+    spec.write_text(WITHDRAWN)
+    record = tmp_path / "record.ndjson"
+    record.write_bytes(simulate(str(spec))[1])
+    spec.write_text(WITHDRAWN + "invariant Sent: started implies sent M(_)\n")
+    assert spectrace.check(spec).property == "Sent"
+    assert simulate(str(spec))[0].finding.name == "Sent"
+    assert "Sent is violated after this step" in str(spectrace.validate(spec, record))
+
+
 def test_a_run_shows_its_counterexample(capsys: Any) -> None:
     """The last step shown is the one that violates the property."""
     argv = [

@@ -211,6 +211,7 @@ class Follower:
         if self.counts_in_flight:
             self.logged = set(instance.messages)
         self.discarded = DiscardedMessages(instance, self.logged)
+        self.changed_kinds = frozenset[str]()  # that the last step has added to `log`, or removed
         # the `reachable` properties that have not been true yet
         self.unreached = [
             prop for prop in self.compiled.predicates if prop.property.kind == "reachable"
@@ -359,6 +360,7 @@ class Follower:
         for message, n in self.changes:
             self.previous_log.add(message, n)
         self.changes = ()
+        self.changed_kinds = frozenset()
 
     def make_trace(self) -> Trace | None:
         """Returns the last steps as a trace, without the network; None if there was no step."""
@@ -373,6 +375,7 @@ class Follower:
     def _count(self, message: Rec, n: int, position: int | None = None) -> None:
         """Adds a message to the network (n = 1), or removes it (n = -1)."""
         self.log.add(message, n)
+        self.changed_kinds |= {message.name}
         if message.name in self.read_by_step_properties:
             self.changes += ((message, n),)
         if var := self.networks.get(message.name):
@@ -413,11 +416,12 @@ class Follower:
     ) -> PropertyFinding | None:
         """Checks the properties after a step, or after a fault of the network (None)."""
         self.taken += 1
-        # The names of what the step may have changed in the network: the kinds of its messages, and
-        # the variables that mirror the network in the state.
+        # The names of what the step may have changed in the network: the kinds of messages that it
+        # has sent, received or discarded, and the variables that mirror the network in the state.
         messages = {
             *(message.name for message in sent),
             *([received.name] if received else []),
+            *self.changed_kinds,
             *self.networks.values(),
             IN_FLIGHT,
         }
