@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import random
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
@@ -138,3 +139,23 @@ def test_a_spec_fault_has_a_location() -> None:
     with pytest.raises(SpecFault, match="Sender: Go: 4 does not fit") as why:
         core.attempt("Go")
     assert isinstance(why.value.fault, EvaluationError)
+
+
+def test_a_long_inbox_of_useless_messages_is_dropped() -> None:
+    text = """
+protocol useless
+network set
+message M(n: int)
+single process P
+    var last: int = 0
+    on M(n)
+        discard n <= last
+        last := n
+"""
+    core = core_of(text, "P")
+    for number in range(5000):
+        core.deliver(envelope(number, "P", "P", "M", -number))
+    # A new thread has the ordinary recursion limit, like a program that embeds a node.
+    with ThreadPoolExecutor(1) as pool:
+        assert pool.submit(core.poll).result() is None
+    assert not core.inbox

@@ -194,7 +194,8 @@ class Core:
         # same, to collect the senders whose later messages they block.
         blocked = set[str]()
         fifo = self.plan.network == "fifo"
-        for at in range(0 if fifo else self.refused_count, len(self.inbox)):
+        at = 0 if fifo else self.refused_count
+        while at < len(self.inbox):
             e = self.inbox[at]
             if at >= self.refused_count and e.source not in blocked:
                 ready = self._handle(e)
@@ -208,9 +209,10 @@ class Core:
                 if self._is_discarded(e):
                     self._drop([self.inbox.pop(at)])
                     self.refused_count = at
-                    return self.poll()
+                    continue
             if fifo:
                 blocked.add(e.source)
+            at += 1
         # Old messages are dropped only every few changes of the state, unless the inbox is huge.
         limit = ALWAYS_KEPT if self.changes >= self.next_drop else 2 * MAX_KEPT
         if len(self.inbox) > limit and self.plan.network == "set":
