@@ -80,7 +80,7 @@ class Atom:
     """The type of each slot, as text."""
     meaning: Expression | Quantified
     costs: tuple[int, int]
-    """How complex it makes a lemma when negated, and when positive."""
+    """How complex it makes a lemma when negated, and when positive. A polarity is the index."""
     cyclic: tuple[bool, bool] = (False, False)
     """In each polarity, whether it puts an `exists` inside a `forall` over the same sort."""
 
@@ -90,7 +90,7 @@ class Atom:
 
     @property
     def compares_slots(self) -> bool:
-        """Is the atom `$0 == $1` or `$0 < $1`? Only these patterns cost nothing."""
+        """Is the atom `$0 == $1` or `$0 < $1`? These are the only patterns with the cost 0."""
         return isinstance(self.meaning, Expression) and self.meaning.pattern.cost == 0
 
 
@@ -113,7 +113,8 @@ def read_atoms(vocabulary: Vocabulary) -> list[Atom]:
 def type_check(
     model: Model, patterns: Sequence[Pattern], phrases: Container[Pattern] = ()
 ) -> list[Atom]:
-    """The atoms of those patterns that have no error."""
+    """Returns the atoms of those patterns that have no error. `phrases` are marked as such."""
+    # The number of the first appended line. Pattern i is on the line `first_line + i`.
     first_line = model.source.text.count("\n") + 2
     while patterns:
         lines = [f"lemma atom_{i}: {_quantify(pattern)}" for i, pattern in enumerate(patterns)]
@@ -139,6 +140,7 @@ def load_with_lines(model: Model, lines: Sequence[str]) -> Model:
 
 
 def _quantify(pattern: Pattern) -> str:
+    """Writes a pattern as a closed formula, with a quantified variable for each slot."""
     names = [f"slot_{i}" for i in range(len(pattern.slots))]
     kinds = (
         f" {kind}" if is_element(kind) else f": {with_stand_in(kind)}" for kind in pattern.slots

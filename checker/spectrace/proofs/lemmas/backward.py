@@ -82,7 +82,8 @@ class Backward:
         self.statistics = statistics
         self.clauses: list[Clause] = []  # they hold in the samples
         self.wanted: list[Clause] = []  # those of them to keep even if no proof uses them
-        # the clauses that each proof has used
+        # For each target that is proved in an instance, its *core*: the clauses that the proof has
+        # used. They may still be unproved themselves.
         self.proofs: dict[tuple[Target, InstanceQueries], frozenset[Clause]] = {}
         # Where the search was stuck last: states that lead to a violation, and cannot be excluded.
         self._obstacle: tuple[InstanceQueries, Flags] | None = None
@@ -93,8 +94,8 @@ class Backward:
 
         Raises Inexpressible, Swamped, TimeLimitExceeded.
         """
-        # Neither case is minimised. Without the wanted clauses, a proof could rely on exact
-        # counting, which the proof for any size cannot do. With a focus, it would take long.
+        # Wanted clauses are not minimised, as a proof without them could rely on exact counting,
+        # which the proof for any size cannot do. With a focus, minimising would take long.
         if self.wanted or self.focus:
             self._close(instances)
             return self._needed(instances)
@@ -254,8 +255,7 @@ class Backward:
     def _shrink(
         self, target: Target, queries: InstanceQueries, core: frozenset[Clause], free: list[Clause]
     ) -> frozenset[Clause]:
-        """Returns a core for the target that has a minimal set of clauses besides the `free`
-        ones."""
+        """Shrinks the core of a target's proof until its clauses besides `free` are minimal."""
         for clause in self._costliest_first(core.difference(free)):
             if clause in core:
                 others = sorted(core.difference(free, [clause]))
@@ -266,8 +266,7 @@ class Backward:
     def _grow(
         self, target: Target, queries: InstanceQueries, core: frozenset[Clause], given: list[Clause]
     ) -> frozenset[Clause]:
-        """Returns a smaller core, by adding clauses of `core` to the `given` ones until they
-        suffice.
+        """Returns a smaller core, by adding clauses of `core` to `given` until they suffice.
 
         In a large instance, proofs take longer than failures, and this way needs only one proof.
         The latest clauses come first, since the earlier ones were not enough.
@@ -321,6 +320,7 @@ class Backward:
         used = {clause for core in self.proofs.values() for clause in core}
         kept = self._costliest_first(used.union(self._costliest_first(self.clauses)[-MAX_UNUSED:]))
         count = None
+        # Drop the clauses that are not inductive given the others, until none is dropped.
         while count != len(kept):
             count = len(kept)
             for queries, clause in product(instances, kept):
@@ -334,6 +334,7 @@ class Backward:
         yield kept[::-1]
 
     def _is_inductive(self, clause: Clause, queries: InstanceQueries, given: list[Clause]) -> bool:
+        """Does the clause hold initially, and does each step preserve it if `given` hold?"""
         core = self.proofs.get((clause, queries))
         if core is None and queries.refute_initially(clause) is not None:
             return False

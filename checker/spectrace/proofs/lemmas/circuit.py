@@ -58,8 +58,7 @@ class Circuit:
         self.set_outputs(outputs)
 
     def set_outputs(self, outputs: Sequence[Bit]) -> None:
-        """Chooses the terms that `evaluate` computes. Gates of earlier outputs stay and are
-        shared."""
+        """Chooses the terms that `evaluate` computes. They share the gates of earlier outputs."""
         self._terms += outputs
         results = np.array([self._add(bit) for bit in outputs], np.int64)
         self._gates = np.array(self._code, np.int64)
@@ -68,8 +67,7 @@ class Circuit:
         self._flips = -(results & 1)[:, None]
 
     def evaluate(self, states: Sliced) -> Sliced:
-        """Returns the truth of the outputs in the states, with one bit-sliced row for each
-        output."""
+        """Returns the truth of the outputs in the states, as a bit-sliced row for each."""
         results = np.empty((len(self._rows), states.shape[1]), np.int64)
         for start in range(0, states.shape[1], BLOCK_WORDS):
             block = states[:, start : start + BLOCK_WORDS]
@@ -114,6 +112,7 @@ class Circuit:
         raise AssertionError(f"a term has the operator {operator}")
 
     def _all(self, inputs: list[int]) -> int:
+        """Adds an AND gate, and returns its operand."""
         self._code += [len(inputs), *inputs]
         self._nodes += 1
         return 2 * (self._nodes - 1)

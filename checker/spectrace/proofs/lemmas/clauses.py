@@ -28,6 +28,7 @@ class Clause:
         return len(self.types) + sum(atoms[atom].costs[sign] for atom, _, sign in self.literals)
 
     def has_exists(self, atoms: Sequence[Atom]) -> bool:
+        """Does the clause assert an `exists`? A negated one is only a further `forall`."""
         return any(
             sign and isinstance(atoms[i].meaning, Quantified) for i, _, sign in self.literals
         )

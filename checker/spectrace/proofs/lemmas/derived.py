@@ -88,8 +88,7 @@ def _is_relation(atom: Atom) -> bool:
 
 
 def _is_record(atom: Atom) -> bool:
-    """Does the atom equate a term with a record? There, the wildcard `_` cannot leave a field
-    open."""
+    """Does the atom equate a term with a record? There, `_` cannot leave a field open."""
     if not isinstance(atom.meaning, Expression) or atom.is_phrase or atom.meaning.pattern.guard:
         return False
     text = atom.meaning.pattern.text
@@ -97,7 +96,12 @@ def _is_record(atom: Atom) -> bool:
 
 
 def project(atoms: Sequence[Atom]) -> list[Atom]:
-    """Returns atoms that bind some slots of a relation or record with `exists`."""
+    """Returns atoms that bind some slots of a relation or record with `exists`.
+
+    A negated `exists` is only a `forall`, so it costs as much as a plain test, and a positive one
+    costs more. An atom with a single slot is left out: for a set, the result would repeat
+    `s == {}`.
+    """
     return [
         _exists(atom.types, bound, [(i, tuple(range(len(atom.types))), True)], (2, 3))
         for i, atom in enumerate(atoms)
@@ -125,6 +129,7 @@ def project_quorums(atoms: Sequence[Atom], first: int) -> list[Atom]:
 
 
 def _can_bind(types: Sequence[str], bound: Sequence[int]) -> bool:
+    """May `exists` bind these slots? Not those for an `int`, or for a stored set's elements."""
     return all(types[slot] != ANY_INT and not is_element(types[slot]) for slot in bound)
 
 
@@ -137,7 +142,11 @@ def _is_quorum_of_plain_atom(atom: Atom, atoms: Sequence[Atom]) -> bool:
 
 
 def join(atoms: Sequence[Atom]) -> list[Atom]:
-    """Returns atoms that say that some value makes two plain atoms true at once."""
+    """Returns atoms that say that some value makes two plain atoms true at once.
+
+    One slot of the first atom is shared with one of the second, and is bound. The other slots stay
+    free. `$0 == $1` is not joined, since that would only rename a slot.
+    """
     joins = []
     plain = [
         (i, atom)
@@ -153,6 +162,7 @@ def join(atoms: Sequence[Atom]) -> list[Atom]:
                 continue
             if not _can_bind(first.types, [shared]):
                 continue
+            # The first atom has the variables below `count`, and the second gets the next ones.
             others = iter(range(count, count + len(second.types)))
             variables = tuple(
                 shared if k == slot else next(others) for k in range(len(second.types))
@@ -198,6 +208,7 @@ class _Condition:
     def __init__(self, before: Sliced, after: Sliced) -> None:
         self.before = before
         self.after = after
+        # Whether some step makes it true, and whether some step makes it false.
         self.rises = bool((after & ~before).any())
         self.falls = bool((before & ~after).any())
 
@@ -211,6 +222,7 @@ class _Condition:
 
 
 def _is_elaborate(atom: Atom) -> bool:
+    """Does the atom cost more than a plain test, or have a slot that `exists` cannot bind?"""
     return atom.costs[False] > 2 or any(x == ANY_INT or is_element(x) for x in atom.types)
 
 
@@ -243,8 +255,7 @@ class QuorumAtoms:
         return built
 
     def _singles(self, family: Family) -> Iterator[Atom]:
-        """Yields a quorum atom for each atom about a member, and for its negation if it is
-        stable."""
+        """Yields a quorum atom for each atom about a member, and for each stable one negated."""
         for i, condition in self.conditions.items():
             types = self.atoms[i].types
             for member in (slot for slot, kind in enumerate(types) if kind == family.sort):
@@ -265,6 +276,7 @@ class QuorumAtoms:
         for i, j in product(self.conditions, repeat=2):
             types = self.atoms[i].types
             inner = self.atoms[j].types
+            # Each pair is tried in one order only, with the atom that has more slots first.
             if family.sort not in inner or (len(inner), j) > (len(types), i):
                 continue
             for variables in permutations(range(len(types)), len(inner)):
@@ -286,6 +298,7 @@ class QuorumAtoms:
         seen: the truth tables of the conditions so far, which are not repeated.
         """
         first = self.conditions[outer]
+        # Give the table of the inner atom the axes of the outer one.
         grid = np.indices(first.before.shape[:-1], sparse=True)
         index = tuple(grid[v] for v in variables)
         second = _Condition(
@@ -294,6 +307,7 @@ class QuorumAtoms:
         for (one_sign, one), (other_sign, other) in product(
             [(True, first), (False, first.negate())], [(True, second), (False, second.negate())]
         ):
+            # If both literals change only in the same direction, the result is trivially stable.
             if not ((one.rises or other.rises) and (one.falls or other.falls)):
                 continue
             either = _Condition(one.before | other.before, one.after | other.after)
@@ -310,6 +324,11 @@ class QuorumAtoms:
         literals: Sequence[Literal],
         conjunctive: bool,
     ) -> Atom:
+        """Returns the atom that all members of some quorum satisfy the literals.
+
+        types: those of the variables in the literals, of which `member` ranges over the quorum.
+        conjunctive: whether a member must satisfy all literals, or only one.
+        """
         free, renumbered = _bind_last(types, (member,), literals)
         cost = QUORUM_COST + max(self.atoms[atom].costs[False] for atom, _, _ in literals)
         meaning = Quantified((family.sort,), renumbered, conjunctive, family)

@@ -43,6 +43,7 @@ def _find_comparisons(model: Model) -> Iterator[tuple[Pattern, str]]:
     for condition, _ in find_conditions(model):
         if not isinstance(condition, ir.Apply) or condition.op not in ORDERINGS:
             continue
+        # A threshold has exactly one part that can vary, and that is the size of a set.
         size, *others = [*_find_variable_parts(condition)] or [condition]
         if others or not isinstance(size, ir.Apply) or size.op != "len":
             continue

@@ -188,7 +188,7 @@ def prove_with_search(
     is_helpful = has_state or (is_explainable and first.proof.is_inductive_as_configured)
     if proof is None or (is_helpful and is_silent and not proof.interrupted):
         if has_state:
-            first.proof.stopped = False  # its other queries are not worth the time
+            first.proof.stopped = False  # so `finish` skips the other queries, which take long
         search.are_assumed = False
         if search.failure == INTERRUPTED and first.is_encoded:
             first.proof.interrupted = True
@@ -214,7 +214,10 @@ def prove_with_search(
 
 
 def _list_settled(proof: Proof) -> set[Query]:
-    """Returns the goals that the proof has shown for all actions, and that so need no new lemma."""
+    """Returns the goals that the proof has shown for all actions, and that so need no new lemma.
+
+    A goal is a query without its action.
+    """
     proved = {answer.query for answer in proof.status("proved")}
     unproved = {replace(x, action=None) for x in proof.plan.rest(proof.implied) if x not in proved}
     return {replace(x, action=None) for x in proof.plan.rest(frozenset())} - unproved
@@ -243,7 +246,10 @@ def _attempt(instance: Instance, settings: Settings, unbounded: bool) -> Attempt
 
 
 def _ask_until_unproved(attempt: Attempt) -> bool:
-    """Like `attempt.ask`, but leaves the queries after the first failure unknown."""
+    """Answers the queries of a proof up to the first failure, and leaves the others unknown.
+
+    Returns False if there was no time to encode them.
+    """
 
     def stop_at_failure(answer: Answered) -> None:
         if answer.status != "proved" and answer.query.kind not in (p.POSSIBLE, p.IMPLIED, p.START):
@@ -261,7 +267,10 @@ def _ask_until_unproved(attempt: Attempt) -> bool:
 
 @dataclass
 class Finder:
-    """One search for lemmas, for an instance or (unbounded) for any size."""
+    """One search for lemmas, for an instance or (unbounded) for any size.
+
+    The search ends at `end`. The time from then until `last_end` is for `_salvage`.
+    """
 
     instance: Instance
     settings: Settings
@@ -279,9 +288,10 @@ class Finder:
             self.settings = replace(self.settings, max_states=max_states)
         self.model: Model = self.instance.model
         self.sizes = SizeChooser(self.instance, self.unbounded)
-        self.real_numbers: dict[int, int] = {}  # if a copy with smaller ones is searched
+        # If a copy with smaller numbers is searched, the spec's number for each of these.
+        self.real_numbers: dict[int, int] = {}
         self.search: ClauseSearch | None = None
-        self.names: dict[str, Clause] = {}
+        self.names: dict[str, Clause] = {}  # the lemmas of the result by name, the simplest first
         self.settled: set[Query] = set()  # goals that small instances need not prove again
 
     def run(self) -> FoundLemmas:
@@ -385,6 +395,7 @@ class Finder:
             try:
                 return search.find()
             except Inexpressible:
+                # The second language of clauses has failed too (search.py).
                 if search.level == 1:  # the walks may have missed a violation
                     main = search.instances[0].small.instance
                     self.result.violation = self._explore(main)
@@ -407,12 +418,18 @@ class Finder:
             self.unbounded and report.result.error_kind is ir.ErrorKind.NETWORK_FULL
         ):
             return None
+        # None stands for an evaluation error or deadlock. Temporal properties and refinements are
+        # not in `properties`, and are not what is proved.
         safety = {None, *(prop.name for prop in self.model.properties)}
         return report if report.result.property in safety else None
 
     # proofs
 
     def _prove_instance(self, search: ClauseSearch) -> str | None:
+        """Proves the given instance. Returns the reason why there is no proof, or None.
+
+        If the clauses of a smaller instance do not suffice, the given one joins the search.
+        """
         while True:
             self._name_lemmas(self._find_clauses(search))
             if self._prove(self.settings).verdict is Verdict.HOLDS:
@@ -462,6 +479,8 @@ class Finder:
                     self._name_lemmas(clauses)
             if search.add_constants() and set(self._find_clauses(search)) != set(clauses):
                 continue
+            # With counters, more clauses can always fit one more small instance. So the rounds are
+            # limited, and more so if `level` says that long clauses are allowed.
             if self.sizes.may_overfit and proof.status("refuted"):
                 refutations += 1 + search.level
                 if refutations > MAX_REFUTATIONS:

@@ -90,6 +90,7 @@ class Flow:
 
         On the way, it links the places that meet inside the expression.
         """
+        # The places that flow into the result: those of all operands, unless a case says otherwise.
         inner = [self._place(part) for part in parts(e)]
         match e:
             case ir.Read(var=name) | ir.Local(name=name) | ir.Param(name=name):
@@ -114,6 +115,7 @@ class Flow:
                 pass
             case _ if isinstance(e, BINDERS):
                 self._link([e.name, inner.pop(0)])
+        # Numbers of the same named range are of one class, too.
         kind = type_text(e.type) if isinstance(e.type, types.Int) else None
         is_declared = isinstance(e, ir.Read | ir.Local | ir.Apply) and kind in self.model.types
         place = self._link([*inner, kind if is_declared else None])
@@ -121,9 +123,10 @@ class Flow:
 
 
 def _name_place(term: Pattern) -> str:
-    """Returns the place of a term: its first variable or field, or else the type of its slot.
+    """Returns the place of a term, as read from its text without the keys in brackets.
 
-    The result is empty for a constant.
+    That is its first variable or the field of it, so `term` for `log[$0].term`. A bare slot has its
+    type as its place, and a constant the empty text.
     """
     text, count = term.text, 1
     while count:
@@ -138,6 +141,8 @@ def without_unused(given: Instance) -> Instance:
     model = given.model
     decl = model.instances.get(given.name)
     steps = [step for action in model.actions for step in statements(action.body)]
+    # A variable is used if a root reads it. The roots are all that can affect a verdict directly,
+    # and then the assignments to used variables.
     roots: list[ir.Node | None] = [*model.properties, *model.defs.values(), model.terminal]
     roots += [x for x in steps if not isinstance(x, ir.Assign | ir.IfStmt | ir.ForAll)]
     roots += [getattr(x, part, None) for x in steps for part in ("cond", "domain")]

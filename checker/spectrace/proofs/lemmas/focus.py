@@ -28,6 +28,7 @@ from spectrace.proofs.lemmas.atoms import Atom, Expression
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.queries import Target
 
+# The operators that read a field, or test or select a kind of record. Their `attr` is its name.
 SELECTORS = ("field", "shape_field", "is", "project")
 
 
@@ -37,7 +38,7 @@ class Focus:
     def __init__(self, model: Model, atoms: Sequence[Atom]) -> None:
         self.model = model
         self.atoms = atoms  # the list may grow
-        self._names: list[set[str]] = []
+        self._names: list[set[str]] = []  # for each atom, the names that it reads
 
     def _name_new_atoms(self) -> None:
         for atom in self.atoms[len(self._names) :]:
@@ -51,8 +52,7 @@ class Focus:
                 self._names.append(names)
 
     def select(self, target: Target, action: str | None) -> tuple[int, ...]:
-        """Returns the indices of the atoms that matter for a step of an action that breaks a
-        target.
+        """Returns the indices of the atoms that matter for a step of `action` that breaks `target`.
 
         If the action is not in the spec's text, all atoms are selected.
         """
@@ -67,7 +67,8 @@ class Focus:
             wanted = self._read(*claims)
         names = wanted | {x.receive.message for x in actions if x.receive}
         for step in (step for x in actions for step in statements(x.body)):
-            if not (wanted and isinstance(step, ir.Assign)):  # an error can be anywhere
+            # A target without names, such as "no evaluation error", makes all assignments count.
+            if not (wanted and isinstance(step, ir.Assign)):
                 names |= self._read(*expressions_of(step))
             elif step.var in wanted:
                 names |= self._read(*(y for x in expressions_of(step) for y in _slice(x, wanted)))

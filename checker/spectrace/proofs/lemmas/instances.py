@@ -89,7 +89,7 @@ class SmallInstance:
         self.domains = {text: list_values(t) for text, t in self._types.items()}
         self.walker = Walker(self.template)
         self._lowering = Lowering(self.instance)
-        self._here = SharedQuantifiers(self.template.pre.state)
+        self._here = SharedQuantifiers(self.template.pre.state)  # evaluates before a step
         # For each slot over a set, its positions: whether one is in use, and the element there.
         self._elements = {
             kind: self._list_elements(kind, x)
@@ -121,6 +121,7 @@ class SmallInstance:
         assert isinstance(atom.meaning, Expression)
         try:
             expr = self._bind(atom)
+            # The conditions under which it is defined. An atom with a guard tests them itself.
             checks = () if atom.meaning.pattern.guard else self._lowering.uncertain(expr)
             for check in checks:
                 fails = any_of(map(negation, self._instantiate(atom, check.cond, True)))
@@ -212,6 +213,7 @@ class SmallInstance:
         return self._quorums[family]
 
     def _evaluate_family(self, family: Family) -> Collection[frozenset[Value]]:
+        """Returns all quorums of a family, by evaluating its definition or its threshold."""
         if isinstance(family.test, str):
             call = ir.Call(self.instance.model.defs[family.test].body.type, family.test)
             return frozenset(evaluate(bind_expression(self.instance, call, {}), {}))
@@ -263,6 +265,7 @@ class SmallInstance:
             terms = self._encode_expression(replace(atom, meaning=operand))
             for row, term in zip(values, terms.values(), strict=True):
                 truth = Circuit(self.template.pre.bits, list(term.cases.values())).evaluate(sliced)
+                # A number has one bit for each of its values, of which one is true.
                 row[:] = unslice_states(truth)[: len(states)] @ np.array(list(term.cases))
         return values
 
@@ -283,8 +286,7 @@ class SmallInstance:
 
 
 def bind_types(instance: Instance, slot_types: dict[str, SlotType]) -> dict[str, types.Type]:
-    """Returns the type of each slot at the sizes of an instance, except for slots over stored
-    sets."""
+    """Returns the type of each slot in an instance, except for slots over stored sets."""
     binder = Binder(instance.model, instance.sizes)
     return {
         text: find_int_range(instance) if text == ANY_INT else binder.type(open_type(t))

@@ -63,6 +63,7 @@ def find_domains(clause: Clause, atoms: Sequence[Atom]) -> dict[int, tuple[str, 
     domains: dict[int, tuple[str, Literal | None]] = {}
     for _, variable, text, literal in sorted(found, key=lambda entry: entry[0]):
         used = [clause.types[int(slot)] for slot in re.findall(r"\$(\d)", text)]
+        # A set that mentions an integer variable is not used. Of the others, the best rank wins.
         if clause.types[variable] == ANY_INT and ANY_INT not in used:
             domains.setdefault(variable, (text, literal))
     return domains
@@ -75,13 +76,13 @@ def _is_message(atom: Atom) -> bool:
 def _read_premise(
     literal: Literal, atoms: Sequence[Atom]
 ) -> Iterator[tuple[int, int, str, Literal | None]]:
-    """Yields the sets that a literal offers: (rank, variable, text of the set, replaced
-    literal)."""
+    """Yields the sets that a literal offers, as (rank, variable, set as text, replaced literal)."""
     atom, variables, sign = literal
     meaning = atoms[atom].meaning
     if isinstance(meaning, Expression):
         text = meaning.pattern.fill(f"${variable}" for variable in variables)
         for rank, (form, truth, domain, is_whole) in enumerate(PREMISES):
+            # A premise is the negation of its literal.
             if truth != sign and (match := re.fullmatch(form, text)):
                 replaced = literal if is_whole and len(variables) == len(set(variables)) else None
                 yield rank, int(match["slot"]), domain.format(match["term"]), replaced

@@ -105,6 +105,7 @@ def with_stand_in(text: str) -> str:
 
 
 def is_collection(kind: str) -> bool:
+    """Is this slot type a set, sequence or map? A slot's type is given as text, called `kind`."""
     return kind.startswith(("set[", "seq[", "map "))
 
 
@@ -164,8 +165,10 @@ def fresh_name(type_name: str, taken: Collection[str]) -> str:
 
 
 def with_guard(pattern: Pattern) -> Pattern:
-    """Returns the pattern with its guard as part of the text, so that it is false where
-    undefined."""
+    """Returns the pattern as `(guard and text)`, so that it is false where it is undefined.
+
+    The field `guard` stays, so that writing.py can take the text apart again.
+    """
     if not pattern.guard:
         return pattern
     return replace(pattern, text=f"({pattern.guard}{pattern.text})")

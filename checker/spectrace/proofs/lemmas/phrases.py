@@ -126,6 +126,8 @@ def to_pattern(
     if condition.span is None or None in free.values() or len(free) > MAX_SLOTS:
         return None
     text = get_text(model, condition.span)
+    # A lemma is about one state, so it has no primes. The text must also be an expression on its
+    # own.
     if "'" in text or any(
         text.count(left) != text.count(right) for left, right in ("()", "[]", "{}")
     ):

@@ -32,9 +32,12 @@ def keep_encodable(encoded: Encoding, atoms: list[Atom]) -> list[Atom]:
             formula, slots = _atom_formula(encoded, atom)
         except (NotEncodable, NeedsIntegers):
             continue
+        # An `exists` over one of these sorts makes the literal cyclic.
         universal = {slot.sort().name() for slot in slots} - alternating
         assert isinstance(atom.meaning, Expression)
-        if atom.meaning.pattern.guard:  # a later position in a sequence, which ends somewhere
+        # A guarded atom is never cyclic. Its `exists` is typically about a later position in a
+        # sequence, and these come to an end.
+        if atom.meaning.pattern.guard:
             universal = set()
         negative = not universal.isdisjoint(_existential_sorts(formula.neg, False))
         positive = not universal.isdisjoint(_existential_sorts(formula.pos, True))

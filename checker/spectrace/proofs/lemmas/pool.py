@@ -52,6 +52,7 @@ MAX_ROWS = 1 << 14
 MAX_WORK = 200_000_000  # operations on words, for one list of types and one cost
 MAX_GENERAL_VARIABLES = k.MAX_VARIABLES
 MAX_GENERAL_ASSIGNMENTS = 1024
+# More, for a *cyclic* literal, which puts an `exists` inside a `forall` over the same sort.
 CYCLIC_COST = 2
 FORBIDDEN = 1000  # the cost of a literal that may not be used
 
@@ -101,7 +102,10 @@ class StateSets:
 
 
 class ClausePool:
-    """The clauses of a language that hold in a growing set of states."""
+    """The clauses of a language that hold in a growing set of states.
+
+    `k` is proofs/kernels/cover_fields.py, which has the layouts of the arrays that kernels read.
+    """
 
     def __init__(
         self,
@@ -178,6 +182,10 @@ class ClausePool:
     def _find_cheapest(
         self, small: SmallInstance, bad: Table, selected: Selection | None = None
     ) -> set[Clause]:
+        """Returns some clauses of the lowest cost that are false in the first state of `bad`.
+
+        Each variable costs 1, and the rest of the cost is the budget for the literals.
+        """
         selected = range(len(self.atoms)) if selected is None else selected
         used = {kind for atom in selected for kind in self.atoms[atom].types}
         grids: dict[tuple[str, ...], tuple[_Grid, Numbers] | None] = {}
@@ -224,6 +232,7 @@ class ClausePool:
     def _covers(
         self, kinds: tuple[str, ...], grid: _Grid, bad_rows: Numbers, budget: int
     ) -> Iterator[Clause]:
+        """Yields the allowed clauses that cover a bad row with literals of at most this cost."""
         search = grid.search
         search[k.BUDGET] = budget
         search[k.DEPTH] = self.language.literals
@@ -278,6 +287,7 @@ class _Grid:
         self.by_column = np.zeros((len(self.columns), FIRST_ROWS // 64), np.int64)
         self.agree = np.zeros((language.literals + 1, FIRST_ROWS // 64), np.int64)
         self._bad = np.empty(self.width, np.int64)
+        # Sets of columns for the kernel: two for each depth, and one for each cost.
         self._masks = np.empty((2 * language.literals + language.cost + 3, self.width), np.int64)
         self._found = np.empty((MAX_FOUND, language.literals + 1), np.int64)
         self._scratch = np.zeros(k.SCRATCH_WORDS, np.int64)
@@ -316,6 +326,7 @@ class _Grid:
 
 
 def _cost(atom: Atom, sign: bool, language: Language) -> int:
+    """Returns the cost of a literal. A cyclic one costs more, if the language allows it at all."""
     if not atom.cyclic[sign]:
         return atom.costs[sign]
     is_plain = isinstance(atom.meaning, Quantified)
@@ -346,6 +357,7 @@ def _is_symmetric(atom: Atom) -> bool:
 
 
 def _pack_literals(literals: Sequence[Literal]) -> Numbers:
+    """Returns a row for each literal: its atom, sign, arity and variables, padded with zeros."""
     rows = [
         [atom, sign, len(variables), *variables, *[0] * (k.MAX_SLOTS - len(variables))]
         for atom, variables, sign in literals

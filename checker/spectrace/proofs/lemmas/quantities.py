@@ -50,7 +50,8 @@ from spectrace.proofs.lemmas.phrases import NAME, find_operands, to_pattern
 from spectrace.proofs.lemmas.vocabulary import Vocabulary
 
 MAX_SLOTS = 2
-MAX_DIVISOR = 11  # steps of 4 and of 6 keep a number even
+# The divisors of a step that are below this are moduli too: steps of 4 and 6 keep a number even.
+MAX_DIVISOR = 11
 # Splits a text such as `len({n for n in Node if phase[n] == idle})` before the last `==`.
 ENUM_COUNT = re.compile(r"(.*len\(\{\w+ for [^{]* if [^ ]+) == (\w+)\}\)")
 SUM = "sum({body} for {name} in {kind})"
@@ -72,6 +73,7 @@ class Role(Enum):
     TOTAL = auto()
     """A sum over the items of a sequence."""
     SLOT = auto()
+    """A variable of the lemma."""
     COMPOUND = auto()
     """Arithmetic that the spec compares with something, such as `base + window`."""
 
@@ -94,10 +96,12 @@ def list_quantities(vocabulary: Vocabulary) -> list[Quantity]:
             continue
         if isinstance(term.type, types.Int) and has_amounts:
             found += _selected_sums(term, vocabulary)
+        # Of the partial terms, only numbers are taken, except for items at a position `$0 - 1`.
         if not term.guard:
             found += [*_of_term(term, model), *_of_elements(term, vocabulary, has_amounts)]
         elif isinstance(term.type, types.Int) and " - 1 in " not in term.guard:
             found.append(Quantity(term, Role.STORED))
+    # Count the values for which a message was sent, or for which a record is in a set.
     sets = [t for t in vocabulary.terms if isinstance(t.type, types.Set) and not t.slots]
     records = [x for t in sets for x in vocabulary.list_tests(t) if ") in " in x.text]
     for message in (*vocabulary.list_messages(), *records):
@@ -147,11 +151,12 @@ def list_literals(model: Model, stored: bool = False) -> set[int]:
 
 
 def list_moduli(model: Model) -> dict[int | str, bool]:
-    """Returns the numbers and parameters by which a spec divides, multiplies or steps, except 1.
+    """Returns the candidates for the divisor of a congruence, such as 2 in `version % 2 == 0`.
 
-    These are the candidates for congruences such as `version % 2 == 0`. Each maps to whether it is
-    tried first. A parameter is only if the spec itself takes a remainder by it, since a proof knows
-    little about such remainders.
+    They are the numbers and parameters by which a spec takes a remainder, multiplies or steps, and
+    the small divisors of these numbers. Each maps to whether it is tried first. That is so for all
+    numbers, but for a parameter only if the spec itself takes a remainder by it, since a proof
+    knows little about such remainders.
     """
     moduli: dict[int | str, bool] = {}
     for node in walk_with_definitions(model, *model.actions, *model.properties):
@@ -174,7 +179,10 @@ def list_moduli(model: Model) -> dict[int | str, bool]:
 
 
 def merge_counts(summands: list[str]) -> Iterator[str]:
-    """Yields the summands, with one count for the members of an enum. That is easier to prove."""
+    """Yields the summands, with one count for the members of an enum. That is easier to prove.
+
+    The counts of `phase[n] == a` and of `phase[n] == b` become that of `phase[n] in {a, b}`.
+    """
     members: dict[str, list[str]] = {}
     for text in summands:
         match = ENUM_COUNT.fullmatch(text)
@@ -211,6 +219,7 @@ def _role(operand: ir.Expr) -> Role | None:
         case ir.Apply(op=op) if op in LINEAR:
             return Role.COMPOUND
         case ir.Apply(op="len", args=(ir.SetOf(),)) | ir.Fold() | ir.Call():
+            # The empty name means that the operand reads the state.
             return Role.AGGREGATE if "" in free_names(operand) else Role.COMPOUND
         case ir.Apply(op="mod" | "div" | "min" | "max"):
             return Role.COMPOUND
@@ -313,6 +322,8 @@ def _of_elements(
     # A count for each key is of use only beside a stored number for each key.
     keys = {kind for t in _list_numbers(vocabulary) for kind in t.slots}
     tests = [test for test in tests if keys.issuperset(test.slots)]
+    # Each summand is a number in an item, if the spec adds amounts, or 1. The empty test selects
+    # all items.
     for number, test in product(
         [*numbers * has_amounts, Pattern("1")], [Pattern("", (), 0), *tests]
     ):

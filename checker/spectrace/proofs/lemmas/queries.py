@@ -64,6 +64,8 @@ class InstanceQueries:
 
     def __init__(self, small: SmallInstance, settled: Container[Query] = ()) -> None:
         self.small = small
+        # Each goal is a query without an action, and has the queries of all actions. Those about
+        # initial states are left out, since no lemma helps there.
         self.goals: dict[Query, list[Query]] = {}
         induction = small.induction
         for query in induction.plan.rest(frozenset()):
@@ -78,7 +80,9 @@ class InstanceQueries:
         self._start = z3.SolverFor("QF_FD")
         conditions = [template.is_state, template.is_initial, template.inside]
         self._start.add(template.at(all_of(conditions), 0))
+        # The bits of the states before (0) and after (1) a step.
         self._declarations = [[bit.decl() for bit in template.row(n)] for n in (0, 1)]
+        # The switches of `_assume` and of `_refute`.
         self._assumed: dict[Clause, z3.BoolRef] = {}
         self._refuted: dict[Target, z3.BoolRef] = {}
         self._switches = 0
@@ -97,6 +101,8 @@ class InstanceQueries:
         impossible: dict[int, z3.BoolRef] = {}  # most bits are the same in all initial states
         while len(states) < MAX_INITIAL_STATES:
             wishes = []
+            # Wishes begin only once there is more than one state. Their share of true bits is
+            # random too.
             if len(states) > 1:
                 wishes = _cube(bits, random.random(len(bits)) < random.random())
                 wishes = [bit for bit in wishes if bit.get_id() not in impossible]
@@ -164,7 +170,11 @@ class InstanceQueries:
 
     @cached_property
     def _like_initial(self) -> list[z3.BoolRef]:
-        """The literals that fix an initial state."""
+        """The wishes for the bits of one initial state.
+
+        A number or enum has a bit for each value, and only its true bit is wished for. A FACT is an
+        independent bit, such as an element of a set, and is also wished to be false.
+        """
         self._check(self._start, [])
         template = self.small.template
         (state,) = self._read_state(self._start.model(), 0)

@@ -69,6 +69,7 @@ INEQUALITY_COST = 2
 # replaces a plain lemma by a pigeonhole argument, which the proof for any size cannot follow.
 AGGREGATE_COST = 4
 LENGTH_COST = 2
+# The costs of the equations with such a size. search.py recognises them by these.
 COUNT_COSTS = (AGGREGATE_COST + EQUATION_COST, AGGREGATE_COST + EQUATION_COST + LENGTH_COST)
 
 SIZES = (Role.SORT, Role.SIZE, Role.AGGREGATE, Role.TOTAL)
@@ -130,6 +131,7 @@ def find_relations(
             continue
         values = np.vstack([each.tabulate(inside, scope) for each in measured])
         truth = np.vstack([each.tabulate(tests, scope) for each in measured]).astype(bool)
+        # Only the last column can be undefined, since it is the one with a guard.
         defined = values[:, -1] != UNDEFINED
         if not defined.any():
             continue
@@ -253,7 +255,7 @@ class _Relations:
         roles = {self.roles[i] for i in columns}
         return Role.STORED in roles or (Role.SLOT in roles and roles.isdisjoint(SIZES))
 
-    # equations: a coefficient for each column and a constant, whose sum is 0
+    # equations
 
     def _solve(self, rows: Numbers) -> dict[int, Numbers]:
         """Returns an equation with integer factors for each column that earlier ones determine.
@@ -262,6 +264,8 @@ class _Relations:
         error remains, the column joins the basis. Stored numbers come last, so that the equations
         are solved for them.
         """
+        # An equation has a factor for each column and then a constant, and says that their sum is
+        # 0.
         table = np.column_stack([rows, np.ones(len(rows))])
         gram = np.einsum("ij,ik->jk", table, table)  # `@` would start threads
         basis = [len(gram) - 1]
@@ -304,14 +308,17 @@ class _Relations:
         numbers = [i for i, role in enumerate(self.roles) if role in (Role.STORED, Role.SLOT)]
         for modulus, comes_first in self.moduli.items():
             cost = EQUATION_COST if comes_first else AGGREGATE_COST
+            # Under a condition, which selects some rows, only the preferred moduli are tried.
             if not comes_first and rows is not self.rows:
                 continue
             if isinstance(modulus, int):
                 divisors = np.full(len(rows), modulus)
             elif modulus in texts:
+                # A parameter is a column too, and may differ between instances.
                 divisors = rows[:, texts.index(modulus)].clip(min=1)
             else:
                 continue
+            # The sets of columns with a fixed remainder. Longer sums that contain one are skipped.
             settled: list[set[int]] = []
             for added, subtracted in _list_forms(numbers):
                 columns = {*added, *subtracted}
@@ -322,6 +329,7 @@ class _Relations:
                 if ((values - rest) % divisors).any():
                     continue
                 settled.append(columns)
+                # A sum that is constant needs no congruence.
                 if np.ptp(values[divisors == divisors.max()]) and self._is_of_use([*columns]):
                     left, right = (dict.fromkeys(side, 1) for side in (added, subtracted))
                     yield self._write(left, "==", right, rest, cost, modulus)
@@ -332,13 +340,12 @@ class _Relations:
         """Yields the bounds of each quantity, and of differences where these do not imply them.
 
         gaps: for any two columns, the most by which the first exceeds the second in these rows.
-        known: the same for all rows, if a condition has selected these. Only a tighter bound is
-        new.
+        known: the gaps in all rows, if a condition has selected these. Only a smaller gap is new.
         """
         lows = rows.min(axis=0).tolist()
         highs = rows.max(axis=0).tolist()
         for i, (low, high) in enumerate(zip(lows, highs, strict=True)):
-            if self._is_of_use([i]):  # the vocabulary has the comparisons with 0 and 1
+            if self._is_of_use([i]):  # vocabulary.py has the comparisons with 0 and 1
                 if abs(low) in self.literals and low not in (0, 1):
                     yield self._write({i: 1}, "<", {}, low, EQUATION_COST)
                 if abs(high) in self.literals and high not in (0, 1):
@@ -349,10 +356,12 @@ class _Relations:
             roles = {self.roles[i], self.roles[j]}
             is_new &= known is None or Role.TOTAL not in roles
             if gap in (0, -1):
-                is_new &= not roles <= {Role.STORED, Role.SLOT}  # the vocabulary has these
+                is_new &= not roles <= {Role.STORED, Role.SLOT}  # vocabulary.py has these
             else:
                 is_new &= roles.isdisjoint(SIZES)  # the small sizes cause such offsets
             if is_new and abs(gap) in self.literals and self._is_of_use([i, j]):
+                # The rows satisfy `i <= j + gap`. The first two atoms are its negation, and the
+                # other two say it with `<` or `>`.
                 if gap > 0:
                     yield self._inequality([i], ">", j, gap)
                 elif gap == 0:
@@ -395,6 +404,7 @@ class _Relations:
         offsets = [i for i, role in enumerate(self.roles) if role in (Role.STORED, Role.SLOT)]
         sizes = [i for i, role in enumerate(self.roles) if role is Role.PARAMETER]
         for (i, j), size in product(permutations(offsets, 2), sizes):
+            # An offset that never exceeds the size on its own needs no window.
             if self._gaps[i, size] > 0 and (rows[:, i] - rows[:, j] - rows[:, size]).max() == 0:
                 yield self._write({i: 1}, ">", {j: 1, size: 1}, 0, INEQUALITY_COST)
 
@@ -429,7 +439,9 @@ class _Relations:
         sizes = {self.roles[i] for i in patterns}.intersection(SIZES)
         stored = [x.text for i, x in patterns.items() if self.roles[i] is Role.STORED]
         texts = " ".join(x.text for x in patterns.values())
-        # A length or cursor is no counter: lemmas about the items are easier to prove.
+        # Such a relation costs most if its stored numbers are only lengths, or cursors at which a
+        # sum begins (`i >= cursor`). These are no counters, and lemmas about the items are easier
+        # to prove.
         if sizes and all(LENGTH.fullmatch(x) or f" >= {x})" in texts for x in stored):
             cost += AGGREGATE_COST + LENGTH_COST
         elif sizes and (sizes, relation) != ({Role.TOTAL}, "=="):

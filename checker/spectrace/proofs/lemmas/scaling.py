@@ -40,6 +40,7 @@ def list_copies(given: Instance, needs_high_limits: bool) -> Iterator[Copy]:
     large = sorted(number for number in numbers if number > MAGNITUDE)
     copies: list[Copy] = []
     if large and (needs_high_limits or large[-1] > LARGE):
+        # The largest number that stays as it is. The images must be above it.
         taken = max([1, *numbers.difference(large)])
         for images in _keep_order(large, taken), _keep_ratios(large, taken):
             if max(images.values()) < min(large[-1], MAX_MAGNITUDE):
@@ -50,8 +51,7 @@ def list_copies(given: Instance, needs_high_limits: bool) -> Iterator[Copy]:
 
 
 def _keep_order(large: list[int], taken: int) -> dict[int, int]:
-    """Maps the numbers to small ones above `taken` in the same order. Neighbours stay
-    neighbours."""
+    """Maps the numbers to small ones above `taken`, keeping their order and their neighbours."""
     gaps = (min(number - last, MAX_GAP) for last, number in pairwise([taken, *large]))
     return {number: taken + total for number, total in zip(large, accumulate(gaps), strict=True)}
 

@@ -56,7 +56,9 @@ MAX_STATES = 30_000  # sampled from each instance
 # The instances after the first only make a proof for any size likelier, so they get limited effort.
 FIRST_CONFLICTS = 3000  # in one query
 PATIENCE = 8  # the factor by which that grows
-BRIEF_STEPS = 100  # of the walks, with counters: these yield new states long after new behaviour
+# The length of the walks in further instances of a spec with counters. These go on to yield new
+# states long after the last new behaviour.
+BRIEF_STEPS = 100
 LARGE_BITS = 200  # of a state; then more instances are added only after a proof has failed
 MAX_TERMS = 30_000  # of one atom
 SETUP_SHARE = 0.2  # of the remaining time, for encoding and sampling one
@@ -114,8 +116,10 @@ class ClauseSearch:
         self.instances: list[InstanceQueries] = []
         self.level = 0  # an index into LANGUAGES
         self._plain_atoms: list[Atom] = []  # the first ones, without quorums
-        self._lacks_aggregates = vocabulary.counts  # the relations with sizes of sets and sums
-        self._equations: list[Pattern] = []  # those of them that are equations
+        # Whether the linear relations with sizes of sets and sums (relations.py) are still to be
+        # added. Only a spec with counters gets them.
+        self._lacks_aggregates = vocabulary.counts
+        self._equations: list[Pattern] = []  # the equations among these, for `add_equations`
         self._constants = find_constant_conditions(vocabulary.model)
         self._samples: list[Sample] = []
         self._slot_types: dict[str, SlotType] = {
@@ -126,7 +130,7 @@ class ClauseSearch:
         }
         self._banned: set[Clause] = set()
         self._max_conflicts = FIRST_CONFLICTS
-        self._too_hard: list[InstanceQueries] = []
+        self._too_hard: list[InstanceQueries] = []  # left out until `allow_more_conflicts`
         self._backward: Backward | None = None
         self._focus: Focus | None = None
 
@@ -143,8 +147,7 @@ class ClauseSearch:
         return self._focus is not None
 
     def add_instances(self, instances: Iterable[Instance], count: int | None = None) -> bool:
-        """Encodes and samples the new instances, or the first `count`. Returns whether it added
-        any.
+        """Encodes and samples the new instances, or the first `count`. False if it adds none.
 
         Those that are too large or have no initial state are left out. Raises Violated.
         """
@@ -164,7 +167,7 @@ class ClauseSearch:
             with enforce_deadline(self.end - seconds_left(self.end) * (1 - share)):
                 prepared = self._prepare(instance)
         except TimeLimitExceeded:
-            seconds_left(self.end)
+            seconds_left(self.end)  # raises if not just the share is used up
             return
         if prepared is None:
             return
@@ -183,6 +186,7 @@ class ClauseSearch:
         slot_types |= self._slot_types
         sizes = {kind: len(list_values(t)) for kind, t in bind_types(instance, slot_types).items()}
         counts = (prod(sizes.get(kind, 1) for kind in atom.types) for atom in self.atoms)
+        # A further instance is of use only if it can encode all atoms of the first one.
         if self.instances and not all(0 < count <= MAX_TERMS for count in counts):
             return None
         small = SmallInstance(self.encode(instance), slot_types, self.end)
@@ -255,8 +259,7 @@ class ClauseSearch:
         return bool(added)
 
     def _read(self, patterns: list[Pattern]) -> list[Atom]:
-        """Returns the atoms of those patterns that type check, and that proof and samples can
-        use."""
+        """Returns the atoms of the patterns that type check, and that proof and samples can use."""
         small = self.instances[0].small
         known = [pattern for pattern in patterns if small.domains.keys() >= set(pattern.slots)]
         atoms = self.keep_usable(type_check(self.vocabulary.model, known))
@@ -385,8 +388,7 @@ class ClauseSearch:
         return self._want(constants)
 
     def _want(self, patterns: Container[Pattern]) -> bool:
-        """Makes each of these patterns a clause of the result, even if no small instance needs
-        it."""
+        """Makes each of these patterns a clause of the result, even if no instance needs it."""
         assert self._backward is not None
         clauses = [
             Clause(atom.types, ((i, tuple(range(len(atom.types))), True),)).normalise()

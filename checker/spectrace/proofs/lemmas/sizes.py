@@ -83,12 +83,15 @@ class SizeChooser:
         self.unbounded = unbounded
         self.model = given.model
         step = _find_largest_step(self.model) if is_scaled else MAX_STEP
+        # The largest value of an `int` variable. `_least` is the smallest.
         self._most = _magnitude(list_literals(self.model), step)
         # The largest number in a message or collection, and in a collection inside one.
         self._most_listed = _magnitude(list_literals(self.model, stored=True), step)
         self._most_inner = max([ELEMENTS, *list_literals(self.model, stored=True)])
         self._least = LEAST_NUMBER
         vocabulary = Vocabulary(self.model)
+        # Several numbers in a message or record multiply the values, so these get FEW_NUMBERS if
+        # the spec's own numbers are small.
         has_room = max(list_literals(self.model), default=0) <= FEW_NUMBERS[1] // 2
         if (self._most == MAGNITUDE and _has_pairs_of_numbers(self.model)) or (
             vocabulary.elements and has_room
@@ -142,8 +145,10 @@ class SizeChooser:
 
     @property
     def needs_high_limits(self) -> bool:
-        """Do small limits disable an action? A counter that begins at 100 never gets below a limit
-        of 2."""
+        """Whether small parameters disable an action that larger ones enable.
+
+        For example, a counter that begins at 100 never gets below a limit of 2.
+        """
         small = {name: min(size, MOST_SIZE) for name, size in open_sizes(self.given).items()}
         return any(self._above_literals(small))
 
@@ -157,6 +162,7 @@ class SizeChooser:
         }
         for instance in self._nearest(sizes | raised) if raised else ():
             small = next(self._nearest(sizes), None)
+            # The walks of the raised instance must take all actions of the small one, and more.
             if small is None or _list_taken(small) < _list_taken(instance):
                 yield instance
 
@@ -173,8 +179,10 @@ class SizeChooser:
             lower = {other: sizes[other] - 1 for other in self._amounts}
             yield from self._nearest(sizes | lower | {name: sizes[name] + 2}, name)
         for name, size in sizes.items():
+            # The loop above has lowered each of several amounts already.
             if len(self._amounts) > 1 and name in self._amounts:
                 continue
+            # `larger` below lets the only extent grow.
             if self._has_offsets and self._extents == {name}:
                 continue
             # A lower threshold is the harder case: quorums of that size need not meet any more.
@@ -257,6 +265,7 @@ class SizeChooser:
         seen = [sizes]
         for count in range(1, MAX_ADJUSTED + 1):
             choices = combinations_with_replacement(moves, count)
+            # Changing several sizes by 1 comes before changing one size by more.
             for chosen in sorted(choices, key=lambda chosen: -len(set(chosen))):
                 changed = dict(sizes)
                 for name, step in chosen:
@@ -269,7 +278,13 @@ class SizeChooser:
         return types.show(t.elem) not in self._wide and types.card(t.elem) <= MAX_MASK_BITS
 
     def _capacities(self, t: types.Type, most: int, elements: int) -> Iterator[tuple[str, int]]:
-        """Yields small capacities for a type, but none for a set that can be a bit mask."""
+        """Yields small capacities for the open sizes in a type, each with its name.
+
+        A set that can be a bit mask gets room for all its elements.
+
+        most: the largest value of an `int` at this place.
+        elements: the capacity of other collections.
+        """
         for capacity in (getattr(t, name, None) for name in ("cap", "lo", "hi")):
             if not isinstance(capacity, Capacity):
                 continue
@@ -281,6 +296,7 @@ class SizeChooser:
                 yield capacity.name, MAX_MASK_BITS
             else:
                 yield capacity.name, elements
+        # A lemma is expanded for each number inside a collection, so these get smaller ranges.
         if isinstance(t, types.Set | types.Seq | types.BagOf | types.Option):
             is_nested = any(isinstance(x, types.Set | types.Seq) for x in types.walk_type(t.elem))
             most = min(most, self._most_inner + 1 if is_nested else self._most_listed)

@@ -73,12 +73,14 @@ def _generalise(e: ir.Node) -> Iterator[ir.Expr]:
     if isinstance(e, ir.Apply) and e.op in ORDERS:
         for side in filter(_adds_variables, e.args):
             for summand in parts(side):
+                # No `let` binds this name, so it is written as a slot.
                 args = tuple(ir.Local(x.type, "$") if x is summand else x for x in parts(side))
                 changed = replace(cast(ir.Apply, side), args=args)
                 yield replace(e, args=tuple(changed if x is side else x for x in e.args))
 
 
 def _adds_variables(e: ir.Expr) -> bool:
+    """Is the expression a sum or difference of which no operand is constant?"""
     return isinstance(e, ir.Apply) and e.op in SUMS and all(map(free_names, e.args))
 
 
@@ -140,6 +142,7 @@ class _TermWriter:
     def _operand(self, e: ir.Expr) -> str:
         """A key or argument. It is a slot if it has no text of its own."""
         with suppress(_NoText):
+            # A trial run, so that a failure leaves no slots or guards behind.
             _TermWriter(self.named).write(e)
             return self.write(e)
         kind = type_text(e.type)

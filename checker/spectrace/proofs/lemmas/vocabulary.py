@@ -62,13 +62,17 @@ COMPUTED = re.compile(r"^\(| [<>]=? ")  # a sum, or a comparison with one
 SMALL_NUMBERS = ("< 0", "== 0", "> 0", "== 1", "> 1")
 MAX_ATOMS = 400
 MAX_NUMBERS = 12  # terms; of more, only those are compared that have to do with each other
-FRAMES = 2  # of a stack, the items on top that are terms of their own
+# A *stack* is a sequence that grows at the front. So many of its first items (*frames*) are terms.
+FRAMES = 2
 MAX_PATTERNS = 24  # `sent` atoms for one kind of message
 MAX_ENUM_KEYS = 4  # in a map over an enum with at most so many members, each is tried as a key
 
 
 class Vocabulary:
     """The terms and atoms of one model, and the traits of the spec that steer the search.
+
+    `terms` has the terms, except for the computed sums and their comparisons, which are in `sums`.
+    A `kind` is the type of a slot, as text.
 
     byzantine: the processes that may be Byzantine. The set of those that are is a term too.
     """
@@ -90,6 +94,7 @@ class Vocabulary:
         holders += [message.payload for message in model.messages.values()]
         nested = {slot_text(t) or "": t for whole in holders for t in types.walk_type(whole)}
         self.collections = {kind: t for kind, t in nested.items() if is_collection(kind)}
+        # The scalar types in the fields of messages.
         self._sent = [t for x in model.messages.values() for t in _scalar_types(x.payload)]
         has_sequences = any(isinstance(t, types.Seq) for t in parts)
         has_int_sets = any(isinstance(t, types.Set) and is_unbounded(t.elem) for t in parts)
@@ -111,6 +116,7 @@ class Vocabulary:
         # fewer kinds of positions.
         self._flow: Flow | None = None
         self._list_terms()
+        # A term without guard or cost is a plain part of a variable.
         self._wide = [t for t in self.terms if is_wide(t.type) and not (t.guard or t.cost)]
         # The slots for the elements of these sets, by the type of the elements.
         self.elements = {types.children(t.type)[0]: name_elements(t, model) for t in self._wide}
@@ -142,6 +148,8 @@ class Vocabulary:
     def atoms(self) -> list[Pattern]:
         """The atoms, the simplest first."""
         terms = self.terms
+        # The guard of an item at the position `$0 - 1` has " - 1 in ". Such items are tested, but
+        # not compared with other terms.
         patterns = dict.fromkeys(
             [
                 *self._of_slots(),
@@ -252,6 +260,8 @@ class Vocabulary:
             tests = lengths if t.text.startswith("len(") else SMALL_NUMBERS
             yield from (followed_by(t, test) for test in tests)
         yield from (a for t in self.sums if not _is_int(t.type) for a in self.list_tests(t))
+        # Compare the sums with numbers, but not with one of their own summands. `bare` is a sum
+        # without its parentheses.
         for total, t in product(self.sums, [*slots, *numbers]):
             if (
                 _is_int(total.type)
@@ -271,6 +281,8 @@ class Vocabulary:
             yield from (followed_by(slot, x) for x in ("< 0", "== 0"))
             for t in (t for t in numbers if not t.guard and self._relates(t, slot)):
                 yield from (join(t, relation, slot, 1) for relation in (" == ", " < ", " > "))
+            # `_of_slots` has `<` and `==` for slots of one type. For two types, one order of `==`
+            # suffices.
             for other in (other for other in slots if self._relates(slot, other)):
                 yield join(slot, " + 1 == ", other, 2)
                 if slot != other:
@@ -533,7 +545,10 @@ def _element_types(t: types.Type) -> Iterator[types.Type]:
 
 
 def _hides_integers(t: types.Type) -> bool:
-    """Has the type an `int` in an option, or inside the elements of a collection?"""
+    """Has the type an `int` in an option, or inside the elements of a collection?
+
+    A `set[int]` hides none, since a lemma can range over that set itself.
+    """
     return any(
         is_unbounded(inner) and (inner is not part.elem or isinstance(part, types.Option))
         for part in types.walk_type(t)
@@ -552,6 +567,8 @@ def _does_arithmetic(model: Model) -> bool:
         for x in walk_with_definitions(model, *expressions_of(step)):
             if isinstance(x, ir.Apply) and x.op in operators and _is_int(x.type) and free_names(x):
                 targets.add(step.var if isinstance(step, ir.Assign) else "")
+    # `targets` has the variables that get a computed number, and "" for any other use. A single one
+    # whose type is also sent in messages is taken for a ballot.
     ballots = {name for name, var in model.vars.items() if var.cell in sent}
     return len(targets) > 1 or not targets <= ballots
 

@@ -43,7 +43,7 @@ Numbers = NDArray[np.int64]
 
 @dataclass(frozen=True)
 class Sample:
-    """Distinct states."""
+    """Distinct states, with the steps by which walks have found them."""
 
     states: Flags
     parents: Numbers
@@ -120,6 +120,7 @@ class Walker:
         states, hashes = known, hash_variables(known)
         for _ in range(ROUNDS):
             pairs = combinations_with_replacement(range(len(hashes)), 2)
+            # For each two variables, the first state with each pair of their values.
             firsts = [np.unique(hashes[i] + hashes[j], return_index=True)[1] for i, j in pairs]
             chosen = self.random.integers(len(firsts), size=LANES)
             starts = states[[self.random.choice(firsts[pair]) for pair in chosen]]
@@ -175,6 +176,7 @@ class _Seen:
             number = self._numbers.setdefault(row, len(self.rows))
             if number == len(self.rows):
                 self.rows.append(row)
+                # A first state is its own parent, and has a lower number if duplicates preceded it.
                 self.parents.append(min(parent, number))
             numbers.append(number)
         return np.array(numbers, np.int64)

@@ -46,6 +46,7 @@ class _Writer:
         self.ranges: list[str] = []  # such as `i in indices(log)`, which no guard need repeat
 
     def clause(self, clause: Clause, integers: str) -> str:
+        """Writes a clause. A literal is (index of an atom, its variables, False if negated)."""
         self._reserve_names(clause.literals)
         clause = self._without_negated_exists(clause)
         literals = sorted(
@@ -54,6 +55,8 @@ class _Writer:
         order = dict.fromkeys(v for _, variables, _ in literals for v in variables)
         names = {v: self._new_name(clause.types[v]) for v in order}
         by_number = [names[v] for v in range(len(clause.types))]
+        # The variables that range over a set instead of a type, and the premises that this makes
+        # redundant.
         domains = find_domains(clause, self.atoms)
         replaced = [literal for _, literal in domains.values()]
         domains |= {
@@ -138,6 +141,8 @@ class _Writer:
             text = self._quantified(meaning, arguments)
         else:
             text = meaning.pattern.fill(arguments)
+            # The text is `(guard and condition)`. Leave out the parts of the guard that repeat, or
+            # that the quantifier states.
             if guard := Pattern(meaning.pattern.guard).fill(arguments):
                 needed = [x for x in dict.fromkeys(guard.split(" and ")) if x not in self.ranges]
                 text = " and ".join(needed) + text[1 + len(guard) : -1]

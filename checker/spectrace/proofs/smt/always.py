@@ -80,6 +80,7 @@ def _variable_of(s: object) -> str:
 def _channels(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
     """Every message in a channel has the channel's sender and receiver."""
     for name, var in instance.vars.items():
+        # Channels are a map from the sender and the receiver to a sequence of messages.
         if not (var.hidden == "network" and isinstance(var.type, types.MapOf)):
             continue
         channels = state[name]
@@ -91,10 +92,12 @@ def _channels(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
 
 
 def _is_addressed(present: Bit, message: Sym, sender: object, receiver: object) -> Bit:
+    """Returns the condition that a message, if present, has this sender and receiver."""
     variants = message.variants.values() if isinstance(message, FiniteUnion) else [(True, message)]
     is_addressed: Bit = True
     for tag, record in variants:
         assert isinstance(record, Product)
+        # The record of a message in a channel has its declared fields, then `to` and `from`.
         to, origin = record.parts[-2:]
         matches = both(is_value(to, receiver), is_value(origin, sender))
         is_addressed = both(is_addressed, either(negation(both(present, tag)), matches))
@@ -105,6 +108,7 @@ def _budgets(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
     """No more processes have stopped than the faults allow."""
     decl = instance.model.instances.get(instance.name)
     for fault in decl.faults if decl else ():
+        # The instance keeps the set of the stopped processes in a hidden variable of this name.
         stopped = state.get(f"stopped {fault.target}")
         if fault.kind == "stop" and isinstance(stopped, Mask):
             budget = Binder(instance.model, instance.sizes).evaluate_constant(fault.budget)

@@ -58,7 +58,13 @@ class BmcFinding:
 
 
 class Bmc:
-    """Paths of one instance, of increasing length."""
+    """Checks the paths of one instance, of increasing length.
+
+    The terms come from a `Template`: `t.at(x, n)` is x in state or step n of the path, `t.inside`
+    says that a state is within the `bound` of the instance, `t.moves` that a step takes an action,
+    and `t.changes` that it changes the state. A `Bad` is a possible violation, and its `rank` is
+    the kind, such as "fault" for an evaluation error.
+    """
 
     def __init__(
         self, instance: Instance, deadlock: bool = True, time_limit: float | None = None
@@ -72,7 +78,7 @@ class Bmc:
         ]
         self.bad_steps = [b for b in t.bad_steps if b.when is not False]
         self.solver = z3.SolverFor("QF_FD")
-        self.witnesses: dict[str, Trace] = {}
+        self.witnesses: dict[str, Trace] = {}  # for each `reachable` property that is met
         self.length = 0  # the number of steps in the solver's path
         self.literals = 0  # the number of assumption literals so far
         self.cut = False  # does the bound exclude a reachable state?
@@ -220,6 +226,11 @@ class Bmc:
     def _build_result(
         self, depth: int, stopped: StopCause | None, finding: BmcFinding | None
     ) -> Result:
+        """Returns the result of a run that has checked the paths of up to `depth` steps.
+
+        depth: -1 if not even an initial state has passed.
+        stopped: None if no behaviour is longer.
+        """
         total = perf_counter() - self.started
         result = Result(Verdict.UNKNOWN, engine="smt", depth=depth, stopped_by=stopped)
         result.exhaustive = stopped is None and not self.cut

@@ -59,7 +59,11 @@ NEGATIVE = "negative"
 
 @dataclass
 class CellReader:
-    """Builds symbolic values from a stream of bits, and collects the rules for valid encodings."""
+    """Builds symbolic values from a stream of bits, and collects the rules for valid encodings.
+
+    A value is *active* where it is in use: the payload of an option if that is present, for
+    example.
+    """
 
     bits: Iterator[Bit]
     rules: list[Bit] = field(default_factory=list)
@@ -68,7 +72,7 @@ class CellReader:
     # Each decoded value with its bits, by its id. A value that is only copied gets these bits
     # again.
     origin: dict[int, tuple[Sym, list[Bit]]] = field(default_factory=dict)
-    used: list[Bit] = field(default_factory=list)
+    used: list[Bit] = field(default_factory=list)  # the bits that were read so far
 
     def read(self, t: types.Type, active: Bit = True) -> Sym:
         """A value of type t; its bits are false unless `active`."""
@@ -156,7 +160,7 @@ def _length(present: list[Bit]) -> OneHot:
 
 @dataclass
 class Row:
-    """The bits of a state."""
+    """The solver's variables for one state, and the symbolic values that they encode."""
 
     bits: list[Any]
     kinds: list[str]  # FACT, CASE or NEGATIVE, for each bit
@@ -180,6 +184,10 @@ class Row:
 
 
 def _changes(t: types.Type, old: Any, new: Any, span: range, row: Row) -> Iterator[tuple[int, Bit]]:
+    """Like `Row.changes`, for the part of a variable that has the bits at `span`.
+
+    Maps and masks are taken apart, so that writing one cell does not encode all the others.
+    """
     if new is old:
         return
     if isinstance(t, types.MapOf) and len(old.cells) == len(new.cells):

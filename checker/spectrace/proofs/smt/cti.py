@@ -56,6 +56,9 @@ class Minimiser:
         self.solver.add(induction.condition(query))
         t = induction.template
         self.row = t.row(0)
+        # The bits of the first state, by kind (cells.py). A number or enum has a bit for each of
+        # its values, in ascending order. These are the `others`, and `negative` has those for
+        # numbers below 0.
         self.facts = [b for b, kind in zip(self.row, t.pre.kinds, strict=True) if kind == FACT]
         self.others = [b for b, kind in zip(self.row, t.pre.kinds, strict=True) if kind != FACT]
         self.negative = [b for b, k in zip(self.row, t.pre.kinds, strict=True) if k == NEGATIVE]
@@ -65,6 +68,8 @@ class Minimiser:
         """A model (None if there was no time), and whether it is known to be the smallest."""
         if not self._sat():
             return None, False
+        # Each stage fixes its result for the next. The lowest numbers are avoided first, and in the
+        # end the earliest action is preferred.
         minimal = (
             self._prefer_false(self.negative[::-1])
             and self._minimise_facts()
@@ -75,8 +80,7 @@ class Minimiser:
         return self.model, minimal
 
     def _sat(self, *more: z3.BoolRef) -> bool | None:
-        """Solves under more assumptions, and keeps the model. Returns None if there is no
-        answer."""
+        """Solves under more assumptions, and keeps the model. None if there is no answer."""
         left = self.end - perf_counter()
         if left <= 0:
             return None
@@ -123,6 +127,7 @@ def find_cti(
         return None
     template = induction.template
     k = induction.k
+    # The number of steps to show. An error or deadlock is in the last state of the hypothesis.
     length = {p.INITIALLY: 0, p.IMPLIED: 0, p.PRESERVED: k, p.STEP: k}.get(query.kind, k - 1)
     states = [template.state(model, i) for i in range(length + 1)]
     actions = [template.action_taken(model, i) for i in range(length)]

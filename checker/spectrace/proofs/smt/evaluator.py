@@ -1,8 +1,10 @@
-"""Evaluates single states with the terms that proofs use, for comparison with another engine.
+"""Evaluates single states with the terms that proofs use, for `check --crosscheck`.
 
 A bug in the Boolean encoding could prove something false. To expose one, this fixes all bits of a
-concrete state, and reads from the solver which properties hold there, which actions are enabled,
-and whether one has an evaluation error. The caller compares that with its own evaluation.
+concrete state, and reads from the solver which predicates are true there, which actions are
+enabled, and whether one has an evaluation error. proofs/crosscheck.py compares that with the
+compiled machine code. A *predicate* is a condition that a search looks for, such as that an
+invariant is violated.
 """
 
 from __future__ import annotations
@@ -39,6 +41,7 @@ class SymbolicEvaluator:
 
     def __init__(self, instance: Instance, end: float | None = None) -> None:
         self.template = t = Template(lower(instance))
+        # The predicates, then whether each action is enabled, and last whether one has an error.
         conditions: list[Bit] = []
         self.predicates = 0  # how many are encoded
         try:

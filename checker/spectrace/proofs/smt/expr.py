@@ -84,6 +84,7 @@ class FiniteExpressions(SymbolicOperations):
         bodies = []
         domain = self.each(e.domain.type, self.value(e.domain, env))
         if isinstance(e, ir.Fold) and e.kind == "concat":
+            # The domain of a sequence comprehension is a range, and its order matters.
             domain.sort(key=lambda pair: constant_value(pair[1]))
         for guard, x in domain:
             if guard is False:
@@ -111,6 +112,7 @@ class FiniteExpressions(SymbolicOperations):
             case "concat":
                 assert isinstance(e.type, types.Seq)
                 bodies = self._guarded_bodies(e, env)
+                # With one item for each element, no chain of concatenations is needed.
                 if isinstance(e.body, ir.Apply) and e.body.op == "seq" and len(e.body.args) == 1:
                     return self.seq_of(e.type, [(guard, s.items[0]) for guard, s in bodies])
                 joined = self.constant(e.type, ())
@@ -127,8 +129,7 @@ class FiniteExpressions(SymbolicOperations):
         return total
 
     def _extreme(self, e: ir.Fold, env: Env) -> Sym:
-        """Returns the `min`, `max` or `only` of a comprehension, by keeping the best element so
-        far."""
+        """Returns the `min`, `max` or `only` of a comprehension, as the best element so far."""
         t: types.Type = e.type
         best: Sym = arbitrary(t)
         nonempty: Bit = False
@@ -170,6 +171,7 @@ class SharedQuantifiers(FiniteExpressions):
         return [(bit, known[element]) for element, bit in v.bits.items()]
 
     def _binder(self, e: ir.Quant | ir.SetOf, env: Env) -> Sym:
+        # The empty name stands for the state, which is always the same here.
         free = [env[name] for name in free_names(e) if name]
         key = (id(e), *map(_identify, free))
         if key not in self._terms:
@@ -178,8 +180,7 @@ class SharedQuantifiers(FiniteExpressions):
 
 
 def _identify(v: Sym) -> tuple[bool, Value]:
-    """Returns a cache key for a value: (True, its plain value) if constant, else (False, its
-    id)."""
+    """Returns a cache key for a value: (True, its plain value), or else (False, its id)."""
     try:
         return True, constant_value(v)
     except ValueError:

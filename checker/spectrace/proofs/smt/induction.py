@@ -117,6 +117,7 @@ class Induction:
         raise AssertionError(q)
 
     def _violation(self, q: Query) -> Bit:
+        """Returns the condition that the query's property fails, in one state or step."""
         assert q.target is not None
         if q.kind == p.DEFINED:
             return any_of(b.when for b in self.template.bad_states if b.property == q.target)
@@ -145,8 +146,7 @@ class Induction:
 
     @cached_property
     def background(self) -> list[z3.BoolRef]:
-        """What all queries assume: that the path consists of valid states and steps between
-        them."""
+        """What all queries assume: that the path has valid states, and steps between them."""
         t = self.template
         relation = [term(b) for b in t.relation]
         steps = direct.connect(z3.Z3_mk_and, relation)

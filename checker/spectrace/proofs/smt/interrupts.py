@@ -3,6 +3,9 @@
 Z3's own handler swallows the signal, and often reports it as "canceled", just like a time-out. So
 it is switched off. Python's handler cannot run before the solver returns, but the signal also
 writes to a pipe, which wakes a thread that interrupts the solver.
+
+While Python code of z3py runs, an exception could break its reference counts. So `interruptible`
+then puts the KeyboardInterrupt into DEFERRED_INTERRUPTS, to be raised later.
 """
 
 from __future__ import annotations

@@ -31,6 +31,7 @@ def count_in_use(xs: list[Id]) -> tuple[int, int]:
     """
     need = used = 0
     for x in xs:
+        # Indices begin at 0, so x is the next unused identity if `x.index` are in use.
         if x.index > used:
             need = max(need, x.index)
         used = max(used, x.index + 1)
@@ -42,6 +43,8 @@ class Order:
 
     def __init__(self, template: Template) -> None:
         self.template = template
+        # A count (s, n) says that at least n identities of the sort s are in use. No step needs all
+        # of them in use beforehand, so that count is left out.
         self.counts = [
             (s, n) for s, size in template.program.instance.sorts.items() for n in range(1, size)
         ]

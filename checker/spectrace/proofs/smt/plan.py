@@ -1,6 +1,7 @@
-"""The queries of a proof by induction: one for each action and lemma.
+"""Lists the queries of a proof by induction: one for each action and lemma, and some others.
 
-A query states what must be impossible, in no particular encoding. Its hypothesis is all lemmas and
+A query states what must be impossible, in no particular encoding, so that the proof for an instance
+(induction.py) and that for any size (unbounded/) share them. Its hypothesis is all lemmas and
 invariants together, except for START and INITIALLY (none) and IMPLIED (those in `given`).
 """
 
@@ -97,8 +98,6 @@ class ProofPlan:
 
 
 class Named(Protocol):
-    """An action with its name and process."""
-
     @property
     def name(self) -> str: ...
     @property
@@ -121,7 +120,7 @@ def name_actions(actions: Sequence[Named]) -> list[str]:
 
 
 def make_plan(program: Program, deadlock: bool) -> ProofPlan:
-    """The plan for a program."""
+    """Returns the plan for a program. `deadlock`: whether to prove that there is none."""
 
     def names(kind: str) -> tuple[str, ...]:
         return tuple(p.name for p in program.instance.properties if p.kind == kind)

@@ -39,7 +39,7 @@ class Rule:
     action: int
     guard: Bit
     after: dict[str, Sym]  # the new values of the variables that it writes
-    chosen: tuple[Id, ...] = ()  # the identities among its choices
+    chosen: tuple[Id, ...] = ()  # the identities among its choices, for order.py
 
 
 @dataclass(frozen=True)
@@ -66,7 +66,8 @@ class ExecutionPath:
 class RuleBuilder:
     """Runs statements over a symbolic state.
 
-    `faults`: collects the faults of all runs, with their conditions.
+    faults: collects the faults of all runs, with their conditions.
+    start: an evaluator for the first state. Paths use it until they write, and so share its terms.
     """
 
     vars: dict[str, types.Type]
@@ -233,7 +234,7 @@ class _InitialBuilder(RuleBuilder):
     def __init__(self, vars: dict[str, types.Type], prefix: str = "start") -> None:
         super().__init__(vars)
         self.prefix = prefix  # of the solver's variables
-        self.rules: list[Bit] = []
+        self.rules: list[Bit] = []  # the constraints on these variables
         self.failed: list[ExecutionPath] = []  # the paths up to a Check that fails
 
     def _step(self, s: ir.Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
@@ -252,6 +253,7 @@ class _InitialBuilder(RuleBuilder):
 
 
 def _has_all_values(domain: ir.Expr, t: types.Type) -> bool:
+    """Is the domain of a choice the whole type? Then the choice needs no further constraint."""
     if isinstance(domain, ir.Fit) and domain.type == domain.value.type:
         domain = domain.value
     if isinstance(domain, ir.Const) and isinstance(domain.type, types.Set):

@@ -6,7 +6,7 @@ as a template over three groups of solver variables, and `at(term, n)` renames t
     pre         the bits of the state before the step (cells.py)
     post        the bits of the state after it
     selectors   a bit for each *rule*, which is an action with fixed choices (rules.py). It says
-                that the step takes this rule. The `ladder` bits allow at most one
+                that the step takes this rule. The `ladder` bits allow at most one.
 
 A *fault* is an evaluation error, such as an index out of range.
 
@@ -69,11 +69,11 @@ class SymbolRenaming:
 class Bad:
     """A possible violation."""
 
-    rank: str  # with `index`, decides which of several violations is reported
-    index: int
+    rank: str  # its kind: "invariant", "step", "fault" or "deadlock", by falling priority
+    index: int  # within a kind, the violation with the lowest index is reported
     when: Bit  # the condition under which it occurs
     property: str | None = None
-    site: ErrorSite | None = None
+    site: ErrorSite | None = None  # for a fault, its place in the spec
     action: int | None = None
 
 
@@ -119,8 +119,7 @@ class Template:
 
     @cached_property
     def is_state(self) -> Bit:
-        """The condition that `pre` encodes a valid state that satisfies the invariants in
-        always.py."""
+        """The condition that `pre` is a valid state, and satisfies the invariants of always.py."""
         return all_of([*self.pre.rules, *list_builtin_invariants(self.program, self.pre.state)])
 
     @cached_property
@@ -146,6 +145,7 @@ class Template:
 
     @cached_property
     def stuck(self) -> Bit:
+        """The condition that `pre` is a deadlock: nothing is enabled, and it is not `terminal`."""
         return both(negation(self.enabled), negation(self._here.value(self.program.terminal, {})))
 
     # properties
@@ -166,6 +166,7 @@ class Template:
         violations = []
         for p in self.program.predicates:
             if p.kind == "invariant":
+                # The predicate of an invariant is its negation.
                 violations.append(Bad("invariant", p.index, self.predicate(p), p.name))
             elif p.kind == "fault":
                 violations.append(Bad("fault", p.index, self.predicate(p), p.name, p.site))
@@ -271,6 +272,7 @@ class Template:
         return next(rule.action for rule, bit in selectors if is_true_in(model, bit))
 
     def selected(self, step: int) -> list[z3.BoolRef]:
+        """Returns the selectors for a step of a path. In `_names` they follow the two states."""
         first = 2 * len(self.pre.bits)
         return self._renaming(step).new[first : first + len(self.selectors)]
 

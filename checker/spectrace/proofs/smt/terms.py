@@ -295,6 +295,7 @@ def equal(a: Any, b: Any) -> Bit:
 
 
 def _equal_cases(a: dict[Any, Bit], b: dict[Any, Bit]) -> Bit:
+    """Compares two one-hot values. If one has a single case, only that case is tested."""
     for one, other in ((a, b), (b, a)):
         if len(one) == 1:
             k, bit = next(iter(one.items()))
@@ -420,6 +421,7 @@ def _cross(parts: Iterable[Any]) -> list[tuple[tuple[Value, ...], Bit]]:
 
 def _slot_cases(v: SlotList) -> list[tuple[Value, Bit]]:
     conditions: dict[Value, list[Bit]] = {}
+    # Each slot is listed as an option. Its item is wrapped in a tuple, as it may be none itself.
     for slots, bit in _cross(Maybe(g, Product(None, (x,))) for g, x in v.items):
         collection = _collect(v, [slot[0] for slot in slots if slot is not None])
         conditions.setdefault(collection, []).append(bit)

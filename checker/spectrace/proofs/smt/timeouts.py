@@ -35,6 +35,7 @@ def check(
     answer, spent = _check_once(solver, seconds, assumed)
     if answer != z3.unknown or seconds is None or spent >= MIN_SHARE * seconds:
         return answer
+    # Stretch the time-out by the factor by which the first attempt was slowed down.
     longer = seconds * min(MAX_FACTOR - 1, seconds / max(spent, seconds / MAX_FACTOR))
     left = longer if end is None else min(longer, end - perf_counter())
     return _check_once(solver, left, assumed)[0] if left > seconds / 2 else answer

@@ -47,7 +47,7 @@ from spectrace.proofs.smt.terms import (
     product_of,
 )
 
-MAX_LAZY_ITEMS = 8
+MAX_LAZY_ITEMS = 8  # of a `_LazyMask`
 ARITH: dict[str, Callable[[int, int], int]] = {
     "add": operator.add,
     "sub": operator.sub,
@@ -67,7 +67,7 @@ class _LazyMask(Mask):
     items: list[tuple[Bit, Sym]]
 
     def __init__(self, items: list[tuple[Bit, Sym]]) -> None:
-        vars(self)["items"] = items
+        vars(self)["items"] = items  # `Mask` is frozen
 
     @cached_property
     def bits(self) -> dict[Value, Bit]:
@@ -75,6 +75,7 @@ class _LazyMask(Mask):
 
 
 def _to_bits(items: Iterable[tuple[Bit, Sym]]) -> dict[Value, Bit]:
+    """Returns the bits of a Mask with these guarded items."""
     conditions: dict[Value, list[Bit]] = {}
     for guard, item in items:
         for element, bit in cases(item):
@@ -84,6 +85,7 @@ def _to_bits(items: Iterable[tuple[Bit, Sym]]) -> dict[Value, Bit]:
 
 
 def _to_slots(items: Iterable[tuple[Bit, Sym]]) -> SlotList:
+    """Returns a set of these guarded items. An item that equals an earlier one is absent."""
     slots: list[tuple[Bit, Sym]] = []
     for guard, item in items:
         is_new = both(guard, negation(occurs(item, slots)))
@@ -179,6 +181,7 @@ class SymbolicOperations:
 
     def set_merge(self, op: str, t: types.Type, a: Sym, b: Sym) -> Sym:
         """The union (op "or"), intersection ("and") or difference ("andnot"), of type t."""
+        # Merge the items themselves, so that no bits have to be computed yet.
         if isinstance(a, SlotList | _LazyMask) and isinstance(b, _LazyMask) and is_flat(t):
             merged = _merge_slots(op, self._keep_fitting(a, t), self._keep_fitting(b, t))
             return _LazyMask(list(merged.items))
@@ -376,6 +379,7 @@ class SymbolicOperations:
         return v
 
     def _keep_fitting(self, v: SlotList | _LazyMask, t: types.Type) -> SlotList:
+        """Returns the items that fit the element type of t, converted to that type."""
         (e,) = types.children(t)
         return _to_slots((both(g, self.fits(x, e)), self.convert(x, e)) for g, x in v.items)
 

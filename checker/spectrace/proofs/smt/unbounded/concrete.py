@@ -81,6 +81,7 @@ class Concrete:
         self.facts += [size == n for size, n in self._sizes]
         for name, n in instance.sorts.items():
             self._add_domain(theory.sort(types.Sort(name)), n)
+        # Without integers, each range is a sort with a total order (terms/sorts.py).
         for t, sort in theory.ordered.values():
             with suppress(BindError):  # a range in dead code may be empty
                 elements = self._add_domain(sort, types.card(self.binder.type(t)))
@@ -118,7 +119,11 @@ class Concrete:
                 )
 
     def _add_counted_sets(self, sets: CountedSets) -> None:
-        """Lists all sets with their real sizes."""
+        """Lists all sets with their real sizes, for a type of which the spec takes `len`.
+
+        The encoding has a sort for such sets (theories/counting.py). `outside(a, b)` is the size of
+        `a - b`.
+        """
         elem = self.binder.type(sets.elem)
         if not sets.is_finite or types.card(elem) > MAX_COUNTED_MEMBERS:
             raise TooLarge("too many sets")
@@ -131,6 +136,7 @@ class Concrete:
             self.facts += [sets.outside(element, x) == len(subset - other) for x, other in listed]
 
     def _quorums(self, family: Family) -> list[Any]:
+        """Lists the quorums of a declared family, or of one that stands for a size condition."""
         member = self.binder.type(family.member)
         if types.card(member) > MAX_QUORUM_MEMBERS:
             raise TooLarge("too many quorums")
@@ -149,8 +155,7 @@ class Concrete:
         return quorums
 
     def value(self, t: types.Type, v: Any) -> Value:
-        """Translates a value of the interpreter, which has the type t of the model, to a symbolic
-        one."""
+        """Translates a value of the interpreter, of the model's type t, to a symbolic one."""
         theory = self.theory
         match t:
             case types.Bool():

@@ -143,6 +143,7 @@ class InstanceChecker:
             raise Excluded(self._blame(before) or text, self.instance, trace)
         if answer == z3.unknown and self.limit > FEW_INSTANCES:
             self.limit = FEW_INSTANCES
+            # The cached solver is built again, with fewer instances.
             del self.solver
             return self.allows(trace)
         return bool(answer == z3.sat)
@@ -168,6 +169,7 @@ class InstanceChecker:
 
     def _takes(self, path: ActionPath, before: State, after: State) -> Any:
         """The solver's answer to whether the step can take this path."""
+        # A variable that the path does not write keeps its object, and needs no solver.
         changed = {name: x for name, x in path.state.items() if x is not self.encoding.state[name]}
         if any(before[name] != after[name] for name in path.state if name not in changed):
             return z3.unsat

@@ -128,6 +128,7 @@ class Encoding:
             for name in (*self.plan.lemmas, *self.plan.invariants)
         }
         self.constant_conditions = self._unwritten_conditions()
+        # What is known about the parameters and the sizes of sorts.
         self.assumed = list(self._assumptions()) if self.numbers else []
         self.assumed += list_least_sizes(self.theory)
 
@@ -176,7 +177,8 @@ class Encoding:
     def _holds(self, prop: Property, state: UnboundedExpressions) -> Formula:
         """The condition that the property is defined and true."""
         with located_at(prop):
-            # Every lemma about the channel ghosts has indices, and so a condition to be defined.
+            # Lemmas about the logs of channels (channels.py) have indices, and so conditions to be
+            # defined. `holds` states these with fewer quantifiers.
             if self.model.has_channel_ghosts:
                 return state.holds(prop.expr, {})
             return both(state.defined(prop.expr, {}), state.formula(prop.expr, {}))
@@ -274,6 +276,8 @@ class Encoding:
         conditions = []
         changing: set[str] = set()
         for var in self.model.beginning:
+            # A crash resets a volatile variable. `var.after` has those that the initial value
+            # reads, which must not change either.
             is_reset = var.process in crashing and not self.decl.keeps(var)
             if var.name in written or is_reset or changing & set(var.after):
                 changing.add(var.name)
@@ -356,8 +360,11 @@ class Encoding:
 
         Maps are total only at the constants of the case.
         """
+        # A case of the query START is recognised by its last formula.
         start = any(f is fault[-1] for f in case for fault in self.start_faults)
         asserted = [skolem(f.pos) for f in case]
+        # The last formula is the negated goal. Instances of its `forall x. exists y` give each y a
+        # constant, at which maps are then total too.
         asserted[-1:] = [instantiate_alternations(f, constants(asserted)) for f in asserted[-1:]]
         return [*asserted, *self._local_totality(asserted), *self.background(asserted, start)]
 
@@ -374,6 +381,7 @@ class Encoding:
         return axioms
 
     def _tuples(self, sorts: tuple[Any, ...], by_sort: dict[str, list[Any]]) -> list[list[Any]]:
+        """Lists the keys of these sorts at which a map is made total; none if they are too many."""
         choices = [self._values(s, by_sort) for s in sorts]
         if prod(map(len, choices)) > MAX_TERMS:
             return []
@@ -414,8 +422,7 @@ class Encoding:
     # the scope of the proof, for the report
 
     def scope(self) -> list[str]:
-        """Returns the lines of the report that say what may have any size, and how numbers are
-        encoded."""
+        """Returns the lines of the report that say for which sizes and faults the proof holds."""
         lines = []
         if self.model.sorts:
             lines.append(f"any size of {', '.join(self.model.sorts)} (at least 1)")

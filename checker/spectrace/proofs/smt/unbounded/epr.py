@@ -118,6 +118,7 @@ def _value_edges(encoded: Encoding) -> Iterator[Edge]:
     for lookup in encoded.symbols.lookups:
         if not _is_unbounded(lookup.sort):
             continue
+        # The name of a symbol is that of its variable, followed by the part (terms/state.py).
         var = encoded.model.vars.get(re.split(r"[:\[?]", lookup.name)[0])
         cause = f"`{lookup.name.replace(':', '.')}` has a value for every key"
         location = _location(encoded, var) if var else None
@@ -198,6 +199,7 @@ def _formula_edges(
     else:
         for c in f.children():
             yield from _formula_edges(c, asserted, outer)
+            # Below `==` or a conditional, a formula occurs in both polarities.
             if z3.is_bool(c) and not (z3.is_and(f) or z3.is_or(f)):
                 yield from _formula_edges(c, not asserted, outer)
 

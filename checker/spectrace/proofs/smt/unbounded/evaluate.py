@@ -205,6 +205,8 @@ class Evaluator(UnboundedOperators):
             return self.constant(e.type, self.theory.params[e.name])
         if self.theory.numbers:
             return Term(z3.Int(names.param(e.name)))
+        # Without integers, a parameter can only be the greatest element of a range, as n is in
+        # `0..n`. That range must not be empty in any instance.
         for t, sort in self.theory.ordered.values():
             is_top = isinstance(t.hi, ir.Param) and t.hi.name == e.name
             if is_top and is_always_valid(self.theory.model, t):
@@ -276,6 +278,7 @@ class Evaluator(UnboundedOperators):
             condition = body({**env, e.name: self.theory.quorums.members(family, quorum)})
             quantifier = every if is_universal else some
             return restrict(self.theory.quorums.nonempty(family), quantifier([quorum], condition))
+        # A literal set needs no quantifier.
         if isinstance(domain, ir.Apply) and domain.op == "set":
             return combine([body({**env, e.name: self.value(arg, env)}) for arg in domain.args])
         elem = element_type(domain)
@@ -418,6 +421,7 @@ class Evaluator(UnboundedOperators):
             low, high = (
                 Numeral(n) if type(n) is int else Term(n) for n in theory.bounds(domain.attr)
             )
+        # `range(a, b)` leaves out b, unlike `a..b` and the range of a type.
         includes_high = domain.op != "range"
         length = theory.plus(theory.minus(high, low), Numeral(int(includes_high)))
         is_negative = theory.less(sequences.NUMBER, length, Numeral(0))
@@ -457,6 +461,11 @@ class Evaluator(UnboundedOperators):
         )
 
     def _apply(self, e: ir.Apply, env: Env) -> Value:
+        """Encodes an operator by its method `_op_NAME`, or else by the table's expansion of it.
+
+        Some come first because they need the form of an operand, and not only its value. The
+        operator "all" is the set of all values of the type in its `attr`.
+        """
         if (comparison := compare_size(self, e, env)) is not None:
             return comparison
         match e.op:
@@ -511,6 +520,7 @@ class Evaluator(UnboundedOperators):
         if isinstance(e.body, ir.Const):
             count = theory.size(Members(elem, selects))
             return apply(theory, multiply, count, self.value(e.body, env))
+        # Whether the domain is known to be finite because it is a range between two terms.
         is_bounded = False
         if isinstance(e.domain, ir.Apply) and e.domain.op in ("range", "span", "indices"):
             is_bounded = all(isinstance(x, Term | Numeral) for x in self._range(e.domain, env))

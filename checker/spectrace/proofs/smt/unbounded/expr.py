@@ -95,6 +95,7 @@ class UnboundedExpressions(Evaluator):
         to show that the second is defined. That would add its quantifiers to a goal.
         """
         match e:
+            # This is `cond and then`.
             case ir.If(orelse=ir.Const(value=False)):
                 return both(self.holds(e.cond, env), self.holds(e.then, env))
             case ir.If():

@@ -38,6 +38,7 @@ class Footprints:
         )
 
     def _changes(self, read: ir.Expr, step: SymbolicStep, path: ActionPath) -> bool:
+        """Can the path change what a property reads here: a variable, or a kind of message?"""
         if isinstance(read, ir.Read):
             return path.state[read.var] is not self.state[read.var]
         if not isinstance(read, ir.Sent):
@@ -46,6 +47,7 @@ class Footprints:
             return False
         if step.kind != "action" or step.action is None:
             return True
+        # The network is a single object, so the action's text tells which messages may change.
         changed = {s.message for s in statements(step.action.body) if isinstance(s, ir.Send)}
         changed.update(self.discarded.affected_by(step))
         if step.action.receive and self.model.network.kind != "set":

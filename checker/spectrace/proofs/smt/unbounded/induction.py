@@ -56,7 +56,12 @@ Needed = tuple[str, ...] | None  # the lemmas that sufficed in the small instanc
 
 
 class Unbounded(Encoding):
-    """An encoding, with the ways to answer its queries."""
+    """An encoding, with the ways to answer its queries.
+
+    Of `Encoding`, it uses `good` (the formula of each lemma and invariant), `numbers` (whether
+    ranges are integers), and `keeps_order` (whether the proof relies on the order in channels,
+    which the queries of a small instance do not know).
+    """
 
     small: Small | None = None  # a small instance that is asked first
     end: float | None = None  # the deadline (perf_counter)
@@ -83,6 +88,7 @@ class Unbounded(Encoding):
         return Answered(query, status, perf_counter() - started)
 
     def _try_quickly(self, query: Query, case: list[Formula], timeout: float) -> str:
+        """Makes the first two attempts at a case. Returns "proved", "refuted" or "unknown"."""
         if self._match(query, case, self.hints.first_attempts(query)):
             return "proved"
         if self.is_large and query.kind in OPTIONAL:
@@ -101,8 +107,7 @@ class Unbounded(Encoding):
 
     @property
     def is_large(self) -> bool:
-        """Has the spec integers and hints? Then a small instance and optional queries cost too
-        much."""
+        """Has the spec integers and hints? Then small instances and optional queries are slow."""
         return self.numbers and bool(self.hints.by_target)
 
     def _status(self, query: Query, timeout: float | None) -> str:
@@ -117,7 +122,8 @@ class Unbounded(Encoding):
                 continue
             if self.is_large and query.kind in OPTIONAL:
                 return "unknown"
-            # Only matching knows the types of the fields of messages.
+            # A model may have a message whose fields do not fit their types, which an axiom of
+            # matching may exclude. So with messages, the search for a proof goes on.
             is_final = query.kind == p.POSSIBLE or not self.model.messages
             if (status == "refuted" and is_final) or is_refuted():
                 return "refuted"
@@ -170,6 +176,8 @@ class Unbounded(Encoding):
             (local_totality, timeout, 1),
             (everything, timeout, 1),
         ]
+        # A model without the last axioms may be spurious, so it counts only if the attempts with
+        # them give no answer.
         has_local_model = False
         for formulas, limit, seed in attempts[:2] if kind == p.IMPLIED else attempts:
             if formulas is local_totality and has_local_model:

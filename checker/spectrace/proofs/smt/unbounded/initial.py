@@ -4,9 +4,9 @@ The value must be defined and fit the variable's type: `var x: 0..n = 1` needs `
 proved for the start, and for the reset after a crash. A *cell* is the variable, or one process's
 copy of it.
 
-If the value is chosen from a set, all choices must fit. The general test would quantify over them,
-which is not possible for sets and maps. So the common forms are taken apart instead: all values of
-a type, a filter of these, a literal set, and all subsets of a set.
+If the value is chosen from a set, all choices must fit. The general test quantifies over them,
+which for sets and maps needs a sort of its own (terms/boxes.py). The common forms are taken apart
+to avoid that: all values of a type, a filter of these, a literal set, and all subsets of a set.
 """
 
 from __future__ import annotations

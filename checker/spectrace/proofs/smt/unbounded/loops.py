@@ -80,7 +80,11 @@ class Iterations:
 
 
 class SymbolicLoops(Writer):
-    """Runs `for` statements."""
+    """Runs `for` statements.
+
+    The base class (writing.py) has `_here`, the evaluator for the end of a path, and `_require`,
+    which records the path on which a condition fails as an evaluation error.
+    """
 
     def _for_all(self, s: ir.ForAll, path: ActionPath) -> ActionPath:
         """Runs the statements of the body in order, each for all elements at once."""
@@ -192,8 +196,11 @@ class SymbolicLoops(Writer):
         return path.assign(s.var, _map_cells(path.state[s.var], t, s.path, new_cell, []))
 
     def _writers(self, loop: Iterations, keys: Keys, path: ActionPath) -> tuple[Iterations, Env]:
-        """Returns the iterations that write the cell with these keys, and the loop variables they
-        fix."""
+        """Returns the iterations that write the cell at these keys, and the loop variables fixed.
+
+        For `m[n][f(x)]` in loops over n and x, the keys (a, b) fix n to be a, and leave the
+        iterations with `f(x) == b`.
+        """
         here = self._here(path)
         values: Env = {}
         others: Keys = []
@@ -243,6 +250,7 @@ class SymbolicLoops(Writer):
 
         path = self._require_for_all(loop, self._require_target(loop, s, path), is_defined)
         new = _map_cells(path.state[s.var], t, s.path, new_cell, [])
+        # Each operand fits, but all of them together may exceed the capacity.
         if getattr(target_type, "cap", None) is not None:
             path = self._require(path, here.value_fits(t, new))
         return path.assign(s.var, new)

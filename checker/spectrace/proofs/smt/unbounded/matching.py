@@ -131,7 +131,8 @@ class _ClauseCache:
     """Keeps the clauses of the axioms and hypotheses, which all cases of a proof share."""
 
     def __init__(self, axioms: list[Any], hypotheses: Mapping[str, Any]) -> None:
-        # By the id of a formula: the formula, which keeps the id in use, and its translation.
+        # By the id of a formula: the formula, which keeps the id in use, and its translation. The
+        # shared axioms become true here, so that a case which has them too does not repeat them.
         self._translated = {axiom.get_id(): (axiom, z3.BoolVal(True)) for axiom in axioms}
         self._axioms = [formula for axiom in axioms for formula in _translate_axiom(axiom)]
         self._axioms += field_links(list(hypotheses.values()))
@@ -177,11 +178,13 @@ def _translate_axiom(axiom: Any) -> list[Any]:
 
 
 def _with_numbered_variables(clause: Clause) -> Any:
+    """Returns a term that is the same for clauses which differ only in the names of variables."""
     numbered = [(x, z3.Const(f"variable {i}", x.sort())) for i, x in enumerate(clause.variables)]
     return z3.substitute(clause.body, *numbered)
 
 
 def _solver(formulas: list[Any], effort: Effort) -> z3.Solver:
+    """Returns a solver that instantiates quantifiers only at their triggers, within the effort."""
     solver = z3.SimpleSolver()
     solver.set("auto_config", False, "mbqi", False, "rlimit", effort.steps)
     solver.set("qi.eager_threshold", float(effort.depth), "qi.lazy_threshold", float(effort.depth))

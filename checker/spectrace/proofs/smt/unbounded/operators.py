@@ -7,6 +7,10 @@ So the solver sees no union, but only the formula for the element that is asked 
 
 Where an operator is undefined, as for an index out of range, its result is arbitrary. expr.py
 builds the conditions that rule this out.
+
+A scalar is a `Term` of the solver or a `Numeral`, or is known only by predicates: a `Cut` by
+comparisons with any x, and a `Pick` by equality with it. `theory` has the operations on values.
+`NeedsIntegers` starts the encoding again, with integers in place of abstract total orders.
 """
 
 from __future__ import annotations
@@ -82,6 +86,7 @@ class UnboundedOperators:
         match value, t:
             case Numeral(), types.Int():
                 return Term(self.theory.literal(value.n, self.theory.sort(t)))
+            # Ranges with different bounds are different sorts, unless both are integers.
             case Term() | Cut(), types.Int() if t.lo is not None:
                 if self.theory.sort_of(value) != self.theory.sort(t):
                     raise NeedsIntegers
@@ -154,7 +159,7 @@ class UnboundedOperators:
 
     def _op_mul(self, _: ir.Apply, a: Value, b: Value) -> Value:
         if not (isinstance(a, Numeral) or isinstance(b, Numeral)):
-            self.theory.multiplies = True
+            self.theory.multiplies = True  # so that the axiom for products is available
         return arithmetic.apply(self.theory, arithmetic.multiply, a, b)
 
     def _op_div(self, _: ir.Apply, a: Value, b: Value) -> Value:

@@ -183,6 +183,7 @@ class DiscardCondition(MessageKind):
 
     def _for_all_receivers(self, fields: list[Value], body: Callable[[Env], Formula]) -> Formula:
         """Does `body` hold for every process that can receive the message?"""
+        # The declared fields come first, then the receiver and the sender, if the message has them.
         env: Env = dict(zip(self.receive.fields, fields, strict=False))
         if self.receive.sender:
             env[self.receive.sender] = fields[-1]

@@ -48,14 +48,16 @@ class Small:
     def induction(self) -> Induction | None:
         """The encoding of the small instance; None if there is none, or it is too large."""
         model = self.instance.model
+        # The proof assumes that these parameters have their defaults, so they get no other value.
         tied = tied_parameters(model)
         sizes = {name: v for name, v in self.instance.sizes.items() if name not in tied}
         sorts = {s: min(MAX_SORT_SIZE, sizes[s]) for s in model.sorts}
         integers = [n for n, d in model.params.items() if isinstance(d.type, types.Int)]
         free = [name for name in integers if name not in tied]
         numbers = dict.fromkeys(free, MAX_PARAMETER)
-        # With one value, even a broken protocol has agreement.
+        # A sort of size 1 grows to 2: with one value, even a broken protocol has agreement.
         pairs = {name: 2 for name, size in sorts.items() if size == 1}
+        # The first sizes that the spec accepts are taken, and in the end the given parameters.
         for params in (numbers | pairs, numbers, {})[0 if pairs else 1 :]:
             try:
                 small = bind(model, self.instance.name, {**sizes, **sorts, **params})

@@ -72,13 +72,15 @@ class SymbolicExecutor(SymbolicLoops):
         return path
 
     def _action(self, action: Action) -> Iterator[ActionPath]:
+        """Yields the paths through an action or handler, for any values of its parameters."""
         params = [*self._self_param(action.process), *action.params]
         for chosen in self._with_params(self._empty_path(), params):
             path = self._correct(action.process, chosen)
             if action.receive is None:
                 yield from self.run(action.body, path)
             elif keeps_order(self.model, self.decl):
-                # Sender and receiver are of the same kind, and a handler has no other parameter.
+                # The handler takes the next message of a channel (channels.py). The sender has the
+                # type of `self`, which is the only parameter of a handler.
                 sender = [(action.receive.sender or "", t) for _, t in params]
                 for bound in self._with_params(path, sender):
                     received = receive_next(self.theory, action.receive, bound)
@@ -148,7 +150,7 @@ class SymbolicExecutor(SymbolicLoops):
             for bound in self._with_params(self._empty_path(), params):
                 values = [bound.env[name] for name, _ in params]
                 path = bound.assume(self._in_network(message, values))
-                yield path
+                yield path  # a copy remains, so the set of messages is unchanged
                 if step.kind == "loss":
                     yield self._remove_message(message, values, path)
 
@@ -210,8 +212,11 @@ class SymbolicExecutor(SymbolicLoops):
                 raise AssertionError(s)
 
     def _let(self, s: ir.LetStmt, path: ActionPath) -> ActionPath:
-        """Binds a name. A maximum or minimum of integers gets a constant, to be defined only
-        once."""
+        """Binds a name to a value.
+
+        A maximum or minimum of integers is a `Cut`, which is known only by quantified comparisons.
+        It gets a constant here, so that these are not repeated at each use.
+        """
         path = self._require_defined(path, s.value)
         value = self._here(path).value(s.value, path.env)
         if not (isinstance(value, Cut) and self.theory.numbers):

@@ -16,6 +16,8 @@ and of witnesses that are quorums, so that the variable is instantiated with jus
 
 Invariant: every model of a formula extends to a model of its clauses, by choosing the Skolem
 functions and making the markers true everywhere. Triggers decide only which instances are tried.
+
+`asserted` is the polarity of a formula, and is False if it is negated.
 """
 
 from __future__ import annotations
@@ -95,6 +97,7 @@ def field_links(formulas: list[Any]) -> list[Any]:
     """
     records: dict[str, dict[str, Any]] = {}
     for term in applications(formulas):
+        # terms/state.py names the function for a field of the items like `var log[]:term`.
         sequence, is_field, field = term.decl().name().partition("[]:")
         if is_field:
             records.setdefault(sequence, {})[field] = term.decl()
@@ -105,6 +108,7 @@ def field_links(formulas: list[Any]) -> list[Any]:
             domain = _domain(given)
             if fields[other].range() == z3.IntSort() and _domain(fields[other]) == domain:
                 xs = [fresh_const(sort) for sort in domain]
+                # A marker, whose only purpose is to have the new term as its argument.
                 is_seen = z3.Function(f"{MARKED}field", z3.IntSort(), z3.BoolSort())
                 links.append(z3.ForAll(xs, is_seen(fields[other](*xs)), patterns=[given(*xs)]))
     return links
@@ -186,6 +190,7 @@ def _eliminate_equalities(clause: Clause) -> Clause:
             if x.get_id() not in names:
                 continue
             is_sum = z3.is_add(term) or z3.is_sub(term)
+            # The term must not contain x itself, and a sum no variable at all.
             if not _occurring(clause.variables if is_sum else (x,), [term]):
                 rest = [z3.substitute(y, (x, term)) for y in clause.literals if y is not literal]
                 return _eliminate_equalities(Clause(clause.variables, tuple(rest)))
@@ -202,6 +207,8 @@ def _eliminate_idle(clause: Clause) -> Clause:
         limits = [
             _limit_of(x, literal) for literal in clause.literals if _occurring((x,), [literal])
         ]
+        # x may occur only in one or two limits, as in `x < 0 or x > n or …`. The result is an
+        # instance of the clause, so this is sound in any case.
         if len(limits) > 2 or any(limit is None for limit in limits):
             continue
         lowest = next((limit for limit in limits if z3.is_int_value(limit)), None)
@@ -235,6 +242,7 @@ def _shift(clause: Clause) -> Iterator[Clause]:
             offset = z3.simplify(index - x)
             if not _occurring(clause.variables, [offset]) and is_closed(offset):
                 body = z3.substitute(clause.body, (x, x - offset))
+                # The index has become `(x - c) + c`, which is replaced by x.
                 shifted = z3.substitute(index, (x, x - offset))
                 body = z3.substitute(body, (shifted, x))
                 literals = body.children() if z3.is_or(body) else [body]
@@ -253,6 +261,7 @@ def _triggers(clause: Clause) -> list[list[Any]]:
     negated = [x.arg(0) for x in clause.literals if z3.is_not(x) and x.arg(0) in terms]
     # Matching does not know all equalities between integers.
     premises = [x for x in negated if not any(map(_is_computed_integer, x.children()))]
+    # The variables, by id, that the premises bind, and those that any term can bind.
     given = frozenset[int]().union(*(terms[premise] for premise in premises))
     matchable = frozenset[int]().union(*terms.values())
     marks = [_marker(x) for x in clause.variables if x.get_id() not in matchable]
@@ -261,6 +270,7 @@ def _triggers(clause: Clause) -> list[list[Any]]:
     def covers(choice: tuple[Any, ...]) -> bool:
         return matchable == given.union(*(terms[term] for term in choice))
 
+    # The minimal choices, the smallest first, with up to one term more than the first has.
     choices: list[tuple[Any, ...]] = []
     for size in range(len(matchable - given) + 1):
         if choices and size > min(len(choices[0]) + 1, MAX_TRIGGER_TERMS):

@@ -98,6 +98,7 @@ class Expander:
         """The conjunction of `body` for up to `width` values of each variable."""
         copies = 1
         for x in xs:
+            # A sort without a domain gets one arbitrary element, for which the constant x serves.
             values = self.domains.setdefault(x.sort().name(), Domain([x])).values[:width]
             copies *= len(values)
             self.meter.spend(UNITS_PER_VARIABLE + UNITS_PER_INSTANCE * copies)
@@ -106,8 +107,7 @@ class Expander:
 
 
 def _width(variables: int, limit: int) -> int:
-    """Returns how many values each of so many variables may get, within a limit on the
-    instances."""
+    """Returns how many values each of so many variables may get, within `limit` instances."""
     return int(limit ** (1 / max(1, variables)))
 
 

@@ -86,9 +86,9 @@ class _Universal:
 
     switch: Any  # implies all instances
     tree: Quantifier
-    outer: Constants
-    makes_witnesses: bool
-    instances: set[Constants] = field(default_factory=set)
+    outer: Constants  # the values of the enclosing variables
+    makes_witnesses: bool  # whether its instances have new constants
+    instances: set[Constants] = field(default_factory=set)  # those that the solver has
 
 
 class _Grounder:
@@ -113,8 +113,7 @@ class _Grounder:
         assume(self.solver, [term(self._ground(tree, ())) for tree in trees])
 
     def _ground(self, tree: Tree, values: Constants) -> Bit:
-        """Returns the tree with constants for its variables, and with switches for its
-        quantifiers."""
+        """Returns the tree with `values` for its variables, and switches for its quantifiers."""
         match tree:
             case Relation(relation, terms, sign):
                 atom = self._atom(relation, tuple(values[t] if t >= 0 else ~t for t in terms))
@@ -123,6 +122,7 @@ class _Grounder:
                 return (all_of if conjunctive else any_of)(self._ground(x, values) for x in parts)
             case Opaque(formula):
                 return formula
+        # Instances that differ only in variables which the quantifier does not use share a switch.
         used = tuple(value if i in tree.free else UNUSED for i, value in enumerate(values))
         if (id(tree), used) not in self._switches:
             self._switches[id(tree), used] = self._ground_quantifier(tree, used)
@@ -138,6 +138,7 @@ class _Grounder:
         return switch
 
     def _atom(self, relation: int | None, constants: Constants) -> Bit:
+        """Returns a relation applied to constants. The relation None is equality."""
         if relation is None and constants[0] == constants[1]:
             return True
         if (relation, constants) not in self.atoms:
@@ -204,7 +205,7 @@ class _Candidate:
         signature = grounder.signature
         # Of each sort, the oldest constant for each element. Unused witnesses are left out.
         self._elements: list[list[int]] = [[] for _ in signature.sorts]
-        self._element_of = {UNUSED: 0}
+        self._element_of = {UNUSED: 0}  # by constant: its index in the tables
         by_value: dict[int, int] = {}
         values = []  # keeps their ids in use
         for constant in sorted(
@@ -231,6 +232,7 @@ class _Candidate:
         return shape
 
     def has(self, constants: Constants) -> bool:
+        """Are all these constants in the model? A witness is only if its switch is true."""
         return all(constant in self._element_of for constant in constants)
 
     def is_true(self, formula: Any) -> bool:
@@ -244,6 +246,7 @@ class _Candidate:
         holds = self._evaluate_body(universal.tree, outer, ())
         if holds.all():
             return
+        # The last variable has the first axis, so the axes are reversed, and then the columns.
         false_at = np.argwhere(np.broadcast_to(~holds, self._shape(sorts[::-1])))[:, ::-1]
         ages = np.max([self._ages[sort][false_at[:, i]] for i, sort in enumerate(sorts)], axis=0)
         for row in false_at[np.argsort(ages, kind="stable")]:
@@ -258,6 +261,11 @@ class _Candidate:
         return np.asarray(self._evaluate(tree.body, [*values, *bound], (*axes, *shape)))
 
     def _evaluate(self, tree: Tree, values: list[Any], axes: tuple[int, ...]) -> Any:
+        """Returns the truth of a tree for all values of the bound variables at once.
+
+        values: for each variable, an element, or an array of all elements along an axis of its own.
+        axes: the lengths of these axes.
+        """
         match tree:
             case Relation(relation, terms, sign):
                 at = tuple(values[t] if t >= 0 else self._element_of[~t] for t in terms)

@@ -47,7 +47,7 @@ class Hints:
     def __init__(self, model: Model) -> None:
         self.lemmas = [prop.name for prop in model.properties if prop.kind == "lemma"]
         self.names = [x.name for x in model.properties if x.kind in ("lemma", "invariant")]
-        self.by_target: dict[str, list[list[str]]] = {}
+        self.by_target: dict[str, list[list[str]]] = {}  # for each property, the names in each hint
         self._derived: set[str] = set()
         targets = {FAULTS, *(prop.name for prop in model.properties)}
         # The parser accepts all line ends and kinds of spaces, so hints do, too.
@@ -65,8 +65,7 @@ class Hints:
         return tuple(name for name in self.lemmas if name in self._derived)
 
     def first_attempts(self, query: Query) -> list[Attempt]:
-        """Returns the cheap attempts: the property alone, then with each hint, or else all
-        lemmas."""
+        """Returns the cheap attempts: the property alone, then with each hint or all lemmas."""
         alone = self._attempt(query, QUICK, [])
         if query.kind == p.POSSIBLE:
             return [alone]
@@ -81,6 +80,7 @@ class Hints:
         return [self._attempt(query, effort, self.names) for effort in efforts]
 
     def _attempt(self, query: Query, effort: Effort, wanted: list[str]) -> Attempt:
+        """Returns an attempt with the target and `wanted`, as far as the query may assume them."""
         if query.kind in (p.START, p.INITIALLY):
             return Attempt(effort, ())
         if query.kind == p.IMPLIED:

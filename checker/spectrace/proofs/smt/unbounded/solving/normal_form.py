@@ -63,8 +63,7 @@ class Signature:
         self._trees: dict[tuple[int, bool, int], Tree] = {}
 
     def translate(self, f: Any, sign: bool = True, depth: int = 0) -> Tree:
-        """Returns the tree of a formula that is below `depth` variables, negated unless `sign` is
-        true.
+        """Returns the tree of a formula below `depth` variables, negated unless `sign` is true.
 
         The caller must keep the formula alive, as results are cached by id. Raises NotRelational.
         """
@@ -77,6 +76,7 @@ class Signature:
         if z3.is_quantifier(f):
             return self._quantifier(f, sign, depth)
         if z3.is_var(f):
+            # A Boolean variable becomes an equation with the constant true.
             return Relation(None, (self._term(f, depth), self._term(z3.BoolVal(True), depth)), sign)
         kind = f.decl().kind()
         operands = f.children()
@@ -108,6 +108,7 @@ class Signature:
         return Quantifier(universal, sorts, body, free)
 
     def _cases(self, condition: Any, then: Tree, otherwise: Tree, depth: int) -> Tree:
+        """Returns the tree of `then if condition else otherwise`, as two implications."""
         if_true = Junction(False, (self.translate(condition, False, depth), then))
         if_false = Junction(False, (self.translate(condition, True, depth), otherwise))
         return Junction(True, (if_true, if_false))
@@ -135,6 +136,7 @@ class Signature:
 
     def _term(self, term: Any, depth: int) -> Term:
         if z3.is_var(term):
+            # Z3 counts variables from the innermost one (de Bruijn indices).
             return depth - 1 - int(z3.get_var_index(term))
         if not z3.is_const(term):
             raise NotRelational

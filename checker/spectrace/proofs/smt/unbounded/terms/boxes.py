@@ -30,6 +30,5 @@ def without_limits(t: types.Type, numbers: bool) -> types.Type:
 
 
 def without_name(t: types.Type) -> types.Type:
-    """Returns a range without its name, so that equal ranges compare equal. Other types are
-    unchanged."""
+    """Returns the type without its name if it is a range, so that equal ranges compare equal."""
     return types.Int(t.lo, t.hi) if isinstance(t, types.Int) else t

@@ -62,7 +62,10 @@ from spectrace.proofs.smt.unbounded.terms.sorts import Sorts
 
 
 class Comparisons(Sorts):
-    """Formulas about values."""
+    """Builds the formulas that compare values or quantify over them.
+
+    An *alternative* of a type is one form of its values, such as `none` for an option (sorts.py).
+    """
 
     def sort_of(self, *values: Value) -> Any:
         """The sort of the first scalar that has one; None if all are numerals."""
@@ -201,11 +204,13 @@ class Comparisons(Sorts):
         if isinstance(t, types.Enum):
             members = [self.member(t, name) for name in t.members]
             pairs = zip(self._is_each(a, members), self._is_each(b, members), strict=True)
+            # a is some member, and b is a later one.
             return any_of(both(x, y) for (x, _), (_, y) in combinations(pairs, 2))
         if isinstance(a, Term):
             return self.gt(b, a.term)
         if isinstance(b, Term):
             return negation(self.ge(a, b.term))
+        # Two cuts. Asserted: b exceeds all that a reaches. Negated: b reaches an x that a does not.
         x = fresh_const(sort)
         return Formula(
             every([x], implies(self.ge(a, x), self.gt(b, x))).pos,
@@ -333,7 +338,11 @@ class Comparisons(Sorts):
 
 
 def _equal_boxes(a: Value, b: Value, same_contents: Formula) -> Formula:
-    """The equality of two collections. In positive polarity, boxes are compared directly."""
+    """Returns the equality of two collections, which compares their boxes where it is asserted.
+
+    No axiom says that boxes with the same contents are equal, so the solver could not conclude
+    that. It is true in a real state, which has one box for each value.
+    """
     if a.term is not None and b.term is not None and a.term.sort() == b.term.sort():
         return Formula(a.term == b.term, same_contents.neg)
     return same_contents

@@ -82,8 +82,10 @@ class Pick:
 
     sort: Any
     at: Callable[[Any], Formula]
-    is_box: bool = False  # no axiom says that a box exists, so formulas about it must
-    is_sequence: bool = False  # a box too, but only `sent` needs to say that it exists
+    # v is the box of a set or map. No axiom says that such a box exists, so formulas about v do.
+    is_box: bool = False
+    # v is the box of a sequence. Only `sent` needs to say that it exists, and then sets `is_box`.
+    is_sequence: bool = False
 
 
 @dataclass(frozen=True, eq=False)

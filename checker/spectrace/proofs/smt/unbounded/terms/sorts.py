@@ -9,7 +9,8 @@ form that they can take. A `(Node, Ballot)?` has two: `none` without scalars, an
 quantifier over the type becomes one for each alternative. A collection counts as one scalar, its
 *box* (boxes.py).
 
-`Sorts` is the first of a chain of classes. The methods at its end are completed by subclasses.
+`Sorts` is the first of a chain of classes that ends in `Theory` (../theories/theory.py). The
+methods from `boxes` on are placeholders, which that chain overrides.
 """
 
 from __future__ import annotations

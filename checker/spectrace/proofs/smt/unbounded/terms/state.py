@@ -12,7 +12,10 @@ sequences around it, become the arguments of its symbols:
 Picks and cuts avoid functions between sorts, with which the solver could create new elements for
 ever (../epr.py). Their axioms allow at most one value for a key. *Totality*, that there is one, is
 asserted only for the terms of a query, and for all keys only as a last resort; `lookups` lists the
-relations that need it. With integers no logic is decidable anyway, so all maps are functions.
+relations that need it. With integers, queries are undecidable anyway, so all maps are functions.
+
+A relation takes only scalars. So a key or element of a compound type gets symbols for each
+*alternative* of that type, which is a form of its values, such as `none` for an option (sorts.py).
 """
 
 from __future__ import annotations
@@ -213,6 +216,7 @@ class Symbols:
         sort = self.theory.sort(t)
         if isinstance(t, types.Int) and self.theory.numbers:
             return self._number(name, t, keys)
+        # A constant, or a function into an enum, cannot make the solver create new elements.
         if self.functions or self.theory.numbers or not keys or isinstance(t, types.Enum):
             function = self._function(name, keys, sort)
             return lambda key_terms: Term(function(*key_terms))

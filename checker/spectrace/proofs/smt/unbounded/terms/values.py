@@ -200,6 +200,7 @@ class ValueOperations(Comparisons):
         return self._eliminate(v, body, body(fresh_const(v.sort)))
 
     def _split_on(self, v: Formula, body: Callable[[Any], Value]) -> Value:
+        """Implements `with_term` for a Boolean, by one case for true and one for false."""
         if v.plain and z3.is_const(v.pos):
             return body(v.pos)
         return self.merge(v, body(z3.BoolVal(True)), body(z3.BoolVal(False)))
@@ -241,6 +242,7 @@ class ValueOperations(Comparisons):
             case Multiset():
                 return self.bag(sample.elem, lambda y: part(lambda v: v.count(y), sample.count(y)))
             case Members():
+                # Here and below, FALSE is only a sample that says that the part is a formula.
                 return Members(sample.elem, lambda y: part(lambda v: v.has(y), FALSE))
             case SymbolicMap():
                 return SymbolicMap(
