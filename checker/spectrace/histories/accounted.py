@@ -49,14 +49,12 @@ class AccountedResult(ReportedResult):
         return mark_intended(entries, [*self.intended, *self.history.intended], DeclaredIn.FLAG)
 
     def _list_unread_fields(self) -> list[str]:
-        """Returns the log's fields that were neither read nor declared. They may explain a
-        rejection."""
+        """Returns the fields that were neither read nor declared, and may explain a rejection."""
         unread = (self._spell(x) for x in list_unused(self.history) if x.kind is Unchecked.FIELD)
         return sorted({entry.subject for entry in self._mark(unread) if not entry.intended})
 
     def _spell(self, entry: NotChecked) -> NotChecked:
-        """Returns the entry with its field's name as the file spells it, not as it was
-        normalised."""
+        """Returns the entry with its field's name as the file spells it."""
         if entry.kind not in (Unchecked.FIELD, Unchecked.CLOCK):
             return entry
         return replace(entry, subject=self.history.spellings.get(entry.subject, entry.subject))
@@ -76,11 +74,12 @@ class AccountedResult(ReportedResult):
         if self.verdict != "reject":
             entries += list_dropped_replies(history)
         self.warnings = [entry.warning for entry in entries if entry.warning]
+        # `list_unused` has a generic entry for all that was not read. An `Account` keeps what is
+        # supplied and not used, so a specific entry with the same subject replaces the generic one.
         account = Account()
         for entry in list_unused(history) if self.verdict != "reject" else ():
             account.supply(entry)
-        # Where a specific entry has the same subject, it replaces the generic one for unused input.
-        for entry in entries:  # these say more
+        for entry in entries:
             account.use(entry.kind, entry.subject)
         self._entries = list(map(self._spell, dict.fromkeys([*entries, *account.list_unused()])))
 
@@ -98,6 +97,7 @@ class AccountedResult(ReportedResult):
             operations = format_count(totals["operations"], "operation")
             dropped = f"{totals['dropped']:,} of {operations} dropped"
             details = [*details, "; ".join([dropped, *self.history.guesses])]
+        # A warning that belongs to an entry is printed with that entry, and not a second time.
         repeated = {entry.warning for entry in self._entries}
         warnings = [warning for warning in self.warnings if warning not in repeated]
         report = Report(spec, self.history.name, self.verdict, claim, details, warnings)

@@ -133,6 +133,7 @@ def linearizable(
             interrupted = True
 
         now = perf_counter()
+        # None tells the result that the time limit has ended the search.
         limit = None if deadline is not None and now >= deadline else max_states
         first_object, _ = objects[0]
         result = HistoryResult(
@@ -251,6 +252,7 @@ def _search(
             results[key] = parts[key].search(min(bound + linear, max_states))
             if results[key].verdict == "reject":
                 return
+            # Only the explanation of a rejection needs the visited configurations.
             results[key].seen.clear()
         if bound >= max_states:
             return

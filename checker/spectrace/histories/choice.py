@@ -2,8 +2,10 @@
 
 This prepares the search of `spectrace linearizable`. The *object* defines what the operations do
 when they run one at a time. It is a spec that ships with spectrace (OBJECTS), a spec or TLA+ module
-of the user's, or the built-in store for transactions, which is called NAME. Of an operation, `f` is
-the name, `given` the argument and `answer` the result; it is `known` if it surely took effect.
+of the user's, or the built-in store for transactions (the imported NAME, "transactions"). Of an
+operation, `f` is the name, `given` the argument and `answer` the result; it is `known` if it surely
+took effect. `kind(f)` is "r", "w", "append", "cas" or "txn" for the operations of that store, and
+else None.
 
 A history is linearizable exactly if the operations on each object are (Herlihy and Wing, 1990), and
 the search is exponential in those that overlap. So each key is searched by itself. Transactions tie
@@ -61,6 +63,8 @@ NAMED_LOCKS = "named_locks"  # a `mutex` for each argument
 
 def _list_objects_with(names: Collection[str]) -> Iterator[str]:
     """The shipped objects that have all these operations."""
+    # `push` and `pop` are also synonyms of a queue's actions. If no other names occur, only the
+    # stack is offered, and `_choose_container` decides. Otherwise the stack is left out.
     is_stack = bool(names) and STACK_OPERATIONS.issuperset(map(action_key, names))
     candidates = (n for n in OBJECTS if (n == STACK) == is_stack)
     return (n for n in candidates if all(has_operation(load(n), f) for f in names))
@@ -131,9 +135,10 @@ def choose_objects(
 ) -> list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]]:
     """Returns the objects, each with its operations by key, or by group of connected keys.
 
-    spec: the object that the user has named, if any; `tla` is set if that is a TLA+ module. whole:
-    do not split the history by key. accepted: an output. The keys of a long register history that a
-    quick search in plain Python linearizes go there instead, and need no further search.
+    spec: the object that the user has named, if any; `tla` is set if that is a TLA+ module.
+    whole: do not split the history by key.
+    accepted: an output. The keys of a long register history that a quick search in plain Python
+        linearizes go there instead, and need no further search.
     """
     operations = history.operations
     if spec in (None, NAME) and are_transactions(operations):
@@ -161,6 +166,7 @@ def choose_objects(
         history.omissions += obj.unapplied
         return [(obj, {"": operations} if obj.has_keys else groups)]
     is_long = len(operations) >= quick_search.MIN_OPERATIONS
+    # The keys of ACTIONS are the shipped registers that plain_register.py implements.
     if is_long and spec in tuple(ACTIONS) and not instance:
         register = PlainRegister(str(spec), initial)
         for k, group in groups.items():
@@ -169,6 +175,7 @@ def choose_objects(
         groups = {k: group for k, group in groups.items() if k not in accepted}
         remaining = set(map(id, chain.from_iterable(groups.values())))
         operations = [op for op in operations if id(op) in remaining] if remaining else []
+    # One spec serves all keys. Without operations any will do.
     if spec is not None or not operations:
         typed = _load_object(spec or OBJECTS[0], operations, instance, initial)
         if spec not in (None, *OBJECTS):
@@ -272,6 +279,8 @@ def make_subhistories(
     for k, group in groups.items():
         value = initial.of(group[0].key)
         peeks = (op for op in group if "peek" in possible_actions(op.f))
+        # For a queue or stack that starts empty and is never peeked at, only dequeues show what it
+        # holds. So the operations with an unknown outcome that no dequeue needs can be dropped.
         if obj.container and value is MISSING and not any(peeks):
             enqueues = {op.f for op in group if "enqueue" in possible_actions(op.f)}
             group = without_unobserved(group, enqueues)

@@ -120,6 +120,7 @@ class IsolationResult(AccountedResult):
         ]
         if self.history.ignored:
             facts.append(f"{format_count(self.history.ignored, 'other line')} ignored")
+        # An inferred edge need not exist at a weaker level, where writes may have another order.
         is_certain = self.anomaly and not any(edge.is_inferred for edge in self.anomaly.cycle)
         if self.anomaly and is_certain and self.anomaly.level != self.isolation:
             facts.append(f"{TITLES[self.anomaly.level]} forbids this, too")
@@ -222,8 +223,7 @@ class IsolationResult(AccountedResult):
         return render_diagram(self._diagram(), form)
 
     def _diagram(self) -> Diagram:
-        """Returns a diagram with a lane for each transaction, and an arrow for each edge of the
-        cycle."""
+        """Returns a diagram with a lane for each transaction and an arrow for each dependency."""
         from spectrace.core.interface.diagrams import (
             Diagram,
             DrawnStep,
@@ -238,6 +238,7 @@ class IsolationResult(AccountedResult):
         names = self._names()
         cycle = self.anomaly.cycle
         steps = []
+        # A cycle ends with its first transaction once more, so that the last arrow has a target.
         for i, transaction in enumerate([*names, *(edge.after for edge in cycle[-1:])]):
             name = names[transaction]
             arrow = None

@@ -120,6 +120,7 @@ class HistoryResult(AccountedResult):
         self.object: SpecObject | StoreObject = parts[self.bad[0]].object if self.bad else obj  # type: ignore[assignment]
         self.names = ", ".join(dict.fromkeys(p.object.name for p in parts.values())) or obj.name  # type: ignore[attr-defined]
         self.witness = self._witness(self.bad[0]) if self.verdict == "reject" else None
+        # A history that would pass with any results is not accepted.
         self.reason = caveats.why_vacuous(history) if self.verdict == "accept" else None
         if self.reason:
             self.verdict = "inconclusive"
@@ -171,8 +172,7 @@ class HistoryResult(AccountedResult):
         )
 
     def _possible_initial(self, part: Subhistory, number: int) -> str | None:
-        """Returns the value that an operation has read, if only an initial value could explain
-        it."""
+        """Returns the value of a read, as text, if only an initial value could explain it."""
         operation = part.operations[number]
         value = operation.answer
         reads = operation.given in (None, MISSING) and part.object.reads_only(part.classes[number])
@@ -198,12 +198,13 @@ class HistoryResult(AccountedResult):
     def _last_possible_after(
         self, part: Subhistory, order: list[OrderLink], number: int
     ) -> dict[str, Any] | None:
-        """Returns the operation that led to the last state in which the rejected one was
-        possible."""
+        """Returns the operation that led to the last state that allows the rejected one."""
         c = part.classes[number]
         last = next(
             (n for n in range(len(order) - 1, -1, -1) if self.object.after(order[n].state, c)), None
         )
+        # Go back over operations that changed nothing, such as reads, to the one that made the
+        # state.
         while last and order[last - 1].state == order[last].state:
             last -= 1
         return None if last is None else self._row(part, order[last].number)
@@ -215,6 +216,8 @@ class HistoryResult(AccountedResult):
         """
         start = max(0, result.level - RESPONSES_BEFORE)
         until = min(result.level + RESPONSES_AFTER, len(part.levels))
+        # The searches resume at the level `start`, so take only operations that are called after
+        # the response before it. Of these, the last MAX_REMOVALS are tried, the latest first.
         since = part.operations[part.levels[start - 1].number].ret if start else -1
         near = [
             x.number

@@ -95,6 +95,8 @@ class TlaObject(SpecObject):
         self._presenter = present_module(options)
         self._machine = machine = self._presenter.machine
         self.unapplied = self._presenter.list_unapplied()
+        # `machine.reader` maps logged JSON to the module's values. If null has no meaning there, it
+        # stands for the module's "empty", if there is one.
         if not machine.reader.list_meanings(None):
             for value in machine.reader.find_named(["empty"]):
                 machine.reader.translate("null", value)
@@ -110,8 +112,7 @@ class TlaObject(SpecObject):
         actions = [self._adapt(action, operations) for (action,) in machine.named_actions.values()]
         super().__init__(machine, actions, operations, initial)
         self._operations = operations
-        # The names of the operations that ever have a logged result, other than a copy of the
-        # argument.
+        # The names of the operations that ever log a result other than a copy of the argument.
         self._replying = {
             x.f
             for x in operations
@@ -125,11 +126,14 @@ class TlaObject(SpecObject):
             raise UsageError(f"{self.name} has no initial state")
 
     def _adapt(self, action: Action, operations: list[ClientOperation]) -> Action:
-        """Returns an action's signature with `result` and `process` for the names in those
-        roles."""
+        """Returns an action as the base class expects it, with parameters named after the roles.
+
+        The key is no parameter of the adapted action; `read_call` adds it.
+        """
         writes = _find_variables([route.formula for route in action.origin], Kind.NEXT)
         names = {}
         for role, spellings in ROLES.items():
+            # `types` also has the names that `\E` binds. Only a result may be one of those.
             own = action.types if role == "result" else action.parameters
             if found := [x for x in spellings if x in own and (role != "key" or self._is_keyed)]:
                 names[role] = found[0]
@@ -139,6 +143,8 @@ class TlaObject(SpecObject):
             names.setdefault("result", self._variable)
         elif len(parameters) == 1 and "result" not in names:
             calls = [each for each in operations if key in possible_actions(each.f)]
+            # The third way to state a result (see the top). It is taken only for a query or a
+            # dequeue whose logged calls have no argument.
             may_return = not writes or "dequeue" in possible_actions(key)
             if may_return and all(call.given in (None, MISSING) for call in calls):
                 names["result"] = parameters.pop()
@@ -149,6 +155,11 @@ class TlaObject(SpecObject):
     # ── reading calls ──
 
     def read_call(self, operation: ClientOperation) -> Call:
+        """Returns the action of an operation, with its key, arguments and result.
+
+        Raises UsageError if the log has an argument or a result for which the action has no place,
+        since that would go unchecked.
+        """
         action, values = super().read_call(operation)
         if "key" in action.origin.names:
             values = {"key": self._read(operation, None, operation.key), **values}
@@ -175,6 +186,8 @@ class TlaObject(SpecObject):
         The history would be rejected for that, which says nothing about linearizability.
         """
         name = origin.names.get(name, name)
+        # One route suffices that allows the value, or whose set cannot be evaluated or searched.
+        # The error is reached only if all exclude it.
         for route in origin.action.origin:
             term = route.binders.get(route.arguments.get(name))
             collection = self._machine.evaluator.read_argument(term, {}) if term else None
@@ -269,6 +282,11 @@ class TlaObject(SpecObject):
     # ── steps ──
 
     def _take_steps(self, state: State, action: Action, given: dict[str, Value]) -> Iterable[Step]:
+        """Returns the steps of the module's own action for the values of an adapted one.
+
+        A result that is held in a variable is no argument, but is required of the next state. Steps
+        without a state are errors, and are kept for the caller to report.
+        """
         names = action.origin.names
         arguments = {names.get(name, name): value for name, value in given.items()}
         result = arguments.pop(self._variable, None)

@@ -69,8 +69,7 @@ class Inputs:
         return str(self.folder / name)
 
     def find_file(self, given: str, name: str) -> str:
-        """Returns `given` if it is a path. If it is a text, saves it as `name` and returns that
-        file's path."""
+        """Returns `given` if it is a path. A text is saved as `name`, and that path returned."""
         is_text = "\n" in given or given.lstrip().startswith(("{", "["))
         return self.write(name, given) if is_text and not os.path.isfile(given) else given
 

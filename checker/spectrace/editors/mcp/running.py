@@ -104,8 +104,7 @@ class Runner:
     async def run_for_json(
         self, command: str, inputs: Inputs, flags: Sequence[str], arguments: Sequence[str] = ()
     ) -> dict[str, Any]:
-        """Runs a command and returns its JSON, plus the handle `trace` if it saved a
-        counterexample."""
+        """Returns a command's JSON, plus the handle `trace` if it saved a counterexample."""
         code, output, errors = await self.run(command, inputs, [*flags, "--json"], arguments)
         more: dict[str, Any] = {}
         if output and (printed := errors.splitlines()):  # with --json, a spec prints on stderr
@@ -134,6 +133,7 @@ class Runner:
         self, program: list[str], stdin: bytes, inputs: Inputs
     ) -> tuple[int, str, str]:
         pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+        # With `is_guarded`, the command also ends if this server is killed.
         process = ProcessTree(program, is_guarded=True, **pipes)
         try:
             with anyio.fail_after(self._seconds + GRACE_SECONDS):

@@ -9,6 +9,9 @@ process of its own (running.py), so there are two entry points:
 
 The states are pickled as the evaluator has them, since JSON does not tell a string from a model
 value.
+
+`step` is the index of a state, from 0. The evaluator also takes its *level*, the value of
+`TLCGet("level")`, which counts from 1. Hence the `step + 1` below.
 """
 
 from __future__ import annotations
@@ -118,6 +121,7 @@ class StateInspector:
         self._presenter = present_module(options)
         machine = self._presenter.machine
         configured = _show_constants(machine.model, machine.evaluator)
+        # The states make sense only with the constants that they were found with.
         if other := {n: x for n, x in self._trace.constants.items() if configured.get(n) != x}:
             options = replace(options, constants={**options.constants, **other})
             self._presenter = present_module(options)
@@ -177,11 +181,15 @@ class StateInspector:
         arguments = dict(zip(action.parameters, values))
         steps = self._describe(state, machine.steps(state, action, arguments, step + 1), step)
         why = [] if steps else presenter.explain_disabled(state, action, arguments)
+        # These explanations are worded for the validation of logs.
         why = [line.replace(" in the log", " in this call") for line in why]
         return {"enabled": bool(steps), "steps": steps, "why": why}
 
     def _describe(self, state: State, steps: Any, number: int) -> list[dict[str, Any]]:
-        """Returns the label and the changed variables for each of the first MAX_LISTED steps."""
+        """Returns the label and the changed variables for each of the first MAX_LISTED steps.
+
+        number: the index of `state` in the counterexample.
+        """
         rows = []
         for step in islice(steps, MAX_LISTED + 1):
             after = step.require_state()

@@ -19,8 +19,6 @@ PROGRESS_SECONDS = 2
 
 
 class StrictServer(MCPServer[Any]):
-    """A tool takes only the arguments in its schema."""
-
     async def list_tools(self) -> list[Tool]:
         tools = await super().list_tools()
         for tool in tools:
@@ -42,6 +40,7 @@ class StrictServer(MCPServer[Any]):
         try:
             return await super().call_tool(name, arguments, context)
         except Exception as error:
+            # The package wraps what a tool raises in an exception of its own.
             if not isinstance(cause := error.__cause__, UsageError):
                 raise
             data = {"error": {"kind": "usage", "message": cause.text, "hint": cause.hint}}
@@ -59,7 +58,6 @@ async def _report_progress(tool: str, context: Context[Any, Any]) -> None:
 
 
 def error_result(text: str, data: dict[str, Any] | None = None) -> CallToolResult:
-    """Returns a result marked as an error, which a tool may return in place of its declared
-    type."""
+    """Returns an error result, which a tool may return in place of its declared type."""
     content = TextContent(type="text", text=text)
     return CallToolResult(content=[content], structured_content=data, is_error=True)

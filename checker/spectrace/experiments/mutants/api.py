@@ -88,6 +88,7 @@ def weaken(
 
     started = perf_counter()
     kinds = list(kinds)
+    # `loading` is None unless the spec is a TLA+ module.
     loading = find_tla_options(spec, LoadOptions(instance, sizes, **tla))
     if loading and all_instances:
         raise UsageError("--all-instances does not work for TLA+", "choose one with --config")
@@ -118,6 +119,7 @@ def weaken(
     bound, _ = bind_within(
         model, instance, sizes, Limits(max_memory=max_memory, time_limit=seconds)
     )
+    # `trials` stays None for a single instance. The changes are made for the `declarations`.
     trials = None
     declarations = [find_declaration(model, instance)]
     if all_instances and model.instances:

@@ -92,7 +92,8 @@ def generate_mutants(model: Model, *instances: InstanceDecl) -> list[SpecMutant]
         *mutator.drop_durability(),
     ]
     order = list(KINDS)
-    # Only the spec's own text, not imported or generated code.
+    # Keep only the edits in the spec's own text. Imported modules have line numbers from
+    # LINES_PER_MODULE on, and generated code has empty spans.
     mutants = [c for c in mutants if c.edit.span.line < LINES_PER_MODULE and not c.edit.span.empty]
     targets = {i for instance in instances for i in _find_enabled_targets(model, instance)}
     mutants = [replace(c, conditions=True) if c.actions & targets else c for c in mutants]
@@ -135,8 +136,6 @@ def with_body(action: Action, body: Block) -> Action:
 
 
 class _Mutator:
-    """Makes the changes of one spec."""
-
     def __init__(self, model: Model, instances: tuple[InstanceDecl, ...]) -> None:
         self.model = model
         self.instances = instances
@@ -153,6 +152,7 @@ class _Mutator:
                 )
                 model = replace(self.model, actions=changed)
                 mutant = SpecMutant(edit, where, model, Site("action", i, body))
+                # `receive` differs only if the edit was in a `discard` (see `with_body`).
                 if changed[i].receive == a.receive:
                     yield replace(mutant, actions=frozenset((i,)))
                 else:
@@ -195,6 +195,7 @@ class _Mutator:
 
     def change_definitions(self) -> Iterator[SpecMutant]:
         for d in self.model.defs.values():
+            # A quorum is a definition too, but is left to `shrink_quorums`.
             if d.name not in self.model.quorums and self._is_used(d):
                 for body, edit in self.editor.expression(d.body):
                     yield self._redefine(edit, d, body)

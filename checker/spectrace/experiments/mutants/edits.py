@@ -41,7 +41,7 @@ Arguments = tuple[ir.Expr, ...]
 
 @dataclass(frozen=True)
 class Edit:
-    """Describes a change. kind: a key of `changes.KINDS`. text: the description for the user."""
+    """The description of a change. kind: a key of `changes.KINDS`. text: shown to the user."""
 
     kind: str
     text: str
@@ -49,8 +49,6 @@ class Edit:
 
 
 class EditEnumerator:
-    """Enumerates the edits of a spec's statements and expressions."""
-
     def __init__(self, source: Source) -> None:
         self.source = source
 
@@ -71,6 +69,8 @@ class EditEnumerator:
 
         match s:
             case ir.Require():
+                # A conjunction is not deleted as a whole: `expression` drops its conjuncts one by
+                # one.
                 if not _is_and(s.cond):
                     yield from self._delete("require", s)
                 yield from edit_field("cond", self.expression(s.cond, "require"))
@@ -105,8 +105,7 @@ class EditEnumerator:
         yield from self.expression(e)
 
     def expression(self, e: ir.Expr, kind: str = "condition") -> Iterator[tuple[ir.Expr, Edit]]:
-        """Yields each version of the expression that has one conjunct removed or an operator
-        changed.
+        """Yields each version of the expression with a conjunct removed or an operator changed.
 
         kind: the kind under which the removal of one of its own conjuncts is reported.
         """
@@ -161,6 +160,8 @@ class EditEnumerator:
         """Weakens an ad hoc quorum such as `len(votes) > n` by counting one extra member."""
         if e.op == "eq":
             return
+        # The index of the side that has to be the larger one, so that adding to it weakens the
+        # test.
         greater = 0 if e.op in ("gt", "ge") else 1
         for size in _sizes(e.args[greater]):
             args = tuple(_add_one(a, size) if i == greater else a for i, a in enumerate(e.args))
@@ -169,8 +170,10 @@ class EditEnumerator:
 
     def _other_comparisons(self, e: ir.Apply, span: Span) -> Iterator[tuple[ir.Expr, Edit]]:
         left, right = (snippet(self.source, a.span) for a in e.args)
+        # The operands have no text to describe the edit with.
         if not left or not right:
             return
+        # `==` can become `<=` or `>=` only between integers.
         if e.op == "eq" and not all(isinstance(a.type, types.Int) for a in e.args):
             return
         kinds = dict.fromkeys(OTHER_COMPARISONS[e.op], "comparison")
@@ -182,7 +185,10 @@ class EditEnumerator:
 
 
 def _sizes(e: ir.Expr) -> Iterator[ir.Expr]:
-    """Yields the subexpressions `len(S)`, for a set S, in a sum or product."""
+    """Yields the subexpressions `len(S)`, for a set S, in a sum or product.
+
+    `ir.Fit` is an implicit conversion of a number to another range, and is looked through.
+    """
     if isinstance(e, ir.Apply) and e.op == "len" and isinstance(e.args[0].type, types.Set):
         yield e
     elif isinstance(e, ir.Fit) or (isinstance(e, ir.Apply) and e.op in ("add", "mul")):

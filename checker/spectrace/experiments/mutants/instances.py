@@ -49,6 +49,7 @@ class _Survivor:
         reach new states (`more`).
         """
         outcome = self.outcome
+        # A postponed outcome has no verdict yet, but may already show that the steps differ.
         has_effect = found.has_other_steps or found.verdict in ("unnoticed", "undecided")
         if has_effect and outcome.verdict == "same":
             outcome.verdict = "unnoticed"
@@ -109,6 +110,7 @@ class InstanceTrials:
         return survives_crash(self.model.vars[str(mutant.site.key)], declaration)
 
     def _finish(self, survivor: _Survivor) -> MutantOutcome:
+        """Checks a change on the instances that postponed it, and returns its final outcome."""
         for judge in survivor.postponed:
             if judge.instance.name in self.skipped:
                 continue

@@ -48,8 +48,10 @@ from spectrace.experiments.mutants.variants import Variants
 OVERFLOW = "overflow"  # not a failure of the spec: a capacity that was guessed is too small
 FIRST_BATCH = 256  # states that are compared first; each later batch is four times as large
 
-# The columns of a summary, which describes the steps of one action from one state. It starts with
-# the words of kernels/event_fields.py, of which the last counts steps and is not compared.
+# The columns of a summary, which describes the steps of one action from one state. The action
+# itself writes the first four words (kernels/event_fields.py): the steps cut by the state
+# constraint, the first evaluation error, the violated step properties, and a count of steps. EVENTS
+# leaves that count out, as it includes self-loops.
 EVENTS = slice(0, 3)
 SUCCESSORS = 4  # their number
 SELF_LOOPS = 5
@@ -78,7 +80,11 @@ SUMMARISE = [
 
 
 class _Wrappers:
-    """Generates the functions that run the code of an instance for the selected variant."""
+    """Generates the functions that run the code of an instance for the selected variant.
+
+    `word` is the index of the word of a row that holds the selector, and `other_bits` masks the
+    rest of that word.
+    """
 
     def __init__(self, layout: StateLayout, selector: str) -> None:
         self.layout = layout
@@ -105,6 +111,8 @@ class _Wrappers:
         with fn.loop("%n") as (i, _, _):
             source = fn.word("%rows", fn.mul(i, words))
             summary = fn.word("%summaries", fn.mul(i, SUMMARY_WORDS))
+            # An action's function appends to `out` from the given index on, here 0, and writes its
+            # events to the start of the summary.
             count = self._call(fn, "%action", source, f"i64 0, ptr {summary}")
             fn.store(count, summary, SUCCESSORS)
             with self._each_successor(fn, count) as successor:
@@ -124,8 +132,7 @@ class _Wrappers:
 
     @contextmanager
     def _each_successor(self, fn: FunctionBuilder, count: str) -> Iterator[str]:
-        """Emits a loop over the successors. It is skipped if they have not fitted into the
-        buffer."""
+        """Emits a loop over the successors, which is skipped if they overflowed the buffer."""
         with fn.loop(fn.select(fn.icmp("ule", count, "%cap"), count, 0)) as (i, _, _):
             yield fn.word("%out", fn.mul(i, self.layout.words))
 
@@ -215,6 +222,12 @@ class Schema:
         return Observation(failures, outcome.stopped_by, rows, outcome.transitions, outcome.depth)
 
     def _name_event(self, event: SearchEvent) -> str:
+        """Returns the name under which a failure of the search is reported.
+
+        A "fault" is an evaluation error in an action. Any other event but a deadlock or a step
+        property is a predicate: a violated invariant, or a property that cannot be evaluated. A
+        *site* is the place of such an error.
+        """
         program = self._exploration.program
         if event.kind == "deadlock":
             return "deadlock"

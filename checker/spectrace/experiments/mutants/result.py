@@ -85,8 +85,11 @@ class Weakening(CommandResult):
     # what depends on the language
 
     def _describe(self) -> Subject:
+        """Returns the facts about the unchanged spec. `TlaWeakening` overrides this."""
         instance = self.instance
         model = instance.model
+        # Liveness, refinements and scenarios are `late` (trials.py). With all instances, every
+        # property is, since a change is dropped as soon as one instance notices it.
         groups: list[Sequence[Any]] = [instance.temporal, instance.refinements, instance.scenarios]
         if self.instances:
             groups += [model.temporal, model.refinements]

@@ -39,9 +39,12 @@ Alternatives = list[tuple[int, Any]]
 
 def can_merge(model: Model, instance: InstanceDecl, mutant: SpecMutant) -> bool:
     """Does the change mean the same in a schema as on its own?"""
-    if mutant.conditions:  # properties are evaluated without the selector
+    # An `enabled` refers to the changed action, but properties are evaluated without the selector.
+    if mutant.conditions:
         return False
-    if mutant.edit.kind == "send":  # it may also take a message from Byzantine processes
+    # What a Byzantine process may send is derived from the `send` statements of its actions. A
+    # deleted one is still there in a schema.
+    if mutant.edit.kind == "send":
         return not any(fault.kind == "byzantine" for fault in instance.faults)
     if mutant.site.kind == "variable":
         v = model.vars[str(mutant.site.key)]
@@ -140,7 +143,9 @@ class _Merger:
         merged: `old`, with the branches for other changes so far.
         """
         if isinstance(old, ir.If) and old.orelse == FALSE and isinstance(merged, ir.If):
-            # Dropping a conjunct need not copy the others, unless `merged` is already a choice.
+            # If the edit drops a conjunct, only that one is switched to true, so that the other is
+            # not copied. That needs `merged` to be the conjunction still, and not a branch on the
+            # selector around it, which is also an `ir.If` but has no span.
             is_conjunction = merged.span is not None and merged.span == old.span
             if is_conjunction and new is old.then:
                 return replace(merged, cond=self._choose(n, TRUE, merged.cond))
@@ -149,6 +154,7 @@ class _Merger:
         return self._choose(n, new, merged)
 
     def _choose(self, n: int, new: ir.Expr, old: ir.Expr) -> ir.Expr:
+        """Returns `if SELECTOR == n then new else old`."""
         return ir.If(old.type, self.is_active(n), new, old)
 
 
@@ -160,6 +166,7 @@ def _find_difference(old: Any, new: Any) -> tuple[Key, Any] | None:
     """
     if isinstance(old, tuple):
         changed = [i for i, (a, b) in enumerate(zip(old, new, strict=False)) if a is not b]
+        # A deletion shifts all later statements, so the first mismatch is the deleted one.
         if len(new) < len(old):
             return (changed[0] if changed else len(new)), None
         return changed[0], new[changed[0]]
@@ -217,7 +224,7 @@ def _find_tested_numbers(body: Block, count: int) -> set[int]:
         match e:
             case ir.Apply(op="eq", args=(ir.Read(), ir.Const(value=int(n)))):
                 numbers.add(n)
-            case ir.Read():  # binding has rewritten the test
+            case ir.Read():  # `bind` has simplified the test into another form
                 numbers.update(range(1, count + 1))
             case _:
                 for part in parts(e):

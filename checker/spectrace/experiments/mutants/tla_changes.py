@@ -62,8 +62,13 @@ class TlaMutant:
     rewrite: Rewrite
 
     def apply(self, model: Model, asserts: bool = True) -> Model:
-        """Returns the changed model. asserts: does the protocol keep its assertions?"""
+        """Returns the changed model.
 
+        asserts: whether the `Assert`s in actions stay. tla_trials.py turns them off once one has
+        failed, to find what else notices the change.
+        """
+
+        # `in_protocol` is false inside a property, until an ENABLED or a fairness condition.
         @cache
         def change(term: Term, in_protocol: bool = True) -> Term:
             if _is_assertion(term):
@@ -110,7 +115,8 @@ class _Mutator:
     def __init__(self, model: Model) -> None:
         self.model = model
         self.mutants: dict[tuple[Location, str], TlaMutant] = {}
-        self._standard = {x.name for x in model.sources[1:] if x.name.startswith("<")}  # modules
+        # The standard modules, whose sources have names in angle brackets in place of paths.
+        self._standard = {x.name for x in model.sources[1:] if x.name.startswith("<")}
         self._seen: set[Term] = set()
         self._tests = _find_tests(model)
         self._numeric = set(_find_numeric(model))
@@ -128,7 +134,8 @@ class _Mutator:
         if location and location.source.name not in self._standard:
             self._change(term, location, is_required)
         operands = term.operands
-        if term.kind is Kind.NOT and operands[0].location is location:  # `a # b` is not a `=`
+        # `a # b` is expanded to `~(a = b)` at one location. Skip that `=`, which nobody wrote.
+        if term.kind is Kind.NOT and operands[0].location is location:
             operands = operands[0].operands
         for operand in operands[:1] if term.kind is Kind.ACTION else operands:
             self.visit(operand, is_required and (term.kind is Kind.AND or self._assigns(operand)))
@@ -142,6 +149,8 @@ class _Mutator:
             mutant = TlaMutant(edit, at.definition, at.source.name, term, rewrite)
             self.mutants.setdefault((at, text), mutant)
 
+        # `location.parts` has the place of each conjunct as it was written, before definitions were
+        # expanded. Its removal is reported there.
         if term.kind is Kind.AND:
             for index, (guard, at) in enumerate(zip(term.operands, location.parts, strict=False)):
                 if self._is_guard(guard):
@@ -170,6 +179,7 @@ class _Mutator:
         return not is_test and any(map(self._is_assignment, walk([term])))
 
     def _is_guard(self, conjunct: Term) -> bool:
+        """Is a conjunct a condition that may be dropped? `Kind.EFFECT` is a call like `PrintT`."""
         is_statement = conjunct is TRUE or conjunct.kind is Kind.EFFECT or _is_assertion(conjunct)
         return not (is_statement or self._assigns(conjunct) or self._is_control_flow(conjunct))
 
@@ -186,6 +196,8 @@ class _Mutator:
         if label is None or term.kind is not Kind.EQUAL:
             return False
         left, right = term.operands
+        # The bookkeeping is the test of `pc` for the action's own label, each assignment to `pc`,
+        # and in an algorithm with procedures each assignment that involves `stack`.
         if left.kind is not Kind.NEXT:
             return _find_root(left) == "pc" and right.data == term.location.definition
         has_calls = any(x.procedure for a in self.model.algorithms for x in a.labels.values())

@@ -83,6 +83,7 @@ class GraphSearch(ModelSearch):
         yield exploration
 
     def _record(self, conclusion: TlaConclusion, found: TlaSearchResult) -> None:
+        """Fills `graph` from the result of the Python search."""
         super()._record(conclusion, found)
         graph = self.graph
         if graph is None or found.outcome != "complete":
@@ -101,6 +102,7 @@ class GraphSearch(ModelSearch):
             for step in self.inspector.list_steps(state, level)
             if self.inspector.allows_step(state, step.state, level)
         )
+        # The edges evaluate the actions once more, so `rehearse` keeps them from printing again.
         with rehearse(self.evaluator):
             graph.fill(list(map(graph.number, found.states)), edges, find_path)
 
@@ -108,7 +110,8 @@ class GraphSearch(ModelSearch):
 class _GraphExploration(TlaExploration):
     """The compiled engine's search, which fills `graph` after a complete run without a failure."""
 
-    may_split = False  # that would compile each mutant twice
+    # The search may not restart with variables stored in parts: that compiles each mutant twice.
+    may_split = False
     graph: Graph | None = None
 
     def run(self, *arguments: Any, **keywords: Any) -> TlaOutcome:

@@ -92,6 +92,7 @@ class TlaMutantRunner:
             yield self._judge(mutant, limits, graph)
 
     def _check_original(self) -> None:
+        """Raises UsageError unless the unchanged model holds and has states."""
         name = " · ".join(self.report_original().names)
         result = self._original.result
         if result.stopped_by == StopCause.STATES:
@@ -121,14 +122,14 @@ class TlaMutantRunner:
         return TlaModel(opened, {})
 
     def _search(self, model: TlaModel, limits: Limits, graph: Graph | None) -> TlaConclusion:
+        """Checks a model within the limits, and fills `graph` if one is given."""
         seconds = cap_timeout(self.options.end, self._seconds)
         end = None if seconds is None else perf_counter() + seconds
         options = SearchOptions(replace(limits, time_limit=seconds))
         search = GraphSearch(model.opened, options, end)
         search.graph = graph
         conclusion = model.complete(search.run(), options, end)
-        # The time limit of one search only leaves this mutant undecided. The overall one ends the
-        # run.
+        # The time limit of one search only leaves a mutant undecided. The overall one ends the run.
         is_own_limit = conclusion.result.stopped_by == StopCause.TIME and seconds == self._seconds
         if not is_own_limit:
             raise_if_stopped(conclusion.result.stopped_by)
@@ -170,6 +171,8 @@ class TlaMutantRunner:
                 model = model.drop_failure(found)
             elif asserts and isinstance(failure.error, AssertionFailed):
                 asserts = False
+                # Removing the assertions starts from a fresh model, so drop the earlier failures
+                # again.
                 model = reduce(TlaModel.drop_failure, dropped, self._prepare(mutant, asserts))
             else:
                 break  # no search gets past another error in an action

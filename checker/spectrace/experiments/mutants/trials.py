@@ -103,7 +103,7 @@ class MutantRunner:
                 )
             self._check_other_properties(instance, self.original)
         byzantine = [i for i, a in enumerate(instance.actions) if a.kind == "byzantine"]
-        # derived from the process's other actions, so any change may affect them
+        # Byzantine actions are derived from a process's others, so any change may affect them.
         self._byzantine = frozenset(byzantine)
         # The actions for faults, such as crashes, come after the declared ones.
         self._faults = frozenset(range(len(instance.model.actions), len(instance.actions)))
@@ -113,6 +113,7 @@ class MutantRunner:
 
     def _check_other_properties(self, instance: Instance, findings: VariantFindings) -> None:
         """Adds the violations of liveness, refinements and scenarios to `findings`."""
+        # Scenarios alone need no full search. Otherwise the ordinary check covers all three.
         if not instance.temporal and not instance.refinements:
             for scenario in instance.scenarios:
                 outcome = follow_scenario(instance, scenario, self._limits())
@@ -130,8 +131,11 @@ class MutantRunner:
             raise KeyboardInterrupt
 
     def run(self, change: SpecMutant) -> MutantOutcome:
+        """Checks one mutant, and returns its outcome."""
         if breaks_assumption(change, self.instance):
             return MutantOutcome(change, "noticed", ["assumption"])
+        # `bind` gives the changed spec the sizes of the instance. With the original's capacities
+        # (the room for values whose size the spec leaves open), it can keep the layout of states.
         try:
             instance = bind(
                 replace(change.model, capacities=self.instance.model.capacities),
@@ -144,6 +148,7 @@ class MutantRunner:
             return MutantOutcome(change, "noticed", ["no such instance"])
         if not self.variants.fits(instance):
             return self._explore_from_scratch(change, instance)
+        # If an `enabled` refers to a changed action, the properties have to be compiled anew, too.
         if change.conditions:
             variant = self.variants.recompile(instance)
         else:
@@ -173,7 +178,10 @@ class MutantRunner:
         return MutantOutcome(change, "unnoticed", more=new is not None, less=less, steps=steps)
 
     def _explore_from_scratch(self, change: SpecMutant, instance: Instance) -> MutantOutcome:
-        """Explores a change that alters the state layout, as when a message is no longer sent."""
+        """Explores a change that alters the state layout, as when a message is no longer sent.
+
+        Its states cannot be compared with the original's. If it holds, it is taken to lose states.
+        """
         result = explore(replace(instance, view=()), self._limits(), deadlock=self.deadlock)
         if result.verdict is Verdict.UNKNOWN:
             return MutantOutcome(change, "undecided")
@@ -196,8 +204,7 @@ def breaks_assumption(change: SpecMutant, instance: Instance) -> bool:
 
 
 def failure_name(result: Result) -> str:
-    """Returns the name of the failed property, or "deadlock" or "spec fault" (an evaluation
-    error)."""
+    """Returns the failed property's name, "deadlock", or "spec fault" for an evaluation error."""
     names = {Verdict.DEADLOCK: "deadlock", Verdict.SPEC_FAULT: "spec fault"}
     return names.get(result.verdict) or str(result.property)
 

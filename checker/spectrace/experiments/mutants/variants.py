@@ -63,6 +63,8 @@ class Variant(Exploration):
     """One variant, or the original.
 
     Unlike other explorations it continues after a violation, to find all false properties.
+
+    changed: the indices of the actions that may differ from the original's.
     """
 
     def __init__(
@@ -75,8 +77,7 @@ class Variant(Exploration):
     ) -> None:
         super().__init__(instance, deadlock=deadlock)
         self.changed = changed
-        # Preset these cached properties, so that `Exploration` does not compile the instance
-        # itself.
+        # Preset these cached properties, so that `Exploration` does not compile the instance.
         vars(self).update(program=program, compiled=compiled)
 
     def explore_all(self, limits: Limits) -> VariantFindings:
@@ -94,6 +95,9 @@ class Variant(Exploration):
             raise TimeLimitExceeded
         overflows = [e for e in outcome.events if self._is_overflow(e)]
         false = [self._event_name(e) for e in outcome.events if e not in overflows]
+        # A predicate has a witness if it is true in some state. That is good for a `reachable`
+        # property. Otherwise an invariant is violated there, or ("fault") a property cannot be
+        # evaluated.
         for index, predicate in enumerate(self.program.predicates):
             witness = outcome.witnesses.get(index)
             if predicate.kind == "reachable":
@@ -106,6 +110,7 @@ class Variant(Exploration):
             elif witness:
                 false.append(predicate.name)
         stopped = outcome.stopped_by
+        # A failure is a result, and no limit. But an overflow of a capacity is reported as SIZE.
         if stopped == StopCause.EVENT:
             stopped = StopCause.SIZE if overflows else None
         return VariantFindings(outcome.distinct, list(dict.fromkeys(false)), stopped)
@@ -206,6 +211,10 @@ class Variants:
     def _link(
         self, functions: ProgramCompiler, addresses: dict[str, int], engines: list[Any]
     ) -> MachineCode:
+        """Returns the compiled functions at `addresses` in the form that a search takes.
+
+        engines: the LLVM execution engines that hold their machine code.
+        """
         sites = sorted(self.sites, key=lambda s: self.sites[s])
         halts = find_halt_flags(engines)
         return MachineCode(

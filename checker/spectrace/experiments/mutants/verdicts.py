@@ -65,8 +65,6 @@ FAILURE_NAMES = {"deadlock": "deadlock", "fault": "spec fault"}
 
 @dataclass(frozen=True)
 class JudgeOptions:
-    """How instances judge changes."""
-
     counts: bool
     """Do the declared numbers of states and steps notice changes?"""
     deadlock: bool
@@ -88,15 +86,21 @@ class InstanceJudge:
     """
 
     def __init__(self, model: Model, instance: Instance, options: JudgeOptions) -> None:
+        # Changed specs are *bound*, that is, given the instance's sizes, with the original's
+        # *capacities*: the room that was guessed for values whose size the spec leaves open.
         self.model = replace(model, capacities=instance.model.capacities)
         self.instance = instance
         self.options = options
         expect = instance.expect or Expect("holds")
         self.expect = expect if options.counts else replace(expect, counts={})
         self.counts = {name: count.number for name, count in self.expect.counts.items()}
+        # The name of what should fail, as in `Observation.failures`; None if the instance should
+        # hold.
         self.expected_failure = FAILURE_NAMES.get(expect.verdict, expect.property)
         # An instance that declares its size is searched whatever that is, as `test` does.
         self.max_states = None if expect.counts else options.max_states
+        # Whether the original is known to pass `_test`, and to have its counts without symmetry.
+        # Each takes a search, and so is only verified when a change's verdict rests on it.
         self._has_checked_original = False
         self._has_counted_original = False
         self._original_states = 0
@@ -141,6 +145,7 @@ class InstanceJudge:
         try:
             bound = self._bind_schema(candidates)
         except BindError:
+            # Some change makes the whole schema invalid. Postpone those, and screen the rest.
             unbound = {id(mutant): mutant for mutant in self._find_unbindable(candidates)}
             yield from (self._outcome(mutant, POSTPONED) for mutant in unbound.values())
             yield from self.screen([m for m in candidates if id(m) not in unbound])
@@ -151,6 +156,7 @@ class InstanceJudge:
             return
         schema = Schema(bound, SELECTOR, self.options.deadlock)
         original = schema.observe(0, self._limits(self.max_states))
+        # A guessed capacity is too small even for the original, so start again with larger ones.
         if OVERFLOW in original.failures:
             self._widen()
             yield from self.screen(candidates)
@@ -191,10 +197,10 @@ class InstanceJudge:
         return bool(self.instance.temporal or self.instance.refinements or self.instance.scenarios)
 
     def _verify_original(self, original: Observation) -> None:
-        """Raises an error if the search of the unchanged instance is incomplete or not as
-        expected."""
+        """Raises an error if the search of the original is incomplete or not as expected."""
         if original.stopped_by not in (None, StopCause.EVENT):
             raise TooManyStates
+        # The expected failure may be one of liveness, say, which this search cannot see.
         may_fail_otherwise = self.expected_failure and self._has_further_properties
         is_unexpected = original.failures and self.expected_failure not in original.failures
         if is_unexpected and not may_fail_otherwise:
@@ -214,12 +220,14 @@ class InstanceJudge:
         self_loops_count = "transitions" in self.counts or self.expected_failure == "deadlock"
         if not effect or (effect == Effect.MORE_SELF_LOOPS and not self_loops_count):
             return self._outcome(mutant, POSTPONED if needs_check else "same")
+        # After `_verify_original`, only a failure can have stopped the original's search.
         if original.stopped_by:
             outcome = self._compare_failures(schema, original, mutant, n)
         else:
             outcome = self._compare_states(schema, original, mutant, n)
         if outcome.verdict == "unnoticed" and needs_check:
             outcome.verdict = POSTPONED
+        # Only self-loops differ, and no count has noticed them.
         if outcome.verdict == "unnoticed" and not has_other_steps:
             outcome.verdict = "same"
         outcome.has_other_steps = has_other_steps
@@ -235,6 +243,7 @@ class InstanceJudge:
         self, schema: Schema, original: Observation, mutant: SpecMutant, n: int
     ) -> MutantOutcome:
         """Judges by an instance that is expected to fail before all states are found."""
+        # `length` is that of a shortest counterexample, so there is no need to search much deeper.
         has_length = "length" in self.counts and not self._has_further_properties
         max_depth = self.counts["length"] + 1 if has_length else None
         changed = schema.observe(n, self._limits(self._max_changed_states(None), max_depth))
@@ -265,6 +274,7 @@ class InstanceJudge:
             changed.failures.keys() != original.failures.keys()
             and changed.stopped_by != StopCause.STATES
         ):
+            # If the instance may still fail as it should, only a check by itself can tell.
             if self.expected_failure and (
                 self._has_further_properties or self.expected_failure in changed.failures
             ):
@@ -272,6 +282,8 @@ class InstanceJudge:
             return self._outcome(mutant, "noticed", *(changed.failures or [EXPECTED_FAILURE]))
         if changed.stopped_by and declared is None:
             return self._outcome(mutant, "undecided")
+        # A count may notice a change only if the original has it. The search uses symmetry, so its
+        # rows are the orbits.
         for name, actual in (("orbits", len(original.rows)), ("depth", original.depth)):
             if self.counts.get(name, actual) != actual:
                 raise self._reject_original(f"{name} {actual:,}")
@@ -338,7 +350,8 @@ class InstanceJudge:
             if result.verdict is Verdict.UNKNOWN and declared is not None:
                 if result.distinct_states > declared:
                     return "noticed", counted
-                # a scenario may need more than the instance has
+                # The search for a scenario may need more states than the instance has, so try again
+                # without the limit that comes from the declared count.
                 if result.stopped_by == StopCause.STATES:
                     result = self._explore(instance, symmetry, None)
             if result.verdict is Verdict.UNKNOWN:

@@ -88,8 +88,7 @@ def run_plan(
         releases = [_find_released_keys(plan, release) for release in RELEASES]
         stored = store.rows([*plan.runs, *(key for keys in releases for key in keys.values())])
         missing = []
-        # For each run, the key of the row that stands for it: its own, or that of an earlier
-        # release.
+        # For each run, the key of the row that stands for it: its own, or an earlier release's.
         row_keys = []
         for key, run in plan.runs.items():
             earlier = [keys[key] for keys in releases if is_done(run, stored.get(keys[key]), retry)]
@@ -118,6 +117,7 @@ def _read_omissions(row: Row) -> list[NotChecked]:
         reason = "an earlier release has stored it without what it left out"
         return [NotChecked(Unchecked.RESULT, row["spec"], reason, "name a new --store")]
     entries = [NotChecked(**{**x, "kind": Unchecked(x["kind"])}) for x in row[OMISSIONS] or ()]
+    # `repeated_by` is the command line that repeats the run, and so has the spec's file name.
     is_tla = ".tla" in row["repeated_by"]
     return mark_intended(entries, (), DeclaredIn.CONFIGURATION if is_tla else DeclaredIn.INSTANCE)
 

@@ -40,8 +40,6 @@ TRAILING_COLUMNS = ("seconds", "started", "versions", "machine", "repeated_by", 
 
 @dataclass(frozen=True)
 class SweepRun:
-    """One run of a command."""
-
     command: str
     spec: str
     instance: str | None = None
@@ -55,9 +53,9 @@ class SweepRun:
 
 @dataclass(frozen=True)
 class SweepSetting:
-    """A setting of a command."""
+    """An option of a command. `RunKind.keys` has each under its key in the sweep's file."""
 
-    # None for an internal setting that is derived from the figures to measure.
+    # Its flag on the command line; None for an internal setting that `RunKind.choose` adds.
     flag: str | None
     # Returns the validated value, or raises UsageError.
     read: Callable[[Any], Any]
@@ -86,8 +84,6 @@ def split_commas(value: str) -> list[str]:
 
 @dataclass(frozen=True)
 class Figure:
-    """A measured quantity."""
-
     name: str
     label: str
     # "s", "B" (bytes), or empty.
@@ -169,7 +165,6 @@ def integer_reader(minimum: int, maximum: int = 1 << 62) -> Callable[[Any], int]
 
 
 def read_bool(value: Any) -> bool:
-    """Validates a boolean."""
     if not isinstance(value, bool):
         raise UsageError(f"{quote_value(value)} is neither true nor false")
     return value

@@ -4,7 +4,8 @@ A sweep executes a command many times with different arguments, and makes a tabl
 Each command is described by a `RunKind` (kind.py), whose arguments are, in order:
 
 - its name on the command line;
-- its settings: for each key of the sweep file, the equivalent flag and a validator;
+- its settings: for each key of the sweep file, the equivalent flag, a validator, and for a flag
+  without an argument the value that it stands for (False for `--no-deadlock`);
 - its *figures*, the numbers that it can measure, each with a label and a unit;
 - a function that executes one run, and returns a `Row`: a dict of the verdict and the figures;
 - a function that adds default settings, given the names of the figures that the user wants.
@@ -89,7 +90,7 @@ def _measure_check(model: Model | Path, run: SweepRun) -> Row:
     # A write to the cache of compiled code shows that the code was compiled rather than loaded.
     was_compiled = count_writes() > writes_before
     used_symmetry = settings.get("symmetry", True) and result.engine == "native"
-    if isinstance(model, Path):  # it is up to the configuration
+    if isinstance(model, Path):  # in TLA+, the configuration's SYMMETRY decides
         used_symmetry = result.symmetry
     count_figure = "orbits" if used_symmetry else "states"
     setup_figure = "compile_seconds" if was_compiled else "load_seconds"
@@ -123,8 +124,7 @@ def _check_reachable(model: Model, name: str) -> None:
 
 
 def _choose_symmetry(settings: dict[str, list[Any]], measured: set[str]) -> None:
-    """Turns symmetry reduction off if `states` is wanted, and runs both ways if `orbits` is,
-    too."""
+    """Turns symmetry reduction off if `states` is wanted, and runs both ways if `orbits` is too."""
     if "symmetry" not in settings and "states" in measured:
         settings["symmetry"] = [False, True] if "orbits" in measured else [False]
 
@@ -183,6 +183,7 @@ def _measure_prove(model: Model, run: SweepRun) -> Row:
         "prove_seconds": outcome.total,
         "length": len(outcome.trace) if outcome.trace else None,
     }
+    # The result of bounded model checking (`bmc`). The other methods give an `Inductive` proof.
     if isinstance(outcome, Bounded):
         result = outcome.report.result
         return {

@@ -35,9 +35,11 @@ class SweptModule:
         # `texts` is hashed to identify stored runs (`plan.hash_spec`), so it has to change whenever
         # their results may.
         self.texts = list(dict.fromkeys(s.text for model in models for s in model.sources))
+        # A model's second text is its configuration. Duplicates were just dropped, so if some
+        # configurations are equal, add the full list to record which.
         config_texts = [model.texts[1:2] for model in models]
         if any(config_texts.count(text) > 1 for text in config_texts):
-            self.texts.append(repr(config_texts))  # it matters which of them are equal
+            self.texts.append(repr(config_texts))
         if any(model.may_read_data for model in models):
             self.texts.append(DATA)  # the runs of earlier releases do not say what they have read
 

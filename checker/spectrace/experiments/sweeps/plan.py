@@ -72,13 +72,14 @@ class Plot:
     kind: str = "line"
     # The column that a grid's cells show.
     value: str = "verdict"
-    # The logarithmic axes.
+    # The logarithmic axes: "x", "y", "xy" or none.
     log: str = ""
+    # Only the runs that have these values, by column, are drawn.
     where: Mapping[str, Any] = field(default_factory=dict)
     title: str = ""
     x_label: str = ""
     y_label: str = ""
-    # In cm.
+    # The size in cm.
     width: float = 12.0
     height: float = 8.0
 
@@ -147,6 +148,7 @@ class PlanReader:
 
         figures = figures_of_commands(self._used_commands())
         requested = data.get("measure", [])
+        # Figures such as `messages.Prepare`. Their messages are checked once the specs are loaded.
         per_message = [
             name
             for name in _flatten(requested)
@@ -273,7 +275,7 @@ class PlanReader:
         values: list[Any],
     ) -> None:
         """Reports the values that are invalid for this spec."""
-        if fits is None or isinstance(model, SweptModule):  # then each run reports a misfit
+        if fits is None or isinstance(model, SweptModule):  # for TLA+, each run reports its own
             return
         for value in values:
             try:
@@ -302,8 +304,7 @@ class PlanReader:
         return self.loaded[spec]
 
     def _read_instances(self, path: KeyPath, given: Any, model: SweptSpec) -> list[str | None]:
-        """Returns the names of the instances to run: those given, all for "*", by default the
-        first."""
+        """Returns the instances to run: those given, all for "*", or by default the first."""
         if given == "*":
             return list(model.instances) or [None]
         if given is None:
@@ -421,8 +422,7 @@ class PlanReader:
             return default
 
     def _read_axis(self, path: KeyPath, given: Any, read: Any) -> list[Any]:
-        """Returns the distinct values of a setting, which is given as one value, a list or a
-        range."""
+        """Returns the distinct values of a setting, given as one value, a list or a range."""
         distinct: dict[tuple[type, Any], None] = {}  # keyed by type too, because True == 1
         invalid = 0
         for value in _flatten(given):
@@ -475,7 +475,10 @@ def hash_spec(model: SweptSpec, release: str | None = None) -> str:
 
 
 def _collect_texts(model: SweptSpec, release: str | None) -> list[str]:
-    """The texts of a spec, its imported modules, its run file, and the specs that it refines."""
+    """Returns the texts of a spec, its imported modules, and the specs that it refines.
+
+    They include its *run file*, the TOML file with its settings for `spectrace run`.
+    """
     if isinstance(model, SweptModule):
         return model.texts
     if release and (text := find_released_text(model, release)):

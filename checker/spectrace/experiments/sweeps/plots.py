@@ -298,6 +298,7 @@ def _draw_grids(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     parts: dict[str, list[Row]] = {}
     for row in rows:
         has_position = row.get(plot.x) is not None and row.get(plot.y[0]) is not None
+        # Sizes that the spec's `assume` excludes get no cell.
         if has_position and row["verdict"] != "impossible":
             title = ", ".join(_format_legend_entry(row, name) for name in plot.by)
             parts.setdefault(title, []).append(row)

@@ -21,7 +21,8 @@ from spectrace.experiments.sweeps.kind import Row, SweepRun
 from spectrace.experiments.sweeps.modules import SweptSpec
 from spectrace.experiments.sweeps.worker import Request
 
-# A worker imports modules from the sys.path of this process, never from the working directory.
+# The Python source with which a worker starts. It imports modules from the sys.path of this
+# process, never from the working directory.
 WORKER = """
 from spectrace.experiments.sweeps.worker import prepare_process, work
 prepare_process()

@@ -115,6 +115,7 @@ class RunStore:
         """Creates the table in a new database, and refuses one in an unknown format."""
         (stored_format,) = self.db.execute("PRAGMA user_version").fetchone()
         tables = [name for (name,) in self.db.execute("SELECT name FROM sqlite_master")]
+        # A new database has the version 0. One that has it and also has tables is not a store.
         if stored_format not in (0, FORMAT) or (tables and not stored_format):
             raise sqlite3.DatabaseError(
                 "it was written by another program, or by a later version of spectrace"
@@ -200,8 +201,8 @@ class RunStore:
 def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
     """Can the stored row be reused for this run?
 
-    Not if a file or variable that it has read has changed, if a limit that it hit was raised, or,
-    with `retry`, if it failed.
+    It cannot if a file or environment variable that the run read has changed, if a limit that it
+    hit was raised, or, with `retry`, if it failed.
     """
     if row is None or (retry and (row["verdict"] in FAILED or row["exit"] == Exit.BUG)):
         return False

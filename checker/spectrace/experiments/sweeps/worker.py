@@ -74,8 +74,7 @@ def measure_run(model: Model | Path, run: SweepRun) -> Row:
 
 
 def _row_for_error(error: Exception) -> Row:
-    """Returns the row of a run that raised. It is "impossible" if the spec's `assume` excludes
-    it."""
+    """Returns the row of a run that raised: "impossible" if the spec's `assume` excludes it."""
     failure = failure_from(error)
     verdict = "impossible" if isinstance(error, AssumptionFails) else "error"
     limit = None

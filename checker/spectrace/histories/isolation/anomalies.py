@@ -41,7 +41,7 @@ class Dependency(NamedTuple):
 
 
 @dataclass
-class Anomaly(Exception):  # the field's word
+class Anomaly(Exception):
     """Why a history does not have an isolation level."""
 
     name: str

@@ -36,7 +36,9 @@ from spectrace.histories.isolation.transactions import (
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.logs.events.expressions import MISSING
 
-MIN_CHECKS = 10  # so many checks are allowed, however long the history is
+# The search gives up after checks of MAX_TRIED_TRANSACTIONS transactions in all, but is allowed
+# this many checks however long the history is.
+MIN_CHECKS = 10
 
 Choice = tuple[tuple[Any, Any], ...]  # keys with their initial values
 
@@ -65,6 +67,7 @@ def find_anomaly_from_any_start(
         return find_anomaly(history, level, replace(known, keys=(*known.keys, *choice)), deadline)
 
     first = anomaly = check(transactions, ())
+    # There is nothing to choose if the only choice is the empty one.
     if not any(_list_choices(transactions, known)):
         return Outcome(anomaly, None, [])
     suspects: set[int] = set()
@@ -81,7 +84,9 @@ def find_anomaly_from_any_start(
     if first is None or not choice:
         return Outcome(None, None, [])
     values = " and ".join(f"{key_text(key)} began with {abbreviate(x)}" for key, x in choice[:3])
-    if first.name in ("G1a", "G1b"):  # a dirty read is far likelier than the coincidence
+    # Without the choice, an aborted (G1a) or intermediate (G1b) write was read. That is far
+    # likelier than a key that happened to begin with the same value, so the result is inconclusive.
+    if first.name in ("G1a", "G1b"):
         return Outcome(None, f"{first.description}, unless {values}; give --initial", [])
     return Outcome(None, None, [f"this assumes that {values} (also written in the history)"])
 

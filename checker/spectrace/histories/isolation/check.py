@@ -47,11 +47,12 @@ from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.linearize import Subhistory
 from spectrace.histories.objects.store import StoreObject, components
 
-# If values are written more than once: the most transactions, over all choices of who read whom.
+# The limit on the choices of sources that are tried, times the number of transactions.
 MAX_TRIED_TRANSACTIONS = 500_000
-FEW_TRANSACTIONS = 8  # with more, real time is asked first who read whom
-MAX_CONFIGURATIONS = 2_000_000  # of the search for a strict serialization, as by default
-FIRST_CONFIGURATIONS = 50  # for each transaction, before the sources of reads are tried
+# With ambiguous sources and more transactions than this, a short strict search comes first.
+FEW_TRANSACTIONS = 8
+MAX_CONFIGURATIONS = 2_000_000  # that the search for a strict serialization may visit
+FIRST_CONFIGURATIONS = 50  # for each transaction, in that first short search
 
 Readers = dict[Writer, list[Transaction]]  # for each version of one key, who has read it
 
@@ -101,6 +102,7 @@ def _is_strictly_serializable(
     transactions: list[Transaction], initial: InitialValues, limit: int
 ) -> bool:
     """Is the history known to be strictly serializable, which implies every level?"""
+    # With --any-initial, the shortcut is not tried.
     if initial.anything:
         return False
     operations = [t.operation for t in transactions if t.status != "fail"]
@@ -198,8 +200,10 @@ class _History:
             version = Run(key.key, before, before, readers.get(before, []))
             for edge in version.precede(Run(key.key, after, after, []), is_inferred=False):
                 graph.add(edge)
-        # The run with the initial version precedes all other writes.
         initial, *others = runs
+        # The run with the initial version precedes all other writes, including the leftover
+        # successors (`stale`). The edges are inferred if that run ends in a successor, whose place
+        # no read of a list shows.
         stale = [Run(key.key, w, w, []) for w in successors.values()]
         for run in others + stale:
             for edge in initial.precede(run, is_inferred=initial.last in preceded):
@@ -229,6 +233,7 @@ def _find_successors(
                 reader in unordered
                 and (rival := successors.setdefault(source, reader)) is not reader
             ):
+                # Either order of the two rivals gives a cycle, so one of them is shown.
                 overwrites = Dependency("ww", rival, reader, key.key, is_inferred=True)
                 raise name_cycle([overwrites, Dependency("rw", reader, rival, key.key, True)])
     return successors

@@ -114,6 +114,7 @@ class DependencyGraph:
         visits = 0
         for component in graphs.find_components(self.edges, self.edges.__getitem__, min_size=2):
             for start in sorted(node for node in component if node % 2 == 0):
+                # No cycle is shorter than 2, as `add` ignores self-loops.
                 if best and (len(best) == 2 or visits > MAX_VISITS):
                     return name_cycle(best, len(best) == 2)
                 cycle, work = self._cycle_through(start, component, len(best) or len(component) + 1)
@@ -125,8 +126,7 @@ class DependencyGraph:
     def _cycle_through(
         self, start: int, nodes: set[int], bound: int
     ) -> tuple[list[Dependency], int]:
-        """Returns a shortest cycle through `start` within `nodes`, and the number of edges
-        followed.
+        """Returns a shortest cycle through `start` within `nodes`, and a count of the edges tried.
 
         The cycle is empty if there is none with fewer than `bound` dependencies.
         """
@@ -152,8 +152,7 @@ class DependencyGraph:
         return cycle[::-1], work
 
     def _dependencies(self, node: int) -> Iterator[tuple[int, Dependency]]:
-        """Yields the targets and dependencies from a node. The step from start to commit is
-        free."""
+        """Yields a node's targets and dependencies; for a start, also those of its commit."""
         for target, edge in self.edges[node].items():
             if edge is None:
                 yield from self._dependencies(target)

@@ -70,6 +70,8 @@ def order_runs(
     for index, part_groups in groups_by_part.items():
         part = _Part(graph.restrict(parts[index]), part_groups, transactions, deadline)
         try:
+            # A conflict is a smaller `_Part` in which every order already gives a cycle. If the
+            # heuristic gives up, the whole part takes its place.
             conflict = part.find_conflict()
         except TooManyOrders:
             if is_strict():
@@ -89,8 +91,7 @@ class _Part(OpenOrders):
     deadline: float | None
 
     def solve(self) -> Anomaly | None:
-        """Returns an anomaly if every order gives a cycle, else None. Adds forced edges to
-        `graph`."""
+        """Returns an anomaly if every order gives a cycle. Adds the forced edges to `graph`."""
         pair_count = sum(len(group) * (len(group) - 1) // 2 for group in self.groups)
         if len(self.graph.edges) > MAX_NODES or pair_count > MAX_PAIRS:
             raise TooManyOrders
@@ -101,20 +102,19 @@ class _Part(OpenOrders):
                 guess = self._guess()
                 if guess.sort() is not None or self._has_solution(pairs):
                     return None
+                # Every order gives a cycle. The one for the order of real time is reported.
                 return guess.find_anomaly()
             pairs = still_open
         return self.graph.find_anomaly()
 
     def _time(self, node: int) -> int:
-        """Returns the real time of a node: the response for a commit, if known, or else the
-        call."""
+        """Returns a node's real time: the response for a commit, if known, or else the call."""
         operation = self.transactions[node // 2].operation
         is_commit = node == self.graph.commit(self.transactions[node // 2])
         return operation.ret if is_commit and operation.known else operation.call
 
     def _guess(self) -> DependencyGraph:
-        """Returns the graph with the runs in the order of real time, as far as dependencies
-        allow."""
+        """Returns the graph with the runs in the order of real time, where dependencies allow."""
         position = {node: i for i, node in enumerate(self.graph.sort(self._time) or ())}
         graph = self.graph.copy()
         for a, b in self.list_neighbors(position):
@@ -149,6 +149,7 @@ class _Part(OpenOrders):
                 continue
             for edge in forced:
                 source, target = self.graph.ends(edge)
+                # An edge that a path already implies is not needed.
                 if not reachable[source] >> position[target] & 1:
                     self.graph.add(edge)
         return still_open

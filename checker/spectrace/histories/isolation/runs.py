@@ -84,6 +84,7 @@ class OpenOrders:
         return [edge for edge in a.precede(b) if self.graph.ends(edge)[0] in self.graph.edges]
 
     def edges(self, a: Run, b: Run) -> list[Edge]:
+        """Returns the same as `dependencies`, as pairs of nodes."""
         return [edge for edge in map(self.graph.ends, a.precede(b)) if edge[0] in self.graph.edges]
 
     def list_neighbors(self, position: dict[int, int]) -> Iterator[Pair]:
@@ -125,6 +126,7 @@ class OpenOrders:
         raise TooManyOrders
 
     def _restrict(self, pairs: list[Pair], nodes: set[int]) -> Self:
+        """Returns the subproblem with only these pairs of runs, on `nodes` and their writers."""
         writers = [run.first for pair in pairs for run in pair if run.first]
         nodes = {*nodes, *map(self.graph.start, writers), *map(self.graph.commit, writers)}
         return replace(self, graph=self.graph.restrict(nodes), groups=list(map(list, pairs)))
@@ -163,6 +165,8 @@ class OpenOrders:
         # The sort is stable, so the order stays topological.
         position = {node: i for i, node in enumerate(sorted(order, key=latest.__getitem__))}
 
+        # The slack of an order is the time left for the tightest of its edges. It is negative if
+        # that edge contradicts the recorded times.
         def find_slack(pair: Pair) -> int:
             return min(latest[target] - earliest[source] for source, target in self.edges(*pair))
 

@@ -63,6 +63,7 @@ class Transaction:
 
 def hashable(value: Any) -> Any:
     """Returns a dict key that is equal for the spellings of one value, such as 1, 1.0 and "1"."""
+    # Other values become their JSON text in a tuple, which cannot collide with a string.
     if type(value) is str or type(value) is float:
         value = normalize(value)
     return value if type(value) is int or type(value) is str else (identity_name(value),)
@@ -112,6 +113,7 @@ def has_observed_write(transactions: list[Transaction]) -> bool:
 
 
 def _read(number: int, operation: ClientOperation, written: set[str]) -> Transaction:
+    # `done` is true if it has committed. `written` has the values that the history writes.
     txn, done = read_transaction(operation, written)
     if txn.expects:
         raise UsageError(

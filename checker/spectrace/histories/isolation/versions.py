@@ -158,6 +158,11 @@ def _possible_writers(accesses: _KeyAccesses) -> list[Transaction]:
 
 
 def _register_versions(accesses: _KeyAccesses, initial: InitialValues, empty: Any) -> KeyVersions:
+    """Finds the possible sources of each read of a register. Raises Anomaly.
+
+    empty: the value for which null stands.
+    """
+
     def identify(value: Any) -> Any:
         return hashable(empty if value is None else value)
 
@@ -168,6 +173,7 @@ def _register_versions(accesses: _KeyAccesses, initial: InitialValues, empty: An
     first = identify(_initial_value(accesses, initial))
     for reader, value, own_writes in accesses.reads:
         identity = identify(value)
+        # A read after the transaction's own write depends on no other transaction.
         if own_writes:
             own = accesses.writes[reader][own_writes - 1]
             if identity != identify(own):
@@ -205,6 +211,7 @@ def _unexplained_read(accesses: _KeyAccesses, reader: Transaction, value: Any) -
 
 
 def _list_versions(accesses: _KeyAccesses) -> KeyVersions:
+    """Finds the order of a list's appends and the source of each read. Raises Anomaly."""
     versions = KeyVersions(accesses.key, _possible_writers(accesses))
     appenders = _find_appenders(accesses)
     reads = [(reader, _as_list(accesses, reader, value), n) for reader, value, n in accesses.reads]
@@ -247,8 +254,11 @@ def _identify_items(items: list[Any]) -> list[Any]:
 
 
 def _find_appenders(accesses: _KeyAccesses) -> dict[Any, Transaction]:
-    """Maps each item to the transaction that appended it; to an aborted one only if no other
-    did."""
+    """Maps each item to the transaction that appended it.
+
+    An aborted transaction may repeat an item. The aborted ones come last, so they never displace
+    another appender.
+    """
     appenders: dict[Any, Transaction] = {}
     for writer, items in accesses.writes.items():
         for item in items:

@@ -68,9 +68,10 @@ def list_assumed(history: History) -> Iterator[NotChecked]:
 
 
 def _list_always_read(history: History) -> set[str]:
-    """Returns the fields that are read wherever they occur: of synonyms, the first that is
-    present."""
+    """Returns the fields that are read wherever they occur: of synonyms, the first present."""
     groups: list[tuple[str, ...]] = [fields.NAMES, fields.CLIENTS, fields.KEYS]
+    # With one line for each operation, these always give its argument and result. Where calls and
+    # replies are separate lines, that is sure only of `value`, and only if it has no rival.
     if history.time_fields:
         groups += [fields.ARGUMENTS, fields.ANSWERS]
     elif history.fields.isdisjoint({*fields.ARGUMENTS, *fields.ANSWERS} - {"value"}):
@@ -80,10 +81,11 @@ def _list_always_read(history: History) -> set[str]:
 
 
 def _find_unread(operations: list[ClientOperation], name: str) -> str | None:
-    """Returns the place of the first line in which a field has a value that was not used, or
-    None."""
+    """Returns the place of the first line with an unused value in this field, or None."""
     is_value = name in VALUE_FIELDS
     for op in operations:
+        # x is the field's value in the call, and y that in the reply. The reply matters only if the
+        # operation is known to have taken effect, and y is no copy of x.
         x = op.at.data.get(name)
         if not (x is None or (is_value and x is op.given) or _is_read(op, op.at.data, name)):
             return op.at.place
@@ -142,8 +144,7 @@ def _list_unused_parts(operations: list[ClientOperation]) -> Iterator[NotChecked
 
 
 def _list_spare(f: str, taken: tuple[str, ...], is_reply: bool, *names: str) -> list[str]:
-    """Returns those of `names` that are not read, in an argument or (`is_reply`) an envelope of
-    `f`."""
+    """Returns the unread ones of `names`, the fields of an argument or (`is_reply`) an envelope."""
     parts = dict.fromkeys(map(fields.field_name, names))
     read: list[str | None] = list(map(fields.field_name, taken))
     if is_reply:

@@ -13,6 +13,9 @@ Test tools log the same call in different forms. These all write 1 to the key x:
 Each part is taken from the first of its usual field names that the line has. Flat histories are
 read a column at a time, which is faster, and others line by line. What the values mean is decided
 later, in history_values.py. The lists of names, such as ARGUMENTS and ANSWERS, are in fields.py.
+
+`kind(f)` is "r", "w", "append", "cas" or "txn" for the operations of a key-value store. A line with
+a field `number` is taken for a request in a *record*, the log that `spectrace run` writes.
 """
 
 from __future__ import annotations
@@ -77,11 +80,11 @@ def read_responses(spans: list[TimedOperation], columns: Columns, statuses: list
 
 
 def settle_columns(spans: list[TimedOperation], names: set[str]) -> list[str]:
-    """Says which fields have the arguments and the results. Raises UsageError if that is unclear.
+    """Returns notes for the report on which fields have the arguments and the results.
 
     A line is read from the first such field that it fills. That must be the same one for all
     operations of one name in a file, since `"result": null, "response": 1` may be either a read of
-    no value or a read of 1.
+    no value or a read of 1. Raises UsageError otherwise.
     """
     calls = [span.operation for span in spans]
     answered = [span.operation for span in spans if span.status == "ok"]
@@ -128,6 +131,8 @@ def read_calls(columns: Columns, process_fields: tuple[str, ...]) -> list[Client
     processes = columns.first(process_fields)
     names = columns.first(NAMES)
     is_nested = any(dict in set(map(type, columns.first([name]))) for name in ("input", "value"))
+    # These need `split_call` for each line: a call inside an object, a record, a `cas` with fields
+    # for its old and new value, and an operation that is numbered or not named.
     if is_nested or columns.has_any(("number", *OLD)) or set(map(type, names)) != {str}:
         return list(map(_operation, columns.rows, columns.lines, processes))
     given = columns.first_filled((*ARGUMENTS, NEW[0]))
@@ -194,6 +199,8 @@ def _unpack_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tu
     """
     parts = normalize_fields(given)
     taken = set[str]()
+    # The inner name counts if there is no outer one, if both agree, or if only the inner one is a
+    # known operation. The inner key counts if the name did, or if no outer key contradicts it.
     name = first_name(parts, (*NAMES, "type", "kind"))
     if name and (
         not is_named or parts[name] == f or (is_operation(parts[name]) and not is_operation(f))
@@ -204,6 +211,8 @@ def _unpack_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tu
     if name and (taken or key is None or parts[name] == key):
         key = parts[name]
         taken.add(name)
+    # The remaining fields are the argument. Whether a single one, as in `{"amount": 5}`, stands for
+    # its value is decided later, for the whole history (`SoleField`).
     rest = {k: v for k, v in given.items() if field_name(k) not in taken}
     if len(rest) != 1:
         return f, key, rest if rest or not taken else None

@@ -92,7 +92,10 @@ def _is_observed(operations: list[ClientOperation]) -> bool:
 
 
 def _observes(operation: ClientOperation) -> bool:
-    """Can this operation contradict the state of the object?"""
+    """Can this operation contradict the state of the object?
+
+    An update can only if its logged result is compared, and a transaction only if it reads.
+    """
     if not operation.known:
         return False
     if not UPDATES.isdisjoint(possible_actions(operation.f)):

@@ -49,8 +49,7 @@ def table_lines(table: CsvTable) -> list[LogLine]:
 
 
 def _cells_with_own_spaces(table: CsvTable, names: dict[str, str]) -> set[str]:
-    """Returns the cells whose spaces are data: in appended texts, or where they tell values
-    apart."""
+    """Returns the cells whose spaces are data: in appended texts, or to tell values apart."""
     rows = [{names[column]: cell for column, cell in row.items()} for _, row in table.rows]
     if _appends_texts(table, names):
         return {cell for cells in rows for name, cell in cells.items() if name in VALUES}
@@ -130,6 +129,7 @@ def _appends_texts(table: CsvTable, names: dict[str, str]) -> bool:
         row.get(c, "").strip().lower() == "append" for _, row in table.rows for c in operations
     ):
         return False
+    # If some cell is a JSON list, the appends are to lists.
     return not any(cell.startswith("[") for _, row in table.rows for cell in row.values())
 
 
@@ -148,6 +148,7 @@ def _cells_that_stay_text(table: CsvTable, names: dict[str, str]) -> set[str]:
             if cells.get(name):
                 written[name].add(cells[name])
         if "cas" in _possible_actions(cells):
+            # The new value of a `cas` may also be inside a cell `[old, new]`.
             match cell_value(fields.first(cells, fields.ARGUMENTS, "")):
                 case [_, str(new)] if fields.is_placeholder(new):
                     written["new"].add(new)

@@ -67,7 +67,8 @@ class HistoryClock:
     def __init__(self, units: dict[str, dict[str, int]], uncertainty: float = 0.0) -> None:
         self.units = units
         self.uncertainty = uncertainty
-        self.margin = round(uncertainty * 5e8) * 10 ** (TICK_PLACES - 9)  # half of the uncertainty
+        # Half of the uncertainty in ticks, rounded to nanoseconds.
+        self.margin = round(uncertainty * 5e8) * 10 ** (TICK_PLACES - 9)
         # the unit of times in all other fields, guessed from the first such time
         self.places: int | None = None
         self.dated = False  # the times are Unix times or dates
@@ -94,8 +95,7 @@ class HistoryClock:
         )
 
     def read_all(self, columns: Columns, name: str) -> list[int | None]:
-        """Returns the time in a field for each line; all None for the name "". Raises
-        UsageError."""
+        """Returns each line's time in a field; all None for the name "". Raises UsageError."""
         values = columns.first([name] if name else [])
         numbers = [x for x in values if x is not None]
         if not numbers:
@@ -150,6 +150,8 @@ class HistoryClock:
             return None
         units = self.units[line.file]
         if (number := _number(x)) is not None:
+            # A duration without a unit gets that of the times, if these are Unix times or dates.
+            # But a fraction of a nanosecond shows that it has another one.
             is_below_nanoseconds = self.places == 9 and number != int(number)
             if name not in units and (not self.dated or is_below_nanoseconds):
                 raise UsageError(f"{line.place}: the unit of `{name}` is unknown", UNIT_HINT)
@@ -251,11 +253,14 @@ def find_interval_fields(columns: Columns) -> tuple[str, str, str] | None:
 
     Returns None if calls and responses have separate lines. Raises UsageError.
     """
+    # TIMES has the pairs of names for a start and an end, FIRST and LAST their halves, STAMPS names
+    # like `time`, and LENGTHS those of durations. Two times are preferred to a duration.
     for names in (TIMES, [(a, b) for a in (*FIRST, *LAST, *STAMPS) for b in LENGTHS]):
         for a, b in names:
             if not {a, b} <= columns.names:
                 continue
             both = next((x for x in columns.lines if a in x.data and b in x.data), None)
+            # Fields such as `request` and `response` may hold the messages, and not their times.
             if both is None or any(isinstance(both.data[x], dict | list) for x in (a, b)):
                 continue
             if a in STAMPS:

@@ -14,6 +14,8 @@ The register has no delete, so what a delete becomes depends on its reply:
 A reply does not always show which it is: `true` may also mean "done". Likewise, the argument of
 `acquire` may name a lock or its owner. Such a case adds to `history.questions`. ../api.py then
 checks a second reading, with the other meaning, and asks the user if the verdicts differ.
+
+`kind(f)` is "r", "w", "append", "cas" or "txn" for the operations of a key-value store.
 """
 
 from __future__ import annotations
@@ -68,6 +70,7 @@ def read_deletes(history: History, check_results: bool | None) -> None:
         subject = f"the results of `{first.f}`, such as {example},"
         what = f"{place}: {subject}"
         is_register = not any(kind(op.f) in ("txn", "append") for op in operations)
+        # Only `deletable_register` can check replies, and only if they are flags or written values.
         can_check = is_register and (are_flags or bool(distinct & written))
         # Replies that are all true, or all 0, may only acknowledge; 0 and 1 may be deleted values.
         is_evident = "false" in distinct or (distinct == {"0", "1"} and "0" not in written)
@@ -126,6 +129,7 @@ def _find_deletes(operations: list[ClientOperation]) -> list[ClientOperation]:
     deletes = []
     for operation in candidates:
         key = identity_name(operation.key)
+        # In a single line, `"value": true` is the delete's reply, and not an argument.
         if key in written and type(operation.given) is bool and operation.has_result_as_argument:
             operation.given = None
         is_on_store = key in written or (operation.key is None and written and key not in sets)
@@ -219,6 +223,7 @@ def _find_possible_name(operation: ClientOperation) -> Any:
 def read_decrements(history: History) -> None:
     """Turns a decrement by an amount into the addition of its negative."""
     for operation in _select_actions(history.operations, "decrement"):
+        # Its `value` may be the counter's new value, and not an amount.
         if operation.has_result_as_argument:
             continue
         amount = normalize(operation.given)

@@ -47,8 +47,7 @@ class ReplyMeanings:
     own_results: Collection[tuple[str, str]] = ()  # of the user's object: see `name_result`
 
     def apply(self, history: History, spans: list[TimedOperation]) -> None:
-        """Gives the operations with these replies the outcome "ok", and states that in the
-        report."""
+        """Gives the operations with these replies the outcome "ok", and reports that."""
         if not (self.null_reply or self.own_results):
             return
         used = set()
@@ -70,8 +69,7 @@ class ReplyMeanings:
             history.omissions.append(entry)
 
     def _find_null_reply(self, operation: ClientOperation) -> str | None:
-        """Returns the entry of `null_reply` that is a read's reply, or occurs in it as whole
-        words."""
+        """Returns the entry of `null_reply` that is a read's reply, or is in it as whole words."""
         reply = _find_dropped_reply(operation, False) if _may_return_null(operation) else None
         if reply is None or reply in self.null_reply:
             return reply
@@ -181,8 +179,9 @@ def _list_errors(operation: ClientOperation) -> list[Any]:
 def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | None:
     """Returns what a dropped reply says besides its outcome, such as "404".
 
-    Returns None if it says nothing about the object, or never came. is_custom: the object is a spec
-    of the user's.
+    Returns None if it says nothing about the object, or never came.
+
+    is_custom: the object is a spec of the user's.
     """
     if operation.done is None:
         return None
@@ -192,6 +191,7 @@ def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | No
     if is_word and is_custom:  # the user's object may return it
         return str(answer)
     statuses = [data.get(name) for name in fields.OUTCOMES]
+    # `said` collects the informative parts of the reply, of which the first is returned.
     said = _list_errors(operation)
 
     # This comes first, as a text may quote a key: "connection_limit not found".
@@ -201,6 +201,8 @@ def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | No
     if any(NO_REPLY.search(str(x)) for x in (*statuses, *said)):
         is_error_page = any(type(x) is int for x in said) and type(answer) is str
         return value_text(answer) if _has_value(operation) and not is_error_page else None
+    # A query's reply may mean a missing key or hold a value. That of an update matters only if it
+    # leaves open whether the object has refused it.
     if is_query(operation):
         said += [x for x in statuses if str(x).lower() in ERROR_WORDS]
         is_result = not (is_word or fields.is_blank(answer) or data.get("unknown"))

@@ -44,7 +44,7 @@ class WrittenObjects:
         return isinstance(x, dict) and value_text(x) in self.texts
 
     def are_envelopes(self, results: Sequence[Any]) -> bool:
-        """Are the objects among these results of one kind of operation envelopes?"""
+        """Are the results of one kind of operation envelopes? Each must be an object or null."""
         if any(x in self or not isinstance(x, dict) for x in results if x is not None):
             return False
         objects = [x for x in results if x is not None]

@@ -87,6 +87,7 @@ FIRST = tuple(dict.fromkeys(a for a, _ in TIMES))
 LAST = tuple(dict.fromkeys(b for _, b in TIMES))
 LENGTHS = ("duration", "latency", "elapsed", "took", "response_time")
 STAMPS = ("time", "ts", "timestamp")
+# The names that `field_name` also recognises with a unit or a suffix such as `_time`.
 KNOWN = {*NAMES, *CLIENTS, *FIRST, *LAST, *LENGTHS, *STAMPS}
 # The decimal places of each unit of time.
 UNITS = {
@@ -114,6 +115,7 @@ END |= dict.fromkeys(("failed", "failure", "exception", "crash", "crashed", "can
 OUTCOMES = ("type", "status", "outcome")
 ERRORS = ("error", "err", "exception")
 KEYWORDS = {*NAMES, *KINDS, *OUTCOMES, *CLIENTS}  # fields whose values are words, not data
+# The names that `field_name` recognises as they are, without removing a suffix.
 OTHER_FIELDS = {*KEYS, *CALL_IDS, *ARGUMENTS, *ANSWERS, *CHANGED, *OLD, *NEW, *ERRORS, *KEYWORDS}
 
 PLACEHOLDERS = {"null", "nil", "<nil>", "(nil)", "<null>", "(null)", "none", "undefined"}
@@ -183,8 +185,7 @@ def _snake_case(key: str) -> str:
 
 @lru_cache(maxsize=4096)
 def field_name(key: str) -> str:
-    """Returns the standard name of a field: `client_id` for `ClientId`, `start` for
-    `Start time (ms)`.
+    """Returns a field's standard name: `client_id` for `ClientId`, `start` for `Start time (ms)`.
 
     An unknown name only loses a leading colon, or is lowered if it begins with a capital.
     """
@@ -224,8 +225,7 @@ def find_answer(data: dict[str, Any]) -> str | None:
 
 
 def find_flag(reply: Any) -> Any:
-    """Returns the value of the field that says whether a reply had an effect; MISSING without
-    one."""
+    """Returns the value of the field that says whether a reply had an effect, or MISSING."""
     if not isinstance(reply, dict):
         return MISSING
     return first(normalize_fields(reply), (*CHANGED, "ok"), MISSING)
@@ -307,6 +307,8 @@ def outcome_of(data: dict[str, Any], line: LogLine) -> str:
         if name not in data or is_blank(reported := data[name]):
             continue
         outcome = parse_outcome(reported)
+        # A literal "ok" is final. After other signs of success, such as `"type": "return"` or the
+        # status 200, a later field may still report an error.
         if outcome in ("fail", "info") or reported == "ok":
             return outcome or "ok"
         if outcome is None and name != "type":

@@ -89,12 +89,12 @@ def read_history(
     initial: Sequence[Any] = (),
     meanings: ReplyMeanings | None = None,
 ) -> History:
-    """Reads a history from one or more files.
+    """Reads a history from one or more files. Raises UsageError.
 
     `whole`: do not split pairs into key and value.
     `uncertainty`: the maximum clock skew between clients, in seconds.
     `initial`: the values that the object holds at first.
-    `meanings`: the replies that are results, although they look like failures. Raises UsageError.
+    `meanings`: the replies that are results, although they look like failures.
     """
     logs = [logs] if isinstance(logs, Log) else logs
     try:
@@ -138,6 +138,8 @@ def _read(
         history.omissions += _normalize_lines(lines)
         columns = Columns(lines)
     history.fields = set(columns.names)
+    # The fields in `read_fields` are not reported as unread. A record has only those that spectrace
+    # has written itself.
     if _is_record(history):
         history.read_fields |= history.fields
     elif {"i", "at"} <= history.fields:  # `spectrace extract` says where each line comes from
@@ -245,6 +247,7 @@ def _real_time_positions(history: History, columns: Columns, clock: HistoryClock
     if events and not stamp and (history.several or clock.uncertainty):
         what = "with several files or clocks, each call and response needs a `time`"
         raise UsageError(f"{events[0].place}: {what}", HINT)
+    # Jepsen's `index` and the `number` of a record show that the lines are in their real order.
     is_numbered = any("index" in x.data or "number" in x.data for x in events)
     if not is_numbered:
         check_not_rounded(columns, stamp)
@@ -281,6 +284,7 @@ def _list_call_ids(history: History, events: Columns) -> list[Any]:
             history.read_fields.add(name)
             return ids
     ids = events.first(PROCESSES)
+    # Porcupine's events have an `id` and no `type`. A record numbers the requests of each client.
     for index, data in enumerate(events.rows if events.has_any(("id", "number")) else ()):
         if "id" in data and "type" not in data:
             ids[index] = data["id"]
@@ -309,6 +313,7 @@ def _read_events(history: History, columns: Columns, clock: HistoryClock) -> lis
     calls = columns.select([x and kind in BEGIN for x, kind in zip(is_of_client, kinds)])
     spans = list(map(TimedOperation, read_calls(calls, PROCESSES), repeat(0)))
 
+    # Pair the responses with their calls. `spans` has the calls in the order of their lines.
     uncalled = iter(spans)
     pending: dict[Any, TimedOperation] = {}
     answered = []
@@ -358,6 +363,8 @@ def _find_client_events(
 
 
 def _read_event_responses(spans: list[TimedOperation], responses: Columns) -> None:
+    """Completes each span from its response, once both are seen to name the same operation."""
+
     def read_status(line: LogLine) -> str:
         status = END[_event_kind(line.data) or ""]
         return outcome_of(line.data, line) if status == "ok" else status
@@ -401,6 +408,7 @@ def _check_same_operation(operation: ClientOperation, response: LogLine) -> None
         in_response = response.data.get(name)
         if is_blank(in_call) or is_blank(in_response) or is_same(in_call, in_response):
             continue
+        # A response may have a name of its own, or a synonym of its call's.
         if names is NAMES and (
             not is_operation(in_response)
             or possible_actions(in_response)[0] in possible_actions(operation.f)
@@ -476,6 +484,7 @@ def _rank_times(history: History, spans: list[TimedOperation], margin: int) -> N
     spans = sorted(spans, key=attrgetter("begin"))
     answered = [span for span in spans if span.end is not None]
     begins = [span.begin for span in spans]
+    # Only the order matters, so the whole widening is added to the end.
     ends = [span.end + 2 * margin for span in spans if span.end is not None]
     history.order_lost = bool(ends) and 0 <= min(ends) - begins[-1] < 2 * margin
     # Each distinct time gets an even rank, and a response that rank plus one. So a call at the same

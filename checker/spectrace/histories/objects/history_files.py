@@ -37,6 +37,7 @@ def read_lines(log: Log) -> Iterator[LogLine]:
     """Yields the objects in a file, with their places. Raises UsageError, RecursionError."""
     data = log.bytes()
     first = data.lstrip()[:1]
+    # `{'` begins the text of a Python dict, which is left to the reader of JSON lines.
     if first in (b"{", b"[") and not _is_json(data) and not data.lstrip().startswith(b"{'"):
         yield from _edn(log, data)
     elif first == b"[":
@@ -65,6 +66,7 @@ def _indented_object(log: Log, data: bytes) -> list[LogLine]:
 
     Returns that object as a single line, or an empty list for any other file.
     """
+    # FRAME matches a data frame that pandas has written as one JSON object.
     if not re.match(rb"\s*\{[ \t]*[\r\n]", data) or FRAME.match(data):
         return []
     try:

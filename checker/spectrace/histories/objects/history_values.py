@@ -12,6 +12,9 @@ the whole history, by what it writes.
 
 Keys are found in the same way. The argument `[3, 7]` means the value 7 for the key 3 only if no
 operation has a key of its own, and all arguments are such pairs.
+
+`kind(f)` is "r", "w", "append", "cas" or "txn" for the operations of a key-value store. A result is
+`explicit` if it is from a field such as `result`, and not from `value`.
 """
 
 from __future__ import annotations
@@ -42,6 +45,7 @@ from spectrace.histories.objects.transactions import (
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.look_alikes import is_same
 
+# The operations for which a result such as "timeout" is taken for their outcome.
 CHANGING = {"write", "append", "cas", "enqueue", "add", "remove", "acquire", "release"}
 
 
@@ -71,6 +75,7 @@ def read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
     _read_success_flags(answered)
     if not is_plain:
         _open_envelopes(answered, written)
+    # Without a time of return, the outcome is unknown, and the result would go unchecked.
     for operation in [s.operation for s in answered if s.end is None and s.status == "ok"]:
         is_query = operation.given in (None, MISSING) or is_read(operation.f)
         if operation.answer and (operation.explicit or is_query):

@@ -57,8 +57,7 @@ class InitialValues:
         return {identity_name(key): value for key, value in reversed(self.keys)}
 
     def list_unused(self, keys: Iterable[Any]) -> list[NotChecked]:
-        """Returns a warning if a value is given for a key that is not among `keys`, as by a
-        typo."""
+        """Returns a warning if a value is given for a key that is not among `keys`."""
         used = {name for key in keys for name in _list_spellings(key)} if self.keys else set()
         unused = ", ".join(name for name in self._by_name if name not in used)
         text = f"--initial: no operation has the key {unused}"
@@ -75,5 +74,6 @@ class InitialValues:
 
 
 def _list_spellings(key: Any) -> Iterable[str]:
+    """Returns the names that --initial may use for a key, such as `k` for `[store, k]`."""
     spellings = (key, str(key), key[-1]) if isinstance(key, NestedKey) else (key, str(key))
     return map(identity_name, spellings)

@@ -50,12 +50,12 @@ class Level:
 
     number: int  # the index of the operation that returns
     bit: int  # its bit in the bit sets
-    # (bit, class, index, is read-only) of each open operation that returns now or later
+    # (bit, class, index, is read-only) of each pending operation, in the order of their responses
     pending: list[tuple[int, int, int, bool]]
     unanswered: int  # unanswered operations called so far, without read-only ones
-    # state → bits of the operations that are allowed there and change nothing
+    # A cache: state → bits of the operations that are allowed there and change nothing
     unchanging: dict[int, int] = field(default_factory=dict)
-    # class → bits of the operations that it hides
+    # A cache: class → bits of the operations that are unobservable right before it
     unobservable: dict[int, int] = field(default_factory=dict)
 
 
@@ -80,7 +80,7 @@ class LinearizationResult:
     level: int = 0  # the furthest that was reached
     # (state, operations that took effect) of the configurations at that level
     ends: list[tuple[int, OrderLink | None]] = field(default_factory=list)
-    # the visited configurations, by level
+    # the visited configurations: by level, and then by the state and `before` (see Row)
     seen: list[dict[tuple[int, int], list[Taken]]] = field(default_factory=list)
 
 
@@ -125,11 +125,13 @@ class LookAhead(Protocol):
         answered: Sequence[int | None],
         first: Sequence[int],
     ) -> Callable[[int, int], int] | None:
-        """A function that gives the first level at which one state may follow another, if any.
+        """Returns a function `(state, next state)` → the first level at which that step is allowed.
 
-        A state must last until all operations that read it have been called. `since`, `answered`:
-        the levels of the calls and responses of the operations in `classes`. `first`: the initial
-        states.
+        Returns None if the object has no such rule. For example, a state must last until all
+        operations that read it have been called.
+
+        `since`, `answered`: the levels of the calls and responses of the operations in `classes`.
+        `first`: the initial states.
         """
 
 
@@ -162,13 +164,14 @@ class Subhistory:
         self.classes = [obj.operation(operation) for operation in operations]
         # The indices of the unanswered operations that may write; the n-th has the bit n.
         self.unanswered: list[int] = []
-        self.since: dict[int, int] = {}  # operation → the first level at which it is open
+        self.since: dict[int, int] = {}  # operation → the first level after its call
         self.levels = self._make_levels()
         self.unanswered_of_class: dict[int, int] = {}  # class → bits of its unanswered operations
         for n, i in enumerate(self.unanswered):
             c = self.classes[i]
             self.unanswered_of_class[c] = self.unanswered_of_class.get(c, 0) | 1 << n
-        # Does some unanswered operation read the state?
+        # Does some unanswered operation read the state? A class hides itself only if it overwrites
+        # without reading, so `not hides(c, c)` is the test for that, here and below.
         self.state_is_read = any(not obj.hides(c, c) for c in self.unanswered_of_class)
         # `answered` maps an operation to the level of its response. `effects` is the cache of
         # `_unanswered_effects`.
@@ -233,10 +236,13 @@ class Subhistory:
         while high - low > 1:
             middle = (low + high) // 2
             verdict = self._search_from_start(limit, middle, self._make_rule(middle)).verdict
+            # A search that hits its limit counts as explained. That affects only which response is
+            # blamed.
             if verdict == "reject":
                 high = middle
             else:
                 low = middle
+        # Search once more for the configurations at the level `low`, which the report shows.
         result = self._search_from_start(limit, high, self._make_rule(low))
         if result.level < low or not result.ends:
             result = self._search_from_start(limit, low, self._make_rule(low))
@@ -298,13 +304,18 @@ class Subhistory:
         without: int = -1,
         rule: SuccessorRule | None = None,
     ) -> LinearizationResult:
-        """Searches depth first for a configuration at the level `until`."""
+        """Searches depth first for a configuration at the level `until`.
+
+        `without`: the index of an operation to leave out, or -1.
+        """
         result = LinearizationResult("reject", 0, seen=[{} for _ in range(until)])
         while stack:
             row = stack.pop()
             level, (applied, free, used), state, link, before, unanswered = row
             if level == until:
                 return LinearizationResult("accept", result.configurations, level, [(state, link)])
+            # Such a row is only a reminder to try the unanswered operations, after all else has
+            # failed.
             if unanswered:
                 stack += self._after_unanswered(row, rule)
                 continue
@@ -365,6 +376,8 @@ class Subhistory:
                 order = OrderLink(link, current.number, state, length, level, early=True)
             taken = applied & ~current.bit, free & ~current.bit, used
             answered = [(level + 1, taken, state, order, NO_UNANSWERED, False)]
+        # Just in time: nothing else takes effect once this response is explained. But a free
+        # operation that writes may also take effect now, with a visible result.
         if applied & current.bit or (
             free & current.bit and self.object.reads_only(self.classes[current.number])
         ):
@@ -375,6 +388,7 @@ class Subhistory:
         if current.unanswered:
             rows.append((level, (applied, free, used), state, link, before, True))
         for bit, c, i, read_only in reversed(current.pending):
+            # A step that changes nothing is not taken here, as `_search` has marked it as free.
             if not read_only and not applied & bit and i != without:
                 unobservable = (free | self._unobservable(current, c)) & ~(applied | bit)
                 taken = applied | bit, unobservable, used
@@ -390,6 +404,7 @@ class Subhistory:
         current = self.levels[level]
         length = link.length + 1 if link else 1
         rows: list[Row] = []
+        # The unanswered operations that have been called, and have not taken effect yet.
         unused = (1 << current.unanswered) - 1 & ~used
         state_is_read = self.state_is_read or any(
             not read_only and not applied & bit and not self.object.hides(c, c)
@@ -401,6 +416,8 @@ class Subhistory:
                 i = self.unanswered[first.bit_length() - 1]
                 done = free | self._unobservable(current, self.classes[i]) & ~applied
                 for s in successors:
+                    # The new state is of use only if some update depends on the state, or if it
+                    # makes a pending operation such as a read possible.
                     is_needed = state_is_read or self._unchanging(current, s) & ~(applied | done)
                     if is_needed and (rule is None or rule.allows(level, state, s)):
                         longer = OrderLink(link, i, s, length, level)
@@ -448,8 +465,7 @@ class Subhistory:
         return None
 
     def _unanswered_effects(self, state: int, before: int) -> list[tuple[int, list[int]]]:
-        """Returns the bits and the next states of each class of unanswered operations that
-        applies."""
+        """Returns the bits and next states of each unanswered class that can change a state."""
         effects = self.effects.get((state, before))
         if effects is None:
             by_class = (
@@ -475,7 +491,7 @@ class Subhistory:
 
 
 def _bit(level: Level, number: int) -> int:
-    """The bit of an open operation, 0 if it is not open."""
+    """Returns the bit of the operation with this index; 0 if it is not pending."""
     return next((bit for bit, _, i, _ in level.pending if i == number), 0) if number >= 0 else 0
 
 
@@ -485,6 +501,7 @@ def _add_new(
     """Adds a configuration, unless a known one leaves at least the same choices."""
     applied, free, used = taken
     done = applied | free
+    # A configuration with `before` set has fewer moves, so one without it may dominate it, too.
     settled = seen.get((state, NO_UNANSWERED), ())
     visited = seen.setdefault((state, before), [])
     for group in (settled, visited) if settled is not visited else (visited,):

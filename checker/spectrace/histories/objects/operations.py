@@ -1,10 +1,11 @@
-"""The data that `spectrace linearizable` works on: the operations of clients, and a history of
-them.
+"""The data that `spectrace linearizable` works on: clients' operations, and a history of them.
 
-An operation is a call and its reply, read from one or two lines of a log. The line `{"client": 0,
-"op": "write", "key": "x", "value": 1, "start": 0, "end":
-10}` has the name `f` "write", the key "x" and the argument `given` 1. Its outcome is one of three,
-as in Jepsen:
+An operation is a call and its reply, read from one or two lines of a log. The line
+
+    {"client": 0, "op": "write", "key": "x", "value": 1, "start": 0, "end": 10}
+
+has the name `f` "write", the key "x" and the argument `given` 1. Its outcome is one of three, as in
+Jepsen:
 
     "ok"     it took effect before its reply, and is called `known`
     "fail"   it had no effect, and is moved to `History.aborted`
@@ -28,7 +29,7 @@ from spectrace.logs.files.lines import LogLine
 from spectrace.logs.look_alikes import is_same
 
 NEVER = 1 << 62  # the time of a response that does not come
-DECLARE = "name it in --not-checked"
+DECLARE = "name it in --not-checked"  # ends the remedy of an entry of `not_checked`
 
 
 def doubt(
@@ -114,7 +115,7 @@ class History:
     several: bool = False  # it was read from several files
     unread: tuple[str, ...] = ()  # fields that could be keys, if no operation has one
     fields: set[str] = field(default_factory=set)  # of all lines
-    time_fields: tuple[str, ...] = ()  # of operations with two times
+    time_fields: tuple[str, ...] = ()  # (start, end, duration), if each operation is one line
     order_lost: bool = False  # only the uncertainty of the clocks makes all operations overlap
     guesses: list[str] = field(default_factory=list)  # how it was read, for the report
     has_custom_object: bool = False

@@ -65,6 +65,10 @@ class PlainRegister:
         return find_order(_answer(intervals), state, _after_text if has_texts else _after, limit)
 
     def _read(self, operations: list[ClientOperation]) -> list[Interval]:
+        """Returns the intervals of the operations, without unanswered reads. Raises _NotPlain.
+
+        It sets `parameters` as the spec would, so that account.py sees what was compared.
+        """
         names = {operation.f for operation in operations}
         actions = {f: x for f in names for x in ACTIONS[self.name] if x in possible_actions(f)}
         intervals = []
@@ -106,9 +110,9 @@ def _may_have_failed(operation: ClientOperation) -> bool:
 def _answer(intervals: list[Interval]) -> list[Interval]:
     """Returns the intervals with a guess for each unknown outcome.
 
-    A write took effect if its value is read and nobody else wrote it, and then gets the response
-    time of the first such read. Other ones are dropped. Any guess is sound, since such a write may
-    take effect at any time after its call, or never.
+    A write took effect if its value is read and no completed operation wrote it. It then gets the
+    response time of the first such read. Other ones are dropped. Any guess is sound, since such a
+    write may take effect at any time after its call, or never.
     """
     known = [interval for interval in intervals if interval[0] != NEVER]
     if len(known) == len(intervals):
@@ -122,13 +126,13 @@ def _answer(intervals: list[Interval]) -> list[Interval]:
 
 
 def _after(value: Any, call: Call) -> tuple[Any, ...]:
-    """Returns the register's value after a call, as a tuple that is empty if the call does not
-    fit."""
+    """Returns the register's value after a call as a tuple, which is empty if it does not fit."""
     action, compared, written = call
     if action == "write":
         return (written,)
     if action == "differ":
         return () if is_same(value, compared) else (value,)
+    # Values of different types may still be the same, as 1 and "1" are.
     if value != compared and (type(value) is type(compared) or not is_same(value, compared)):
         return ()
     return (value if action == "read" else written,)

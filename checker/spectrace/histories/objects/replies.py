@@ -12,6 +12,9 @@ The reply fills in what the reads returned, in one of three forms:
     "ok"                              it only acknowledges, which suffices if no step reads
 
 Any other reply is a UsageError, since a read that is not compared could hide a violation.
+
+A step is `(kind, key, value)`. `kind(f)` is "r", "w", "append", "cas" or "txn". An operation is
+`known` if it surely took effect. An *outer key* is one that a whole transaction has.
 """
 
 from __future__ import annotations
@@ -77,7 +80,10 @@ def _warn_of_shared_keys(transactions: Sequence[ClientOperation]) -> list[NotChe
 
 
 def list_written(operations: Sequence[ClientOperation]) -> set[str]:
-    """The arguments of the single operations, which a write may return."""
+    """Returns the arguments of all operations but transactions, as `identity_name` writes them.
+
+    A write may return such a value, which is then not taken for an error message.
+    """
     return {identity_name(op.given) for op in operations if kind(op.f) != "txn"}
 
 
@@ -180,7 +186,11 @@ def _is_same_step(called: tuple[str, Any, Any], repeated: tuple[str, Any, Any]) 
 
 
 def _may_return(step: tuple[str, Any, Any], result: Any) -> bool:
-    """Is this a result of a step that took effect, and not a failure or a malformed step?"""
+    """Is this a result of a step that took effect, and not a failure or a malformed step?
+
+    A write may return its value. A result like `["r", "x", 1]` for a read of x is a repeated step
+    in a reply that is otherwise not of that form, and is refused.
+    """
     if step[0] != "r" and is_same(result, step[2]):
         return True
     if isinstance(result, list) and len(result) > 1 and kind(result[0]) == step[0]:

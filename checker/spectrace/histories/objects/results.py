@@ -62,7 +62,8 @@ def is_unstated(operation: ClientOperation) -> bool:
 def succeeded(operation: ClientOperation) -> bool:
     """Returns the result of an operation that answers true or false, such as a `cas`.
 
-    Without a result it is true, since false would have been logged as a failure. Raises UsageError.
+    An explicit truth value counts first, and then a field such as `success`. Without a result it is
+    true, since false would have been logged as a failure. Raises UsageError.
     """
     envelope = operation.answer if operation.envelope is None else operation.envelope
     reported = operation.answer

@@ -63,10 +63,11 @@ class CallReader(ABC):
         }
         replies = [op.answer for op in operations if not results.is_echo(op)]
         self.result_fields = {name for x in objects_in(replies) for name in x}
-        # The operations whose lines have real results in the field of the argument.
+        # The names of the operations that have, at least once, a number other than their argument
+        # in the reply's `value`. For these, a `value` that equals the argument is a result too, and
+        # no echo.
         self.answering = {op.f for op in operations if op.known and _has_implicit_result(op)}
-        # The operations that state a result at least once. For these, a reply without one is an
-        # error.
+        # The names of those that state a result at least once, and so have to do that always.
         self.stating = {op.f for op in operations if op.known and not results.is_unstated(op)}
 
     @abstractmethod
@@ -204,6 +205,7 @@ class CallReader(ABC):
         It is MISSING only for an update that could return a number, and is merely acknowledged.
         """
         kind = self._classify_result(action)
+        # What was unwrapped as an envelope is the result itself if the spec returns such records.
         if operation.envelope is not None and self._is_structure(
             action.types["result"], operation.envelope
         ):
@@ -211,16 +213,21 @@ class CallReader(ABC):
             return operation.envelope
         is_update = not self.changes_nothing(action)
         is_echo = has_parameters and results.is_echo(operation)
+        # In an operation of one line, the echo is just the argument's own field.
         is_absent = operation.answer is MISSING or (is_echo and operation.done is operation.at)
         if kind is bool:
             if is_absent and not is_update and operation.changed is MISSING:
                 raise results.missing_result(operation)
+            # No result counts as true. For a spec of the user's, that is an error if other replies
+            # have one, and is reported as an assumption unless the reply is an echo in a line of
+            # its own.
             if self.is_custom and results.is_unstated(operation):
                 if operation.f in self.stating:
                     raise results.missing_result(operation)
                 if operation.done is operation.at or not results.is_echo(operation):
                     operation.assumed += ("result",)
             return results.succeeded(operation)
+        # An update such as `add` need not log its number. The result is left open then.
         if kind is int and is_update:
             if (
                 is_absent
@@ -251,7 +258,11 @@ def _has_implicit_result(operation: ClientOperation) -> bool:
 
 
 def _order_fields(operation: ClientOperation, names: list[str]) -> tuple[str, ...]:
-    """The fields of an argument in the order of the parameters. Raises UsageError."""
+    """Returns the fields of an argument in the order of the parameters. Raises UsageError.
+
+    They are matched by name, or as the old and new value of a `cas`. Failing that, they keep their
+    order, unless a field has the name of a parameter at another position.
+    """
     fields = {action_key(k): k for k in operation.given}
     keys = [action_key(name) for name in names]
     if all(key in fields for key in keys):

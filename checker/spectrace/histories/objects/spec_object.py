@@ -119,8 +119,7 @@ class SpecObject(CallReader):
         return self.read_value(self.machine.variables[name], plain)
 
     def anything(self, operations: list[ClientOperation]) -> list[int]:
-        """Returns the initial states for `--any-initial`. Raises UsageError unless it is
-        overridden.
+        """Returns the initial states for `--any-initial`; by default, raises UsageError.
 
         These are the usual ones, plus one for each value that occurs in these operations.
         """
@@ -178,8 +177,7 @@ class SpecObject(CallReader):
         return self._number(s)
 
     def look_at(self, c: int) -> None:
-        """Does nothing, as `state` shows all variables. `StoreObject` selects the keys to show
-        here."""
+        """Does nothing, as `state` shows all variables. (`StoreObject` selects its keys here.)"""
 
     def call(self, operation: ClientOperation, c: int) -> str:
         """An operation with its arguments and result, for messages."""

@@ -18,6 +18,9 @@ What the whole history has *observed*, that is, read or expected in a condition,
   it may never have happened. If it stays, its unobserved values are merged into one.
 - If [1, 2, 3] is ever read from a key that is only appended to, then 3 cannot be appended to [1].
   That order is refused at once, and not only at the read.
+
+A transaction (`Txn`) has conditions `expects`, as (key, value), and `steps`, as (kind, key, value)
+with the kind "r", "w" or "append". Here all keys and values in them are numbers.
 """
 
 from __future__ import annotations
@@ -65,6 +68,7 @@ class StoreObject:
     ) -> None:
         written = list_written(operations)
         replies = [read_transaction(operation, written) for operation in operations]
+        # Only a history with appends has lists. In any other, a JSON array is a single value.
         self.lists = any(step[0] == "append" for txn, _ in replies for step in txn.steps)
         # The tables that give values, keys and classes their numbers, each with its inverse.
         self.values: dict[Any, int] = {None: NIL}
@@ -87,6 +91,7 @@ class StoreObject:
         self.keys_of_failed_conditions: set[int] = set()
         steps = [step for c in self.call_of.values() for step in c.txn.steps]
         self.appended_keys = {k for step_kind, k, _ in steps if step_kind == "append"}
+        # The (key, value) pairs that are written or initial.
         self.written = {(k, v) for step_kind, k, v in steps if step_kind == "w"}
         given = map((initial or InitialValues()).of, self.spellings)
         first = {k: self._value(None if x is MISSING else x) for k, x in enumerate(given)}
@@ -139,6 +144,10 @@ class StoreObject:
         return needed
 
     def _may_be_observed(self, call: StoreCall) -> bool:
+        """May the operations that are needed so far have seen a write or append of this one?
+
+        A failed condition does not show which value it met, so any write to its key counts.
+        """
         seen = {"w": self.read, "append": self.items, "r": set[tuple[int, int]]()}
         return self._can_succeed(call) and any(
             (k, v) in seen[step_kind] or (step_kind != "r" and k in self.keys_of_failed_conditions)
@@ -146,7 +155,10 @@ class StoreObject:
         )
 
     def _can_succeed(self, call: StoreCall) -> bool:
-        """Can the conditions of an operation hold at all?"""
+        """Can the conditions of an operation hold at all?
+
+        An expected value must be written or initial, unless it is null or appends may build it.
+        """
         return all(
             v == NIL or k in self.appended_keys or (k, v) in self.written
             for k, v in call.txn.expects
@@ -195,6 +207,7 @@ class StoreObject:
         if operation.known:
             return call
         unobserved = self._number(UNOBSERVED, msgspec.Raw(b"?"))
+        # Only plain writes are merged, and not to keys that are appended to.
         seen = self.read | {
             (k, v)
             for step_kind, k, v in call.txn.steps
@@ -301,8 +314,7 @@ class StoreObject:
         return sorted(set(readers.values()))
 
     def _outcome(self, state: int, call: StoreCall, contradicted: set[int]) -> tuple[int, ...]:
-        """Runs a transaction, and returns the next state; nothing if it contradicts its logged
-        reply.
+        """Runs a transaction, and returns the next state; nothing if it contradicts its reply.
 
         `contradicted` gets the keys whose lists would differ from what is read of them.
         """
@@ -316,10 +328,12 @@ class StoreObject:
             before = read(key)
             after = new[key] = self._append(before, item)
             prefixes, last = self.required_prefixes.get(key, ((), NIL))
+            # Until the longest list that was read is complete, each append must continue it.
             if before in prefixes and before != last and after not in prefixes:
                 diverged.append(key)
 
         read_values = call.txn.run(read, new.__setitem__, append)
+        # A condition is false. That fits unless the reply says that it held.
         if read_values is None:
             return () if call.done else (state,)
         reads = zip(call.read_values, read_values, strict=True)
@@ -385,6 +399,7 @@ class StoreObject:
             items.append(self._plain(item))
         if not items:
             return x
+        # x is what the appends began with: nothing, or a value that is no list.
         return items[::-1] if x is None else [x, *items[::-1]]
 
 

@@ -55,6 +55,7 @@ def list_unread_fields(history: History, verdict: str) -> Iterator[NotChecked]:
     answered = [op for op in operations if op.ret != NEVER and op.done]
     replies = Columns([op.done for op in answered if op.done], history.fields)
     has_values = any(kind(op.f) == "r" and op.answer is not None for op in answered)
+    # Each field is reported once, for the first reply in which it says something.
     for name in sorted(replies.names - WITHOUT_REPLY - set(history.time_fields)):
         for operation, value in _list_unused(answered, replies, name):
             if _is_unread(operation, name, has_values):
