@@ -102,7 +102,6 @@ def _is_strictly_serializable(
     transactions: list[Transaction], initial: InitialValues, limit: int
 ) -> bool:
     """Is the history known to be strictly serializable, which implies every level?"""
-    # With --any-initial, the shortcut is not tried.
     if initial.anything:
         return False
     operations = [t.operation for t in transactions if t.status != "fail"]
