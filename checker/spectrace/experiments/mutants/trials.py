@@ -103,7 +103,7 @@ class MutantRunner:
                 )
             self._check_other_properties(instance, self.original)
         byzantine = [i for i, a in enumerate(instance.actions) if a.kind == "byzantine"]
-        # Byzantine actions are derived from a process's others, so any change may affect them.
+        # A Byzantine action may copy the handler of the forged message, so it is always recompiled.
         self._byzantine = frozenset(byzantine)
         # The actions for faults, such as crashes, come after the declared ones.
         self._faults = frozenset(range(len(instance.model.actions), len(instance.actions)))
