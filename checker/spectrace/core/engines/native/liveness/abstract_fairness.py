@@ -121,6 +121,8 @@ class AbstractFairnessChecker:
         possible: for each abstract state, whether the condition is enabled.
         met: for each abstract step, whether it fulfils the condition.
         """
+        # To violate weak fairness, the cycle STAYS among the states that enable the condition. For
+        # strong fairness it may go anywhere, but VISITS such a state.
         enabled = possible[self.image]
         stays = np.ones(len(enabled), bool) if condition.strong else enabled
         marks = (stays * (g.BEGINS | g.STAYS) | enabled * g.VISITS).astype(np.uint8)

@@ -40,8 +40,7 @@ class EdgeChunk(NamedTuple):
 
 
 def run_in_chunks(pool: Pool, items: range, work: Work) -> int:
-    """Runs `work` on all items, in the threads of a pool. Returns the first item that is not
-    done."""
+    """Runs `work` on all items, in the threads of a pool. Returns the first item not done."""
     parts = 1 if pool.threads == 1 else CHUNKS_PER_THREAD * pool.threads
     size = max(MIN_CHUNK, -(-len(items) // parts))
     pending = deque(items[first : first + size] for first in range(0, len(items), size))

@@ -30,7 +30,7 @@ GRAPH_KERNELS = get_kernels("liveness/graph")
 CYCLE_KERNELS = get_kernels("liveness/cycles")
 
 # variables of a labelled program (see edges.py)
-FAIR = "fair#"
+FAIR = "fair#"  # the fairness of a step: 0 for none, 1 for weak, 2 for strong
 LABEL = "label#"
 FIRST_CAP = 4 * g.BATCH  # initial capacity of the successor buffer
 FIRST_TABLE_ROWS = 1 << 10  # initial capacity of the tables of labels and of permutations
@@ -77,7 +77,10 @@ class RowTable:
 class LabelledActions(KernelArguments):
     """The actions of a labelled program as the kernels call them, with buffers for one thread.
 
-    words: the length of a row without its labels.
+    The array `q` has their addresses, in the fields of kernels/liveness/graph_fields.py (here `g`).
+
+    expand: the address of the compiled function that writes the successors of a state.
+    words: the length of a state, without the fairness and the label that follow it.
     symmetric: make the successors canonical.
     """
 
@@ -125,6 +128,8 @@ class EdgeCollector:
         self._permutations = RowTable(permutations.words)
         self._numbers = np.zeros(0, np.int32)  # of its permutations among all
         self._progress = allocate_private(g.AT_FIELDS)
+        # The fields of the stored states. With symmetry, this copy gets the thread's own scratch
+        # space for canonical forms.
         self._p = search.partition.p.copy()
         if caller.symmetric:
             kernel = search.kernel
@@ -133,9 +138,10 @@ class EdgeCollector:
             self._p[k.PLAN] = self._plan.address
 
     def collect(self, first: int, idle: Array) -> EdgeChunk:
-        """The targets, and with symmetry the perms, of as many states as `idle` has entries.
+        """Returns the edges of the states from `first` on, as many states as `idle` has entries.
 
-        They are fewer if the search is halted.
+        They are fewer if the search is halted. The columns are the targets and, with symmetry, the
+        numbers of the permutations. `idle` gets 1 for each state without a fair step.
         """
         caller = self.caller
         at = self._progress

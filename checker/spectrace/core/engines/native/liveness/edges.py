@@ -50,7 +50,7 @@ from spectrace.core.spec.typed.operators.table import apply
 from spectrace.core.spec.typed.renaming import close_under_renamings
 from spectrace.core.spec.typed.values import Id, Rec
 
-DEGREE = types.Int(0, 2)
+DEGREE = types.Int(0, 2)  # the type of FAIR: no fairness, weak or strong
 MAX_ELEMENTS = 255  # identities that can be tracked from state to state
 MAX_LABELS = 50_000  # including their images under renaming
 
@@ -108,6 +108,10 @@ class LivenessGraph:
     edge_perms: with symmetry, the index of each edge's permutation in `permutations`.
     idle: for each state, whether it has no fair step, so that a behaviour may stop there.
     labels: the table of the labels that occur.
+    kinds: for each kind of label, the index of its action and its fairness.
+    permutations: for each one, the number that each of the `elements` gets.
+    partition: the stored states. Its array `p` describes them to the kernels.
+    caller: the labelled program with buffers for one thread, which its array `q` describes.
     """
 
     def __init__(self, exploration: Exploration, without_faults: bool = False) -> None:
@@ -133,6 +137,7 @@ class LivenessGraph:
         expand = exploration.compile_further(program, self.row_layout).addresses["expand"]
         settings = expand, len(program.actions), self.row_layout, self.words, self.symmetric
         make_caller = partial(LabelledActions, *settings)
+        # A step is one edge for each fairness condition of its action.
         max_labels = max([1, *(len(a.fair) for a in self.instance.actions)])
         self._build(make_caller, exploration.outcome.transitions * max_labels)
         if not is_whole:
@@ -153,6 +158,7 @@ class LivenessGraph:
 
     def _build(self, make_caller: Callable[[], LabelledActions], max_edges: int) -> None:
         size = 4 * (max_edges + 1)  # of the targets, and of the perms
+        # A state takes 8 bytes in `ends`, and one in `idle`.
         self.reserve_memory(9 * self.count + size * (1 + self.symmetric))
         self.idle = np.zeros(self.count, np.uint8)
         self.ends = np.zeros(self.count + 1, np.int64)
@@ -180,6 +186,7 @@ class LivenessGraph:
         self.size = self.peak = sum(
             x.nbytes for x in (self.ends, self.idle, self.targets, self.edge_perms)
         )
+        # The kernel numbers an identity within its sort. `permutations` numbers it among all.
         offsets = np.zeros(1, np.int64)
         if self.symmetric:
             offsets = np.repeat(self._offsets, list(self.instance.sorts.values()))
@@ -258,7 +265,7 @@ class LivenessGraph:
 
     def condition(self, label: Rec) -> FairnessCondition:
         """The fairness condition that a step of this label fulfils."""
-        n, fairness = self.kinds[int(label.name.split()[1])]
+        n, fairness = self.kinds[int(label.name.split()[1])]  # the name is "label 3", for kind 3
         a = self.instance.actions[n]
         return FairnessCondition(
             a.name, a.process, fairness.strong, None if fairness.joint else label.values

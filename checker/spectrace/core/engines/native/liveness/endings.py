@@ -70,6 +70,7 @@ class EndingCycles:
         if len(entries):
             self._find_components(entries)
             self.is_start[entries] = self.component[entries] != NO_COMPONENT
+            # Stuttering forever satisfies the ending where no condition is enabled.
             for _, enabled, _ in self._conditions:
                 entries = entries[~truths.in_states(enabled, entries)]
             self.is_start[entries] = True
@@ -111,6 +112,8 @@ class EndingCycles:
                 suspects = states[is_untaken[component[states]]]
                 is_unfair[suspects[truths.in_states(pair.enabled, suspects)]] = True
             states = states[is_candidate[component[states]]]
+            # A component without unfair states is accepted. The others are split again without
+            # them.
             must_refine = np.zeros(count + 1, bool)
             must_refine[component[is_unfair]] = True
             fair = states[~must_refine[component[states]]]
@@ -192,7 +195,11 @@ class EndingCycles:
         return self._enabled[state]
 
     def _label_block(self, state: int) -> None:
-        """Evaluates the conditions in the block of states that contains `state`."""
+        """Fills `_enabled` and `_steps` for the block of states that contains `state`.
+
+        A step is its target with the conditions that it takes. Only those within a component are
+        listed.
+        """
         truths = self.truths
         first = state - state % BLOCK_STATES
         last = min(first + BLOCK_STATES, truths.count)

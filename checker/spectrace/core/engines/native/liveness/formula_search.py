@@ -73,6 +73,7 @@ class FormulaSearch:
                 yield cycles, product.stems(nodes, cycles.is_start)
 
     def _collect_stem_letters(self, tableau: Tableau) -> Letters:
+        """Returns the letter of each state, or of each edge if some atom is about steps."""
         truths = self.truths
         atoms = tableau.stem_atoms
         if not any(atom.is_action for atom in atoms):

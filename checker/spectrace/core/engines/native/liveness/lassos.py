@@ -50,7 +50,7 @@ NODE_BYTES = 40  # approximate memory per node
 
 
 class LassoFinder:
-    """The fair lassos of a graph."""
+    """Finds fair lassos in a `LivenessGraph` (edges.py), for one set of marks at a time."""
 
     def __init__(self, edges: LivenessGraph) -> None:
         self.edges = edges
@@ -69,10 +69,11 @@ class LassoFinder:
         marked VISITS infinitely often.
 
         marks: one for each node; modified in place.
-        moves: see kernels/liveness/cycles.py.
+        moves: moves[perm, case] is the case after an edge with that permutation.
         left_out: for each edge, whether the lasso must avoid it once it has begun. Such an edge
             still counts as enabled for fairness.
-        may_begin_in_cycle: see `Shape`.
+        may_begin_in_cycle: the stem may end before a node marked BEGINS, if the cycle has one.
+            That can give a shorter lasso.
         """
         edges = self.edges
         targets = edges.targets
@@ -97,9 +98,8 @@ class LassoFinder:
 
     @cached_property
     def _exchanged(self) -> tuple[Array, int]:
-        """The image of each label under each adjacent transposition, and the number of
-        orbits of labels. The table has no columns if all orbits are trivial.
-        """
+        """Returns the image of each label under each swap of adjacent identities, and the number of
+        orbits of labels. The table has no columns if no renaming changes a label."""
         if self.edges.symmetric:
             _, exchanged = self.edges.exchanged
             orbit_count = len(find_orbits(exchanged.tolist()))
@@ -108,8 +108,11 @@ class LassoFinder:
         return np.zeros((self.edges.labels.count, 0), np.int32), self.edges.labels.count
 
     def mark_fair(self, marks: Array, zone: Array, targets: Array, moves: Array) -> None:
-        """Marks the nodes that a fair behaviour can visit infinitely often, by refining strongly
-        connected components.
+        """Marks as RECURRENT the nodes of the fair components that have a node marked VISITS.
+
+        `zone` must be 1 for the nodes to consider, and -1 for the others. Each pass finds the
+        components of one zone, `generation`, and gives the next zone to the nodes that have to be
+        split again.
         """
         edges = self.edges
         n = len(zone)
@@ -118,6 +121,7 @@ class LassoFinder:
         exchanged, orbit_count = self._exchanged
         strong = any(f.strong for _, f in edges.kinds)
         tracks_identities = orbit_count < len(exchanged)
+        # A component has at least two nodes, unless a renaming gives a node an edge to itself.
         bounds = np.empty(n // (1 if edges.symmetric else 2) + 2, np.int64)
         found = Components(zone, np.zeros(n, np.int32), np.empty(n, np.int32), bounds)
         pending, path, indices = (np.empty(n, np.int32) for _ in range(3))
@@ -148,7 +152,7 @@ class LassoFinder:
             while status := CYCLE_KERNELS.mark_fair(
                 graph, found, steps, classes, marks, count, generation + 1, unresolved, at
             ):
-                self.search.check_halt(status == g.BUFFER_FULL)
+                self.search.check_halt(status == g.BUFFER_FULL)  # raises for the other one, HALTED
                 edges.caller.enlarge(2 * int(at[g.NEED]))
             self.search.check_halt(True)  # the kernel misses a halt in its last steps
             todo = unresolved[: at[g.REMAINING]]
@@ -165,7 +169,7 @@ class LassoFinder:
         cases = moves.shape[1]
         if not (marks & (g.STOPS | g.RECURRENT)).any():
             return
-        before = np.zeros(n, np.int32)
+        before = np.zeros(n, np.int32)  # gets each node's predecessor + 1; -1 where a path begins
         queue = np.empty(n, np.int32)
         starts = np.zeros(MAX_EXHAUSTIVE_STEPS, np.int64)
         graph = edges.make_graph(targets, moves)
@@ -186,7 +190,11 @@ class LassoFinder:
             yield self._stem(int(node), [], walk)
 
     def _stem(self, node: int, path: list[int], walk: GraphWalk) -> list[int]:
-        """A shortest path to a node, continued by `path`: edges in reverse order."""
+        """Returns the positions of a shortest path to a node, continued by `path`.
+
+        `path` has edges in reverse order. The way to the node follows the parents that the search
+        stored, and so may use edges that the lasso must avoid later.
+        """
         edges = self.edges
         state, case = divmod(node, walk.cases)
         while (parent := int(edges.parents[state])) != NO_PARENT:

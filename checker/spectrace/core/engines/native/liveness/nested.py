@@ -34,10 +34,10 @@ from spectrace.core.spec.semantics.lasso import CycleSearch, Lasso, keep_shorter
 
 
 class NestedSearch:
-    """The search for one group of cases.
+    """Checks a nested formula for one group of cases, which the symmetry renames to each other.
 
-    moves: how the permutations map the cases.
-    truth: the values of an atom in all nodes.
+    moves: moves[perm, case] is the case after an edge with that permutation.
+    truth: gives the values of an *atom*, a condition on states in the formula, in all nodes.
     """
 
     def __init__(self, finder: LassoFinder, moves: Array, truth: Callable[[Atom], Array]) -> None:
@@ -76,7 +76,11 @@ class NestedSearch:
     def _improve(
         self, best: Lasso | None, product: Product, ending: Ending, tableau_nodes: list[int]
     ) -> Lasso | None:
-        """The shorter of `best` and the lassos with this ending."""
+        """Returns the shorter of `best` and the lassos with this ending.
+
+        The ending has no `pairs`: those stand for strong fairness, which is not part of a spec's
+        formula.
+        """
         self.edges.search.check_halt(True)
         stays = self._evaluate(ending.stay)
         is_entry = product.reached(tableau_nodes) & stays
@@ -85,6 +89,7 @@ class NestedSearch:
         visits = [self._evaluate(visit) for visit in ending.visits]
         if not all((visit & stays).any() for visit in visits):
             return best
+        # `mark_fair` keeps the fair components that have a node marked VISITS, here an entry.
         marks = np.where(is_entry, g.VISITS, np.uint8(0))
         zone = np.where(stays, np.int32(1), np.int32(-1))
         self.finder.mark_fair(marks, zone, self.edges.targets, self.moves)

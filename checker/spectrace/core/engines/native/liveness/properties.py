@@ -133,8 +133,11 @@ class LivenessChecker:
 
     @cached_property
     def _truths(self) -> tuple[StateLayout, dict[str, int]]:
-        """Compiles the conditions of all properties. Returns a layout with extra slots for the
-        bound names, and the addresses of the functions.
+        """Compiles the conditions of all properties to functions that return them as bits.
+
+        A condition reads a bound name like a variable, from an extra slot after the state. So one
+        function serves all cases. Returns the layout with these slots, and the functions'
+        addresses.
         """
         base = state_layout(self.exploration.program.vars)
         lowering = Lowering(self.instance)
@@ -162,8 +165,9 @@ class LivenessChecker:
         return row_layout, code.addresses
 
     def _evaluate_pair(self, prop: Temporal, index: int, envs: list[Env]) -> Array:
-        """The values of the property's conditions `index` and `index + 1`, as two bits for each
-        state and case. `index` must be even.
+        """Returns the conditions `index` and `index + 1`, as two bits for each state and case.
+
+        `index` must be even. `envs` has the values of the bound names in each case.
         """
         row_layout, functions = self._truths
         names = [name for name, _ in (*prop.binders, *_inner_binders(prop))]
@@ -194,6 +198,7 @@ class LivenessChecker:
         truth = self._evaluate_pair(prop, 0, envs)
         if prop.kind == "recoverable":
             return np.where(truth & 1, g.STAYS | g.VISITS, g.STAYS).astype(np.uint8)
+        # The shape gives the marks from the two conditions. They are tabulated for all four values.
         shape = SHAPES[prop.kind]
         marks = np.zeros(4, np.uint8)
         for bits in range(4):
@@ -277,7 +282,9 @@ class LivenessChecker:
         """A shortest trace to a state from which the property's condition is unreachable."""
         edges = self._fault_free_edges
         marks = self.marks(prop, [{}]).reshape(-1)
-        cut_steps = np.flatnonzero(edges.targets < 0)  # the way back may lead through one
+        # The way back may lead through a step that leaves the graph, so its source counts as a
+        # goal.
+        cut_steps = np.flatnonzero(edges.targets < 0)
         marks[np.searchsorted(edges.ends, cut_steps, "right") - 1] |= g.VISITS
         starts = np.zeros(edges.count + 1, np.int64)
         sources = np.empty(len(edges.targets), np.int32)
@@ -287,7 +294,7 @@ class LivenessChecker:
         )
         if reaching == edges.count:
             return None
-        nearest = np.flatnonzero(marks & g.RECURRENT == 0)[0]
+        nearest = np.flatnonzero(marks & g.RECURRENT == 0)[0]  # the order is breadth first
         return self.exploration.trace(int(nearest))
 
 

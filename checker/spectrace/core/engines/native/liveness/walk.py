@@ -40,7 +40,10 @@ class GraphWalk:
     """Follows edges from one `Position` to the next.
 
     Positions are numbered in the order visited, and the methods take and return these numbers.
-    For `targets` and `moves` see kernels/liveness/graph.py and kernels/liveness/cycles.py.
+
+    targets: the target of each edge; -1 for one that the cycle must not take. Such a step still
+        counts as enabled, and `steps` gives it the target None.
+    moves: moves[perm, case] is the case after an edge with that permutation.
     """
 
     def __init__(self, edges: LivenessGraph, targets: Array, moves: Array) -> None:
@@ -73,6 +76,7 @@ class GraphWalk:
         perm = int(self.edges.edge_perms[edge])
         if perm not in self.inverses:
             self.inverses[perm] = np.argsort(self.edges.permutations[perm]).tolist()
+        # An identity of the target has the real name of the one that was mapped to it.
         new_names = tuple([names[x] for x in self.inverses[perm]])
         return self.number((target, new_names, self.case_after(edge, case)))
 
@@ -126,6 +130,7 @@ class GraphWalk:
         return {x: self.edges.elements[i] for x, i in zip(self.edges.elements, names, strict=True)}
 
     def state(self, n: int) -> State:
+        """Returns the state at a position, with the real names of its identities."""
         state, names, _ = self.positions[n]
         if state not in self.states:
             self.states[state] = self.edges.state(state)
@@ -141,7 +146,11 @@ class GraphWalk:
         )
 
     def search_cycle(self, zone: Array, visits: Callable[[int], bool], start: int) -> CycleSearch:
-        """The search for a cycle from a position, within its component in `zone`."""
+        """Prepares the search for a fair cycle from a position.
+
+        It stays among the nodes that have the same number in `zone`, and must pass a position for
+        which `visits` is true.
+        """
         component = zone[self.node(start)]
 
         def is_inside(n: int) -> bool:

@@ -45,9 +45,10 @@ class Arena(Region):
         reserve = max(memory, min(MAX_RATIO * memory, MAX_RESERVED)) if is_wide else memory
         super().__init__(min(reserve, 8 * words * max_rows), scattered=True)
         self.words = words
+        # Only a region that never moves can give the pages of compressed rows back.
         self.is_compressible = is_wide and self.fixed
         self.compressed = 0
-        self.saved_bytes = 0
+        self.saved_bytes = 0  # by the compression
         self.seconds = 0.0  # of CPU, for compressing and restoring
         self.window = range(0)
         self._block_bits = min(BLOCK_BITS, max(4, (BLOCK_BYTES // (16 * words)).bit_length()))
@@ -61,6 +62,7 @@ class Arena(Region):
         numbers = range(self.compressed >> bits, end >> bits)
         if not numbers:
             return
+        # The most that a block needs apart from its rows: every word may be new to its dictionary.
         head_words = b.COLUMNS + self.words + (self.words << bits)
         self._reserve_blocks(numbers.stop, len(numbers) * 16 * head_words)
         calls = []
@@ -102,6 +104,7 @@ class Arena(Region):
         return rows.reshape(-1, self.words)
 
     def _reserve_blocks(self, count: int, more_bytes: int) -> None:
+        """Makes room for `count` blocks in the directory, and for `more_bytes` at its TOP."""
         if len(self.directory) < b.ADDRESSES + count:
             self.directory = np.pad(self.directory, (0, count))
         last = self._blocks[-1] if self._blocks else None

@@ -105,6 +105,7 @@ def pack_rows(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
     n, words = rows.shape
     rows_per_block = block_rows(words)
     index = np.empty((-(-n // rows_per_block), 2 * words + 3), np.uint64)
+    # At worst, each word takes all its bytes, and half a byte for its length.
     data = np.empty(n * words * 8 + n * words // 2 + len(index) + PADDING, np.uint8)
     size = PADDING + BLOCK_KERNELS.pack(
         address_of(rows), n, words, rows_per_block, address_of(data), address_of(index)
@@ -115,7 +116,10 @@ def pack_rows(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
 
 
 def without_checksums(index: Index) -> Index:
-    """A copy of an index as it is stored in a file."""
+    """Returns a copy of an index as it is stored in a file.
+
+    In memory, a block's checksum shares a word with its size, among the last three of its line.
+    """
     stored = index.copy()
     stored[:, b.BYTES - 3] &= np.uint64(b.SIZE_MASK)
     return stored

@@ -20,7 +20,10 @@ def wrap_function(address: int, arity: int) -> Callable[..., int]:
 
 
 class KernelArguments:
-    """The array `q` of a kernel's fields, and the buffers that these point to."""
+    """The arguments of a kernel as one array of words, `q`, which it reads like a C struct.
+
+    A field is a number or an address. `buffers` keeps the arrays at these addresses alive.
+    """
 
     def __init__(self, count: int) -> None:
         self.q = np.zeros(count, np.int64)
@@ -46,7 +49,10 @@ def allocate_successors(cap: int, words: int) -> Rows:
 
 
 class Expander:
-    """Calls `expand` for single states, and keeps the `stats` and the `event` of the last call.
+    """Computes the successors of single states by `expand`, a compiled function of the spec.
+
+    A state is a *row* of `words` words. After a call, `stats` has the steps of each action, and
+    `event` what else was found, such as an evaluation error (../kernels/event_fields.py).
 
     actions: their number; None for the function of a single action, which keeps no statistics.
     """

@@ -99,10 +99,13 @@ class SavedLevels:
     """The number of states up to the end of each level."""
     transitions: int = 0
     stats: list[int] = field(default_factory=list)
+    """The number of transitions of each action."""
     cut: int = 0
+    """The transitions that the spec's constraint has excluded."""
     outside: int = 0
+    """The initial states that it has excluded."""
     witnesses: dict[int, tuple[int, int]] = field(default_factory=dict)
-    """For each predicate, the number of a state and its depth."""
+    """For each goal that was reached, the number of the first such state, and its depth."""
     checksums: dict[str, int] = field(default_factory=dict)
     """The checksum of the valid part of each file."""
 
@@ -291,6 +294,7 @@ def _count_levels(path: Path) -> int:
 
 
 def _is_replaced(path: Path) -> bool:
+    """Has the search in the subfolder REPLACEMENT saved at least as many levels as the old one?"""
     levels = 0 if (path / REPLACEMENT).is_symlink() else _count_levels(path / REPLACEMENT)
     return levels > 0 and levels >= _count_levels(path)
 
@@ -383,7 +387,7 @@ class Checkpoint:
         self.saved = saved
         # can a later search resume from here?
         self.committed = saved is not None
-        self.written = saved.ends[-1] if saved else 0
+        self.written = saved.ends[-1] if saved else 0  # the rows that are saved or handed over
         self.witnesses = dict(saved.witnesses) if saved else {}
         self.copied = self.written  # the rows that the background thread no longer needs
         self._last = perf_counter()
@@ -486,6 +490,7 @@ class Checkpoint:
         self.folder.write(FORMAT, self.layout_hash, vars(saved))
         self.committed = True
         self._last = perf_counter()
+        # The next save waits at least as long as this one took.
         self._pause = max(FIRST_SAVE_SECONDS, self._last - began)
 
     def _in_background(self, work: Callable[..., None], *args: Any) -> None:

@@ -149,6 +149,8 @@ class FileRun:
 
 
 class Levels(Protocol):
+    """What the caller of a search from disk has to know of its saved levels."""
+
     folder: SearchFolder
     committed: bool
 
@@ -168,10 +170,12 @@ class SpilledSearch(Search):
 
 
 class DiskSearch(SpilledSearch):
-    """A search from disk.
+    """A search from disk. `_parts` has each thread's partition, and `_runs` is the file of runs.
 
+    levels: the finished levels, to which it adds.
     memory: its limit in bytes.
-    counters: the counters and witnesses from before the last level was expanded.
+    counters: the counters and witnesses from before the last level was expanded. A *witness* is
+        the first state with a watched predicate, such as the goal of a `reachable` property.
     """
 
     first_levels: Iterable[Iterable[Rows]] = ()
@@ -254,8 +258,10 @@ class DiskSearch(SpilledSearch):
         return outcome
 
     def _explore_levels(self) -> StopCause:
+        # A successor that is in the cache `recent` is dropped as known. Its zeros might be a new
+        # state, so it is filled with a stored one.
         for part in self._parts:
-            part.recent[:] = self.levels.file.rows(self.levels.level(0)[:1])[0]  # any known state
+            part.recent[:] = self.levels.file.rows(self.levels.level(0)[:1])[0]
             part.clear(self._chunk, FIRST_BITS)
         while True:
             level = len(self.levels.sizes) - 1
@@ -270,6 +276,10 @@ class DiskSearch(SpilledSearch):
                 return stopped
 
     def _end_level(self, level: int, index: Index) -> StopCause | None:
+        """Handles the events of a level, and adds the new level, whose blocks have this index.
+
+        Returns what stopped the search, or None.
+        """
         self._collect_events(level)
         if self._findings.events:  # if it is an overflow, a wider search continues from here
             with suppress(OSError):
@@ -419,6 +429,7 @@ class DiskSearch(SpilledSearch):
         """Splits the sorted lists into common key ranges, and calls `work` for each range."""
         self._update_peak()
         distance = self.levels.file.block_rows
+        # Each sample stands for about one block of rows, so a range has about `_merge_rows` rows.
         samples = np.concatenate([run.samples(distance) for run in runs])
         sort(samples)
         bounds = samples[self._merge_rows // distance :: self._merge_rows // distance]
@@ -432,6 +443,7 @@ class DiskSearch(SpilledSearch):
         return results
 
     def _store_new(self, readers: tuple[Callable[[], Rows], ...]) -> Index:
+        """Merges one range of the runs, and stores the states that no finished level has."""
         self._check_halt()
         file = self.levels.file
         rows = merge_rows((read() for read in readers), file.words)
@@ -540,6 +552,7 @@ class DiskSearch(SpilledSearch):
 
     def _predecessor_in_chunk(self, row: Rows, part: Partition, chunk: Index) -> Rows | None:
         n = self.levels.file.read(chunk, part.arena.address)
+        # -2 means that the buffer for successors is too small.
         while (position := KERNELS.predecessor(part.p, n, address_of(row))) == -2:
             part.enlarge()
         if self._halt.interrupted:
@@ -579,7 +592,7 @@ class DiskSearch(SpilledSearch):
                     state = FORGET_KERNELS.first_stuck(
                         part.p, 0, n, terminal_address, address_of(stats), address_of(event)
                     )
-                    self.check_halt(state != -2)
+                    self.check_halt(state != -2)  # -2 if it was halted
                     if state >= 0:
                         return True
         return False

@@ -33,8 +33,8 @@ from spectrace.core.engines.native.searching.records import KEY_KERNELS, Records
 from spectrace.core.engines.native.searching.worker import Cells, Rows
 from spectrace.core.system.native import find_c_function
 
-MERGE_LOAD = 0.7
-MAX_LOAD = 0.9
+MERGE_LOAD = 0.7  # of the table, from which on a merge is due
+MAX_LOAD = 0.9  # beyond it, `add` refuses keys
 GROWTH = 8  # the table has at most this many slots for each key so far
 MIN_BUCKET_BITS = 8
 MERGED_ENTRIES = 1 << 16  # at once
@@ -57,10 +57,11 @@ class KeySet:
             AppendFile(folder.path / name, 0, folder.spare)
             for name in ("keys", "hashes", "hashes.new")
         ]
-        self._q = np.zeros(f.FIELDS, np.int64)
+        self._q = np.zeros(f.FIELDS, np.int64)  # for the kernels; `f` is key_fields.py
         self._q[f.READ] = find_c_function("pread")
         self._q[f.KEY_FILE] = self._keys.descriptor
         self._refused = 0  # the number of keys for which the table had no room
+        # A bucket is a pair of its start and its filter. One more has the end of the last.
         self._use_index(_allocate_pairs((1 << MIN_BUCKET_BITS) + 1))
         self._make_table(expected)
 
@@ -130,6 +131,7 @@ class KeySet:
             last = min(first + step, count)
             start, end = (f.ENTRY_BYTES * self._buckets[[first, last], 0]).tolist()
             earlier = self._index.read_bytes(start, end).view(np.uint64).reshape(-1, 2)
+            # The entries of the table whose hashes are below that of the bucket `last`.
             n = count_less(latest, np.array([(last << f.HASH_BITS) // count, 0], np.uint64))
             yield merge_rows([earlier, latest[:n]], 2)
             latest = latest[n:]

@@ -20,13 +20,17 @@ from spectrace.core.system import pages
 
 CACHE_LINE = 64
 UNPAGED_SHARE = 1 / 16  # of the memory, for the beginning of each region that continues in files
-HOT_FACTOR = 8
+HOT_FACTOR = 8  # a region that `is_hot` gets this many such shares
 MEMORY_SHARE = 0.85  # fraction of the available memory that is used if no limit is given
 UNCOUNTED_BYTES = 192 << 20  # for what a search does not count: compilers, the audit, freed blocks
 
 
 class Backing(Protocol):
-    """What a region needs of a pager, which provides files as its memory (`Pager` in paging.py)."""
+    """What a region needs of a pager, which provides files as its memory (`Pager` in paging.py).
+
+    `memory` is the bytes that should stay resident, and `room` those that the disk has for the
+    files.
+    """
 
     memory: int
     room: int

@@ -53,6 +53,7 @@ class MemoryLevels(Search):
 
     @property
     def _frontier(self) -> int:
+        """The number of states of the current level that are still to be expanded."""
         return self.partition.end - self.partition.source
 
     @property
@@ -119,6 +120,7 @@ class MemoryLevels(Search):
         rows, _ = self._generate_initial()
         if rows is None:
             return self._halt_reason() or StopCause.MEMORY
+        # The initial states must be the saved ones, in the words that identify a state.
         saved_rows, _ = checkpoint.read(0, saved.ends[0])
         words = self.kernel.compared or self.kernel.words
         initial = np.unique(rows[:, :words], axis=0)
@@ -144,6 +146,8 @@ class MemoryLevels(Search):
         self._ends = list(saved.ends)
         self._findings.restore(saved.witnesses)
         self._continue_counting(saved)
+        # The fields for the kernels: the predicates to look for, and the level with its range of
+        # rows.
         part.put(
             WANT=self._findings.want,
             SOURCE=first,

@@ -126,14 +126,14 @@ class Pager:
             yield
 
     def _close(self) -> None:
+        """Sends no more arrays to the file. Its mapping stays as long as some array is in it."""
         self._words[f.MIN_BYTES] = UNLIMITED
         self._file.close()
         if not self._words[f.COUNT]:
             self._arrays.close()
 
     def _make_allocator(self) -> object:
-        """Returns a capsule with a PyDataMem_Handler, the C struct in which NumPy takes an
-        allocator."""
+        """Returns a capsule with a PyDataMem_Handler, NumPy's C struct for an allocator."""
         names = "allocate", "allocate_zeroed", "reallocate", "deallocate"
         addresses = ctypes.addressof(self._words), *map(KERNELS.address, names)
         handler = ctypes.create_string_buffer(struct.pack("127sB5P", b"spectrace", 1, *addresses))

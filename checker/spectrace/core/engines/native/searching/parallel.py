@@ -94,6 +94,7 @@ class Rounds:
         self._page_table[: r[s.PAGES]] = 0
         r[s.PAGES] = 0
         self._divide(range(first, first + sources), len(workers))
+        # Half as many records again as expected, and a partly filled page for each chunk.
         r[s.ENOUGH_PAGES] = r[s.CHUNKS] + (3 * expected // 2 >> self._page_bits)
         store.grow(expected // 2)
         if not self._reserve(workers, int(r[s.ENOUGH_PAGES])):
@@ -178,7 +179,11 @@ class Rounds:
                 return k.ARENA_FULL
 
     def _reserve(self, workers: list[Worker], pages: int) -> bool:
-        """Makes space for so many pages, and for one more batch of each worker."""
+        """Makes space for so many pages, and one more batch of each worker. False if it cannot.
+
+        Records take slots of the hash table, so that may have to grow too. The memory for them, and
+        for the buffers of the other workers, is deducted from the store's limit.
+        """
         store = self.store
         spare = sum((worker.batch + worker.cap >> self._page_bits) + 1 for worker in workers)
         rows = pages + spare << self._page_bits
@@ -205,11 +210,11 @@ class Rounds:
         return True
 
     def _count_new(self, pages: int) -> NDArray[np.int64]:
+        """Returns for each of the first pages the number of its records that were not replaced."""
         return self._page_table[:pages, s.FILL] - self._page_table[:pages, s.REPLACED]
 
     def _commit(self, workers: list[Worker]) -> None:
-        """Runs the second phase: numbers the staged states in order, and moves them to the
-        arena."""
+        """Runs the second phase: numbers the staged states, and moves them to the arena."""
         store = self.store
         pages = self._page_table[: self._r[s.PAGES]]
         order = np.argsort(pages[:, s.FIRST_PARENT], kind="stable")

@@ -53,6 +53,10 @@ class Partition(Worker):
     """Rows, their parents and their hash table, with the worker that fills them.
 
     pool: the threads that help to double the table and to compress rows.
+
+    Of the kernels' fields, `count` is the number of rows, and the rows from `source` to `end` are
+    those of the level that are still to be expanded. `capacity` rows fit without growing, and
+    `quota` is the limit on states. A batch of successors has at most `batch + cap` rows.
     """
 
     def __init__(self, kernel: Kernel, memory: int, halt: Cells | None = None) -> None:
@@ -102,7 +106,7 @@ class Partition(Worker):
 
     @property
     def _row_bytes(self) -> int:
-        return 8 * self.words + 4
+        return 8 * self.words + 4  # with its parent
 
     def _capacity_for(self, bits: int, load: float) -> int:
         """Rows that fit with a table of this size."""
@@ -213,6 +217,8 @@ class Partition(Worker):
             calls = [(self.p, *part) for part in pairwise([*bounds, groups])]
             distances += self.pool.call(TABLE_KERNELS.address("split_groups"), calls)
             groups = bounds[0]
+        # One thread moves the remaining groups. It returns the size that `held` needs, if that is
+        # more.
         held = np.zeros(HELD_ENTRIES, np.uint64)
         while need := TABLE_KERNELS.double_table(self.p, groups, address_of(held), len(held)):
             held = np.zeros(need, np.uint64)

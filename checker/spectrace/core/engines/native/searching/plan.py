@@ -59,6 +59,8 @@ class CanonicalPlan:
         self._memory = Region(8 * int(ends[-1]), 8 * int(ends[-1]))
         self._cells = self._memory.view(np.int64, int(ends[-1]))
         self.address = address_of(self._cells)
+        # Each field first gets the address of its array. Those before OFFSETS have none, and are
+        # then overwritten in the order of plan_fields.py.
         self._cells[: f.FIELDS] = self.address + 8 * ends[:-1]
         forgets = get_kernels("search/forget").address("forget") if forget else 0
         self._cells[: f.OFFSETS] = words, len(sorts), n, 0, 0, 0, forgets, forget

@@ -102,7 +102,11 @@ class Pool:
 
 
 class Team:
-    """The threads of a pool, which keep this object alive, and what they share."""
+    """The threads of a pool, which keep this object alive, and what they share.
+
+    `words` has the fields of ../kernels/search/pool_fields.py (here `d`), with a lock for each
+    thread.
+    """
 
     def __init__(self, capacity: int) -> None:
         self._capacity = capacity
@@ -133,6 +137,7 @@ class Team:
         self.words[d.THREADS] = max(1, min(threads, self._size))
 
     def dismiss(self) -> None:
+        """Ends the threads, by waking them without a function."""
         self.words[d.FUNCTION] = 0
         self.words[d.THREADS] = self._capacity  # Ctrl-C may have left a thread uncounted
         self.start()

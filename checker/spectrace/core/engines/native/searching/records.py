@@ -79,11 +79,11 @@ class Records:
 
 
 class RecordFile:
-    """The states of a search on disk, and their parents, by number. Threads may read while one
-    adds.
+    """The states of a search on disk, and their parents, by number.
 
     The file `records` has the states, and `links` three words for each: its end, its parent, and a
-    checksum, which is verified whenever the state is read. The methods raise OSError.
+    checksum, which is verified whenever the state is read. Threads may read while one adds. The
+    methods raise OSError.
 
     count, size: the states and their bytes to keep of what the folder has.
     """

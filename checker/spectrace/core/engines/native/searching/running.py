@@ -65,7 +65,11 @@ class SearchOutcome:
 
 
 class Search(StateStore):
-    """A search. Call `run` once; then the states can be read until `close`."""
+    """What both searches share. Call `run` once; then the states can be read until `close`.
+
+    A subclass supplies `run` and `_measure_progress`. The states are in `_parts`, arrays of rows
+    with their hash tables (partition.py), and `_end` is the deadline.
+    """
 
     def __init__(
         self,
@@ -141,6 +145,8 @@ class Search(StateStore):
         spent = self._measure_spent()
         old_states, old_seconds = self._at_upgrade
         per_state = (spent - old_seconds) / max(self._distinct - old_states, 1)  # with this kernel
+        # The seconds that the work so far would have taken with this kernel, times the share to
+        # come.
         remaining = min(per_state * self._distinct, spent) * self._guess_remaining_share()
         if self._end is not None:
             remaining = min(remaining, self._end - perf_counter())
@@ -158,8 +164,7 @@ class Search(StateStore):
         self._at_upgrade = self._distinct, self._measure_spent()
 
     def _measure_spent(self) -> float:
-        """Returns the seconds that the search has taken: the lesser of the CPU time and the
-        clock's.
+        """Returns the seconds that the search has taken: the lesser of CPU and wall-clock time.
 
         On a busy machine the clock would overrate the search, and with threads the CPU time would.
         """

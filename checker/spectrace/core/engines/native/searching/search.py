@@ -279,7 +279,8 @@ class MemorySearch(MemoryLevels):
     def _explore_levels(self) -> StopCause:
         part = self.partition
         part.put(QUOTA=self._quota)
-        for worker in self._workers:  # a row of zeros in a cache might be a new state
+        # A successor in the cache `recent` is dropped as known, and its zeros might be a new state.
+        for worker in self._workers:
             worker.recent[:] = self.row(0)
         while True:
             status = self._advance()
@@ -313,6 +314,7 @@ class MemorySearch(MemoryLevels):
             or (end - part.compressed) * width < COMPRESSED_BYTES
         ):
             return
+        # The CPU seconds that compression has cost so far, with the comparisons of compressed rows.
         cost = part.arena.seconds * (1 + READ_COST * part.compressed_reads / (part.compressed or 1))
         is_cheap = cost <= COMPRESSION_SHARE * (time.process_time() - self._cpu)
         if is_cheap or 2 * self.used_bytes > self.memory:
@@ -382,6 +384,7 @@ class MemorySearch(MemoryLevels):
     # not), or the code of a limit
 
     def _advance(self) -> int:
+        """Runs a round or a slice, and measures its time and new states to plan the next."""
         part = self.partition
         source = part.source
         count = part.count
@@ -416,6 +419,7 @@ class MemorySearch(MemoryLevels):
         by_memory = self._rounds.plan_rows(self.threads) / self._new_per_state
         rounds = math.ceil(frontier / max(1, min(by_memory, max(by_time, 4 * self.threads))))
         sources = math.ceil(frontier / max(1, rounds))
+        # How many threads the round can keep busy, judged by its states or by its time.
         work = max(2 * sources / PARALLEL_LEVEL, sources * self._seconds_per_state / THREAD_SECONDS)
         threads = min(self.threads, sources, int(work))
         if threads < 2:
@@ -424,8 +428,10 @@ class MemorySearch(MemoryLevels):
         return self._rounds.run(workers, sources, int(sources * self._new_per_state))
 
     def _run_slice(self) -> int:
-        """Expands states in one thread. The kernel goes on to further levels, unless this is
-        LAST."""
+        """Expands states in one thread. The kernel may go on through several levels by itself.
+
+        It returns at the end of the level LAST, and before one that has WIDE_LEVEL states.
+        """
         part = self.partition
         has_event = any(worker.has_event for worker in self._workers)
         must_return = has_event or (self._checkpoint and self._checkpoint.due())
@@ -471,6 +477,11 @@ class MemorySearch(MemoryLevels):
         return np.array([self.row(state) for state in reversed(ids)])
 
     def path(self, state_id: int) -> Rows:
+        """Returns the rows of a shortest path to a state.
+
+        It goes back by least predecessors through the wide levels, and by the stored parents
+        through the narrow ones, which end at the depth `first`.
+        """
         depth = self.depth_of(state_id)
         first = min(depth, narrow_levels(self.finished_levels))
         path = []
@@ -501,6 +512,7 @@ class MemorySearch(MemoryLevels):
             for rows in part.arena.read_pieces(share):
                 least = self.row(best)
                 arguments = address_of(rows), len(rows), address_of(target), address_of(least)
+                # -2 means that the buffer for successors is too small.
                 while (position := KERNELS.least_predecessor(worker.p, *arguments)) == -2:
                     if not worker.enlarge_within(self.memory // 2):
                         break

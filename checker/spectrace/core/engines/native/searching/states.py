@@ -158,14 +158,14 @@ class StateStore:
         end = part.source
         if depth is not None and depth < len(self._ends):
             end = min(end, self._ends[depth])
-        p = part.p.copy()
+        p = part.p.copy()  # the fields for the kernel, whose array of rows is each piece in turn
         with self.halting():
             for rows in part.arena.read_pieces(range(end)):
                 p[k.ARENA] = address_of(rows)
                 state = FORGET_KERNELS.first_stuck(
                     p, 0, len(rows), terminal_address, address_of(stats), address_of(event)
                 )
-                self.check_halt(state != -2)
+                self.check_halt(state != -2)  # -2 if it was halted
                 if state >= 0:
                     return True
         return False

@@ -1,4 +1,9 @@
-"""The temporary folder of a search that continues from disk, if the user names none."""
+"""The temporary folder of a search that continues from disk, if the user names none.
+
+It is `spectrace/searches/NAME-PID-XXXXXXXX` in the user's cache folder, or else in the system's
+temporary one. A process that is killed leaves its folder behind, so each new search removes those
+whose process has ended.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +34,7 @@ def make_temporary_folder(
     for path in filter(_is_orphan, parent.iterdir()):
         orphan = SearchFolder(path, False, {}, {}, version, owns_folder=True)
         with suppress(CheckpointError, OSError):
-            orphan.hold()()
+            orphan.hold()()  # takes the lock and releases it; raises if a search uses the folder
             orphan.remove()
     path = Path(tempfile.mkdtemp(prefix=f"{name}-{os.getpid()}-", dir=parent))
     spare = int(shutil.disk_usage(path).free * SPARE_DISK)

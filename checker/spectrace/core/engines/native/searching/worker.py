@@ -189,6 +189,7 @@ class Worker:
     def enlarge_within(self, memory: int) -> bool:
         """Enlarges the buffers for a state with many successors, if they fit into `memory`."""
         cap = 2 * self.need
+        # The bytes for each successor in the buffers of `make_buffers`, rounded up.
         if cap * (16 * self.words + 36) > memory:
             return False
         self.make_buffers(cap)
@@ -202,6 +203,7 @@ class Worker:
         return status
 
     def copy_events(self) -> Rows | None:
+        """Returns a copy of the recorded events for `undo_if_halted`; None if there are none."""
         return self.event_states.copy() if self.p[k.HAS_EVENT] else None
 
     def undo_if_halted(self, events: Rows | None) -> None:

@@ -106,6 +106,7 @@ def equal_atom(context, value, atom):
 
 @kernel(BINARY)
 def has_class(context, value, wanted):
+    r"""Tests `value \in S` for the set S of all values of the class `wanted`, such as STRING."""
     if class_of(value) == wanted:
         return 1
     return 0 if is_untyped(value) else raise_doubt(context)
@@ -133,9 +134,10 @@ def has_domain(context, value, keys):
 
 @kernel(BINARY)
 def count_common_fields(context, value, names):
-    """Counts the leading field names that a record shares with the set `names`.
+    r"""Counts the leading field names that a record shares with the set `names`.
 
-    The result is 0 if the record has another number of fields.
+    This serves `value \in [a : S, b : T]`, for which TLC tests each field before it looks at the
+    name of the next. The result is 0 if the record has another number of fields.
     """
     if not is_function(value):
         return 0 if is_untyped(value) else raise_doubt(context)
@@ -241,6 +243,7 @@ def find_element(context, elements, value):
     n = length_of(context, elements)
     if n > SCAN_IDS:
         return call_at(load(context, fields.SEARCH), context, elements, value)
+    # The extra bit gives a position beyond the set if nothing matches.
     position = lowest_bit(match_id(items_of(context, elements), value) | 1 << SCAN_IDS)
     return position if position < n else np.int64(-1)
 
@@ -295,6 +298,7 @@ def look_up_quickly(context, function, key, is_strict):
         if is_small(key) and is_sequence(context, function):
             position = to_unsigned(key) - 1
         else:
+            # Only the first SCAN_IDS keys are tried here. `look_up` finds a later one.
             matches = match_id(items_of(context, domain_of(context, function)), key)
             position = lowest_bit(matches) if matches else -1
         # Unsigned, this refuses both -1 and a match past the end of the domain.
@@ -321,7 +325,11 @@ def apply(context, function, key):
 
 @kernel(BINARY)
 def locate(context, function, key):
-    """The position of a key, for EXCEPT; negative if it is outside the domain."""
+    """Returns the position of a key, for EXCEPT; negative if it is outside the domain.
+
+    Such a key is no error: the function stays as it is. But a doubt is raised if the key does not
+    suit the function, as a string for a sequence or a number for a record.
+    """
     if not is_function(function) or (not is_small(key) and is_sequence(context, function)):
         return raise_doubt(context) - 1
     position = find_key(context, function, key)
@@ -381,11 +389,13 @@ def count_elements(context, elements):
 
 @kernel(UNARY)
 def count_values(context, function):
+    """Returns the size of a function's domain, as a plain number."""
     return length_of(context, function) if is_function(function) else raise_doubt(context)
 
 
 @kernel(UNARY)
 def count_entries(context, sequence):
+    """Returns the length of a sequence, as a plain number."""
     return length_of(context, sequence) if is_sequence(context, sequence) else raise_doubt(context)
 
 
@@ -413,6 +423,7 @@ def push(context, value):
 
 @kernel(BINARY)
 def get_pushed(_context, first, position):
+    """Returns an id on the stack, by its position from the address `first` on."""
     return get32(first, position)
 
 
@@ -424,7 +435,8 @@ def set_pushed(_context, first, position, value):
     return 0
 
 
-# the status
+# The status of the thread. The search for a step of an ENABLED ends early by setting it to STOPPED,
+# as no unit runs while it is not 0.
 
 
 @kernel(NULLARY)
@@ -493,6 +505,7 @@ def recall0(context, unit):
 
 @inlined
 def key_pair(entry, index):
+    """Returns a word of an entry of a memo that holds two keys."""
     return load(entry, index)
 
 
@@ -504,6 +517,7 @@ def key_and_value(entry, words):
 
 @inlined
 def count_hit(record, last_word):
+    """Counts a hit in the `record` of a unit, and returns the value from the entry's last word."""
     store(record, fields.HITS, load(record, fields.HITS) + 1)
     return upper_id(last_word)
 

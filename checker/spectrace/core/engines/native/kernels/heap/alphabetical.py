@@ -58,6 +58,8 @@ def compare_texts(context, left, right):
 @called
 def compare_sorted(context, left, right):
     """Like `compare`, for two different results of `alphabetise`."""
+    # A loop instead of recursion: two objects of one length are ordered like their domains if these
+    # differ, and else like their first different items.
     while True:
         kind = kind_rank(class_of(left))
         if kind != kind_rank(class_of(right)):

@@ -84,9 +84,10 @@ def note_pair(archive, restored, archived):
 
 @called
 def replace_ids(context, archive, table, first):
-    """Replaces the ids on the stack by their entries in a table, and returns True.
+    """Replaces the ids on the stack, from `first` on, by their entries in one of the two tables.
 
-    If some have none, it leaves only these on the stack.
+    Returns whether all have one. If not, only those without an entry stay on the stack, as the work
+    that `convert_ids` has to do first.
     """
     first_id = load(archive, fields.FIRST_ID)
     images = load(archive, table) - first_id
@@ -188,7 +189,7 @@ def archive_object(context, archive, value):
 
 @called
 def join_chunks(context, own, first):
-    """Replaces the chunks on the stack by their ids."""
+    """Replaces the ids of chunks on the stack by their contents, which undoes one round of cuts."""
     end = load(context, heap_words.STACK)
     for at in range(first, end, heap_words.ID_BYTES):
         push_items(context, items_of(own, get32(at, 0)), length_of(own, get32(at, 0)))
@@ -222,9 +223,10 @@ def restore_object(context, archive, value):
 
 @called
 def convert_ids(context, archive, table, ids, n):
-    """Replaces ids by their entries in a table, which it adds. False if memory has run out.
+    """Converts `n` ids in place, into the archive or out of it. False if memory has run out.
 
-    The stack has the objects that are still to do: values may be too deeply nested for recursion.
+    `table` is ARCHIVED_IDS or RESTORED_IDS, and gives the direction. The stack has the objects that
+    are still to do: values may be too deeply nested for recursion. One lock guards the archive.
     """
     own_heap = load(load(archive, fields.CONTEXT), heap_words.HEAP)
     mutex = shard_record(own_heap, 0) + heap_words.MUTEX
@@ -252,7 +254,10 @@ def convert_ids(context, archive, table, ids, n):
 
 @kernel("int64(int64, int64, int64, uint64[:, ::1], int64)")
 def convert_rows(context, archive, table, rows, max_top):
-    """Converts the first rows, until the heap has `max_top` bytes. Returns how many; 0 if full."""
+    """Converts states in place, and stops early once the heap has more than `max_top` bytes.
+
+    Returns how many are done, or 0 if memory has run out.
+    """
     n = load(archive, fields.ROW_IDS)
     first = np.int64(rows.ctypes.data)
     for index in range(len(rows)):
@@ -265,7 +270,11 @@ def convert_rows(context, archive, table, rows, max_top):
 
 @inlined
 def restore_row(row, memo):
-    """Restores a copy of an archived state, and returns its address; 0 if the heap is full."""
+    """Restores a copy of an archived state, and returns its address; 0 if the heap is full.
+
+    `memo` is the address of the words that the search keeps for this thread. They lead to the
+    context and the archive, and have room for the copy.
+    """
     context = load(memo, heap_words.MEMO_CONTEXT)
     archive = load(memo, fields.MEMO_ARCHIVE)
     n = load(archive, fields.ROW_IDS)

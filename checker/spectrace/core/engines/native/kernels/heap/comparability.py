@@ -66,6 +66,7 @@ def add_member(context, family, slot, value):
 
 @inlined
 def enter_family(context, family, value):
+    """Returns whether a value is in a family, to which it is added if possible."""
     slot = (hash_words(value, 0) & fields.ID_MASK) * SLOTS >> fields.ID_BITS
     while get32(family, slot) != value:
         if get32(family, slot) == 0:
@@ -89,6 +90,7 @@ def share_family(context, elements, value):
     family = context + fields.FAMILIES + fields.FAMILY_BYTES * number
     if get32(family, MEMBERS) == CLOSED or load(context, fields.STATUS):
         return False
+    # Members never leave a family, so the cache can note that all elements of this set are in it.
     entry = quick_entry(context, elements, number, fields.IN_FAMILY)
     if not read_cache(entry, elements, number, fields.IN_FAMILY):
         for position in range(length_of(context, elements)):

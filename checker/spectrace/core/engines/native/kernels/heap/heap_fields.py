@@ -29,7 +29,10 @@ operators, and the tables of memos. The comments use these terms:
     flat code   a unit's code for the shapes of values seen so far; *general* code is for all
     row         a state as the search stores it: the ids of its variables, perhaps after a key
     key         what identifies a state under SYMMETRY or VIEW
-    expansion   the computation of all successors of one state
+    expansion   the computation of all successors of one state, its *source*
+    level       the depth of a state, for `TLCGet("level")`; stored only if the model reads it
+    shard       a part of the heap's hash table, with a lock of its own (store.py)
+    tag         the number by which an entry of a cache names its operator (operators.py)
 """
 
 from itertools import count
@@ -95,7 +98,7 @@ LOCKS = next(_shared)  # the address of a record for each shard of these tables
 LOCK = next(_shared)  # the address of pthread_mutex_lock
 UNLOCK = next(_shared)
 SHARD_BITS = next(_shared)  # the address of a word for each shard: the n of its table
-EPOCH = next(_shared)  # the blocks that threads have taken in an earlier one are closed
+EPOCH = next(_shared)  # a counter; when it rises, each thread has to take a new block of the heap
 LIMIT = next(_shared)  # the bytes that objects and their table may take
 FULL = next(_shared)  # was that limit reached?
 RELEASE = next(_shared)  # the address of madvise
@@ -142,11 +145,12 @@ HAS_FLAT_STEPS = next(_shared)  # may the steps of a state have to be taken agai
 MAY_DEFER_KEYS = next(_shared)  # may the keys of all successors be written after the last?
 FUNCTIONS_BY_ID = next(_shared)  # 1 if saved keys have the least ids, and not the least entries
 
-HIDDEN = 1 << 32  # marks an index in VARIABLE_ORDER whose variable the view does not read
-KEYS_ONLY = 1 << 33  # one of a part that is compared by its domain here, and as a whole later
+# Flags on an index in VARIABLE_ORDER (symmetry.py).
+HIDDEN = 1 << 32  # the view does not read this variable
+KEYS_ONLY = 1 << 33  # it is a part of a function, compared by its domain here and as a whole later
 
-# values in parts (parts.py)
-UNSPLIT = FALSE
+# A state may hold a large set or function as several ids, its parts (parts.py).
+UNSPLIT = FALSE  # stands for all further parts if the first is the whole value
 LISTED_ITEMS = 500  # the most that a loop over all parts can have
 LIST_BYTES = 2048  # the buffer for them, with room for a header and a vector
 
@@ -167,7 +171,7 @@ STACK = next(_context)  # the address of the top of a stack of ids
 CURRENT = next(_context)  # of the ids of the current state
 NEXT = next(_context)  # of those of the next state
 WEIGHT = next(_context)  # how many times TLC generates the step that is being built
-ACTION = next(_context)  # the number of its action
+ACTION = next(_context)  # the number of its action, from 1
 RUN = next(_context)  # the addresses of the kernels that inlined code calls in rare cases
 REMEMBER = next(_context)
 SEARCH = next(_context)
@@ -194,7 +198,7 @@ GENERATED = next(_context)  # the steps so far, as TLC counts them
 CUT = next(_context)  # those of them that a constraint excludes
 VIOLATED = next(_context)  # is there a violation among them?
 STUTTERED = next(_context)  # 1 once the step property has been evaluated for a stuttering step
-FIRED = next(_context)  # the address of the steps of each action
+FIRED = next(_context)  # the address of a count of steps for each ACTION
 UNCHECKED = next(_context)  # 1 if properties are not evaluated
 DEFERS_KEYS = next(_context)  # 1 while keys are written after the last successor
 MAY_RETRY = next(_context)  # 1 while flat code takes steps; an effect then has to set RETRY
@@ -281,12 +285,12 @@ FAILED = 2  # it has found an error, or the search was halted
 STOPPED = 4  # no more steps are needed
 RETRY = 8  # the general code has to take all steps of the state again
 
-# REPORTED
+# the bits of REPORTED
 INVARIANT_EVENT = 1
 STEP_EVENT = 2
 ERROR_EVENT = 4
 DEADLOCK_EVENT = 8
 
-# the words of the search's memo
+# The search gives each thread's kernels a block of words, its "memo". It is not that of a unit.
 MEMO_EXTRA_STEPS = 0  # the steps of the last expansion that were not cut, but have no row
 MEMO_CONTEXT = 1  # the address of the context

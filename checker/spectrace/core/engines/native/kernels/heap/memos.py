@@ -75,7 +75,10 @@ def read_clock(context):
 
 @inlined
 def grow_memo(context, record, entries, entry_bytes):
-    """Gives a memo an empty table, if there is room. The fingerprints follow the entries."""
+    """Gives a memo an empty table, if there is room. The fingerprints follow the entries.
+
+    The pages of a large old table go back to the system, but its addresses are not used again.
+    """
     heap = load(context, fields.HEAP)
     old = load(record, fields.TABLE)
     old_bytes = load(record, fields.MASK) + entry_bytes
@@ -103,6 +106,10 @@ def is_over_budget(context):
 
 @inlined
 def needs_review(context, record, entry_bytes):
+    """Has a memo had enough misses since its last review? MASK is about its size in bytes.
+
+    A memo without a table, or one that rests, has the MASK 0. It is due once MISSES is positive.
+    """
     misses = load(record, fields.MISSES)
     if misses * entry_bytes <= MISSES_PER_ENTRY * load(record, fields.MASK):
         return False
@@ -116,6 +123,8 @@ def review_memo(context, record, entry_bytes):
     entries = size // entry_bytes
     misses = load(record, fields.MISSES)
     hits = load(record, fields.HITS) - load(record, fields.EARLIER_HITS)
+    # Scale the samples up: the nanoseconds of one miss, and the misses that a larger table would
+    # have avoided. `gain` and `loss` are the nanoseconds that such a table would save and cost.
     duration = load(record, fields.DURATION) * TIMING // max(misses, 1)
     avoidable = min(load(record, fields.REPEATED) * SAMPLING, misses)
     slowed = misses + hits // HITS_PER_SLOWED_HIT
@@ -160,6 +169,7 @@ def sample_miss(context, record, entry_bytes, hashed):
 
 @inlined
 def note_duration(record, nanoseconds, has_run):
+    """Records the time of a miss. It counts for the unit's COST only if its code `has_run`."""
     duration = min(max(nanoseconds, 1), MAX_DURATION)
     store(record, fields.DURATION, load(record, fields.DURATION) + duration)
     if has_run:
@@ -185,7 +195,7 @@ def choose_shared_entry(context, record, unit, hashed):
 
 @inlined
 def read_shared(entry, record, unit, key):
-    """The value for a key; 0 if the entry has none.
+    """Returns the value for a key, or 0 if the entry has none, and updates the unit's credit.
 
     It takes no lock. If the stamp has no WRITING and is the same before and after, the words
     between are those of one write.

@@ -85,8 +85,8 @@ TERNARY = "int64(int64, int64, int64, int64)"
 TAGS = [np.int64(4 * number + 2) for number in range(4, 17)]
 INTERVAL, INSERT, REMOVE, UNION, INTERSECTION, DIFFERENCE, APPEND = TAGS[:7]
 CONCATENATE, SINGLETON, OVERRIDE, POWERSET, FUNCTIONS, PAIR = TAGS[7:]
-STRICT = np.int64(0)
-MAX_MASK_BITS = 61
+STRICT = np.int64(0)  # for `intern_set`: elements that cannot be compared raise a doubt
+MAX_MASK_BITS = 61  # the largest set for `push_subsets`, which takes a bit for each element
 UNDECIDED = 1  # a bit that `select` sets in the id of a set
 
 
@@ -132,9 +132,10 @@ def canonical(context, states, stride, count, is_exact):
 
 @kernel(UNARY)
 def index_objects(context, end):
-    """Enters the objects of a heap that was read from a file, up to the offset `end`.
+    """Enters the objects of a heap that was read from a file into the hash table, up to `end`.
 
-    Returns 0 if they are malformed, or if the table is full.
+    Returns 0 if the table is full, or if they are malformed: each must end within that offset, and
+    come after its domain and its items.
     """
     heap = load(context, fields.HEAP)
     offset = load(heap, fields.TOP)
@@ -182,6 +183,7 @@ def close_blocks(heap):
 
 @kernel(BINARY)
 def make_set(context, first, is_lenient):
+    """Returns the set of the pushed ids. If `is_lenient`, they need not be comparable."""
     return intern_set(context, first, is_lenient)
 
 
@@ -346,9 +348,9 @@ def find_field(context, domain, field):
 def select(context, elements, field, wanted, is_chained):
     r"""Returns `{e \in elements : e[field] = wanted}`. It never raises a doubt.
 
-    If that test is an error for some element, the result is the whole set with the bit UNDECIDED,
-    which a selection that `is_chained` to this one leaves as it is. The result is 0 for what is no
-    set.
+    If that test is an error for some element, the result is the id of the whole set with the bit
+    UNDECIDED. `is_chained` says that `elements` is the result of another `select`; an undecided
+    one is then passed on as it is. The result is 0 for anything else that is no set.
     """
     if not is_set(elements) or elements == 0:
         return elements if elements & fields.KIND_BITS == UNDECIDED and is_chained else 0
@@ -447,11 +449,13 @@ def subsets_of_size(context, size, elements):
 
 @kernel(BINARY)
 def product(context, first, domain):
+    r"""Returns `S \X T` or `[a : S, b : T]`, given the pushed sets and the domain of an element."""
     return enumerate_functions(context, first, domain)
 
 
 @kernel(BINARY)
 def function_set(context, domain, choices):
+    """Returns `[domain -> choices]`."""
     entry = cache_entry(context, domain, choices, FUNCTIONS)
     result = read_cache(entry, domain, choices, FUNCTIONS)
     if result:
@@ -495,6 +499,7 @@ def make_sequence(context, first):
 
 @kernel(BINARY)
 def pair(context, left, right):
+    """Returns `<<left, right>>`."""
     entry = quick_entry(context, left, right, PAIR)
     result = read_cache(entry, left, right, PAIR)
     if result:
@@ -560,6 +565,7 @@ def override(context, left, right):
     if load(context, fields.STATUS):
         return 0
     first = load(context, fields.STACK)
+    # The usual case adds one new key, as in `f @@ k :> v`, and needs no merge.
     if length_of(context, left) == 1 and domain != domain_of(context, right):
         push_extended(context, right, left, domain)
     elif length_of(context, right) == 1 and domain != domain_of(context, left):
@@ -622,6 +628,7 @@ def subsequence(context, sequence, low, high):
         return cut_string(context, sequence, to_number(low), to_number(high))
     if not are_small(low, high) or not is_function(sequence):
         return raise_doubt(context)
+    # With three operands, `high` takes the place of the tag; see TAGS.
     entry = quick_entry(context, sequence, low, high)
     result = read_cache(entry, sequence, low, high)
     if result:
@@ -639,6 +646,7 @@ def subsequence(context, sequence, low, high):
 
 @kernel(BINARY)
 def is_prefix(context, left, right):
+    """Tests `IsPrefix(left, right)`. The first items that differ must be comparable."""
     if not is_sequence(context, left) or not is_sequence(context, right):
         return raise_doubt(context)
     n = length_of(context, left)

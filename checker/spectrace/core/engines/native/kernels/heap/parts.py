@@ -67,7 +67,12 @@ def is_moved(context, value):
 
 @called
 def compare_prefix(context, pivot, element):
-    """Like `compare`. It also raises a doubt if a permutation could change the result."""
+    """Compares a pivot with an element, like `compare`, but only by what no permutation changes.
+
+    The entries are compared in order, up to the pivot's first one that a permutation might change;
+    of a set or sequence there, the length still counts. If that finds no difference, the result is
+    0. It raises a doubt if the order could still depend on the permutation.
+    """
     if not is_function(element):
         raise_doubt(context)
         return np.int64(0)
@@ -95,7 +100,7 @@ def compare_prefix(context, pivot, element):
 
 @called
 def choose_part(context, pivots, by_prefix, element):
-    """The number of the part for an element; -1 if it does not fit."""
+    """Returns an element's part: the number of pivots up to it, or -1 if it does not fit."""
     tag = fields.PART + 4 * by_prefix
     entry = cache_entry(context, pivots, element, tag)
     known = read_cache(entry, pivots, element, tag)
@@ -150,6 +155,7 @@ def write_parts(context, pivots, by_prefix, value, columns):
 
 @called
 def join_parts(context, columns, count):
+    """Returns the value whose `count` columns are at an address."""
     if get32(columns, 1) == fields.UNSPLIT:
         return get32(columns, 0)
     if load(context, fields.STATUS):  # the parts may be no values
@@ -264,6 +270,9 @@ def equal_parts(context, left, right, count):
         first += 1
     if first == count:
         return 1
+    # `compare` looks at the sizes, then at the first different keys, and then at the first
+    # different values. Only where records or sequences have different keys are the whole values
+    # needed.
     is_split = get32(left, 1) != fields.UNSPLIT and get32(right, 1) != fields.UNSPLIT
     if is_split and is_function(get32(left, 0)) == is_function(get32(right, 0)):
         is_plain = has_plain_keys(context, left, count) and has_plain_keys(context, right, count)
@@ -298,4 +307,5 @@ def list_parts(context, first, buffer):
             push_items(context, items_of(context, part), length_of(context, part))
     store(context, fields.STACK, first)
     put32(buffer, fields.HEADER, total << fields.LENGTH_SHIFT)
+    # Like the id of an object, the result is half the distance from the start of the heap.
     return buffer - load(context, fields.HEAP) >> 1 if total <= fields.LISTED_ITEMS else 0

@@ -55,6 +55,7 @@ from .values import (
 @inlined
 def find_word(key):
     """Returns the index of a key's register in the bank; NO_REGISTER if it has none."""
+    # The id of a small number is odd, so numbers and strings get different words.
     word = fields.FIRST_REGISTER + (key if is_small(key) else 2 * (key >> RANK_SHIFT))
     is_key = is_small(key) or class_of(key) == STRING
     return word if is_key and word < fields.LOG else fields.NO_REGISTER
@@ -62,6 +63,7 @@ def find_word(key):
 
 @inlined
 def append_to_log(bank, word):
+    """Logs the present value of a word of the bank, and returns the position of that entry."""
     length = load(bank, fields.LOG_LENGTH)
     store(bank, fields.LOG + length, word)
     store(bank, fields.LOG + length + 1, load(bank, word))
@@ -131,6 +133,7 @@ def write_register(context, key, value):
     bank = load(context, fields.BANK)
     if load(context, STATUS) or load(bank, fields.LOG_LENGTH) >= fields.MAX_LOG_LENGTH:
         return raise_doubt(context)
+    # The log is empty unless a savepoint is open.
     if load(bank, fields.LOG_LENGTH):
         append_to_log(bank, find_word(key))
     store(bank, find_word(key), value)
@@ -161,6 +164,7 @@ def append_to_register(context, key, word, item):
     push_id(context, item)
     push_id(context, start_of(context, word))
     link = intern_sequence(context, first)
+    # The upper half of the word counts the links, and the lower half is the id of the last one.
     return write_register(context, key, word - lower_id(word) + fields.ONE_APPENDED + link)
 
 
@@ -173,7 +177,9 @@ def open_savepoint(context):
 def close_savepoint(context, savepoint, emits_rows):
     """Closes a savepoint, and undoes the effects since then if the work will be repeated.
 
-    That is so after a doubt or an error, and if the successors did not fit into their buffer.
+    That is so after a doubt or an error. It is also so if the term `emits_rows`, that is,
+    successors, and these did not fit into their buffer; the outermost savepoint, which is 0, tests
+    that.
     """
     bank = load(context, fields.BANK)
     length = load(bank, fields.LOG_LENGTH)

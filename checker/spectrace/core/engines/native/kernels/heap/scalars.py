@@ -74,7 +74,12 @@ def rank_atom(table, words, count):
 
 @kernel("int64(int64, int64, int64, int64)")
 def calculate_any(context, flagged, left_id, right_id):
-    """The rare cases of `calculate`. COMPARE gives the difference as a plain number."""
+    """Handles the rare cases of `calculate` (access.py): big numbers, powers, negative divisors.
+
+    `flagged` is the operation, perhaps with the flag INTERMEDIATE. COMPARE gives the difference as
+    a plain number. A result beyond 32 bits raises a doubt, and so does an undefined one such as
+    `0^0`, for which `operate` returns 2**32.
+    """
     if class_of(left_id) != fields.NUMBER or class_of(right_id) != fields.NUMBER:
         return raise_doubt(context)
     left = any_number(context, left_id)
@@ -99,6 +104,7 @@ def calculate_any(context, flagged, left_id, right_id):
 
 @inlined
 def push_packed(context, text):
+    """Pushes the characters of a number from `pack`."""
     while text:
         push_id(context, text & 255)
         text >>= 8
@@ -138,6 +144,7 @@ def push_characters(context, characters, count, quote):
 
 @inlined
 def is_identifier(context, string):
+    """May a string be written as the name of a record's field? `WF_` and `SF_` begin no name."""
     characters, count = content_of(context, fields.TEXTS, string)
     has_letter = False
     start = np.int64(0)
@@ -169,7 +176,7 @@ def choose_notation(context, value, is_json):
 
 @inlined
 def quote_text(context, first):
-    """Turns the text from this address on into a string literal."""
+    """Turns the text on the stack, from the address `first` on, into a string literal."""
     quoted = load(context, fields.STACK)
     push_characters(context, first, count_ids(first, quoted), QUOTE)
     count = count_pushed(context, quoted)
@@ -180,6 +187,7 @@ def quote_text(context, first):
 
 @njit("void(int64, int64, int64)", **CALLED)
 def push_text(context, value, is_json):
+    """Pushes the text of a value, in the notation of TLA+ or of JSON."""
     is_deep = frame_address() < load(context, fields.FRAME_LIMIT)
     if is_deep or load(context, fields.STACK) > load(context, fields.STACK_END):
         raise_doubt(context)
@@ -221,7 +229,7 @@ def to_string(context, value):
 
 @kernel("int64(int64, int64)")
 def hash_value(context, value):
-    """`TLCFP`: 31 bits of the checksum of its text."""
+    """Returns `TLCFP(value)`: 31 bits of the CRC-32 of its text in alphabetical order."""
     first = load(context, fields.STACK)
     push_text(context, alphabetise(context, value), TLA)
     checksum = np.int64(fields.ID_MASK)
@@ -249,6 +257,7 @@ def push_code_points(context, string):
 
 @kernel("int64(int64, int64)")
 def join_code_points(context, sequence):
+    """Returns the string for a sequence of code points."""
     first = load(context, fields.STACK)
     for position in range(0 if load(context, fields.STATUS) else length_of(context, sequence)):
         push_id(context, to_unsigned(get32(items_of(context, sequence), position)))

@@ -31,6 +31,7 @@ from . import steps
 from .register_fields import BANK, WALKER
 from .values import from_number
 
+# A kernel cannot call another directly, so this compiles a copy of that one.
 emit = called(steps.emit.function)
 
 
@@ -46,9 +47,9 @@ def locate_row(search, state):
 
 @called
 def publish_statistics(context, own):
-    """Updates the statistics that `TLCGet` reads.
+    """Writes the statistics that `TLCGet` reads to their registers in the thread's `BANK`.
 
-    A number without an id empties its register, so that the reference evaluator is asked.
+    A number that is too large for an id empties its register, so the reference evaluator is asked.
     """
     search = load(own, fields.SEARCH)
     distinct = load(search, k.COUNT)
@@ -66,6 +67,10 @@ def publish_statistics(context, own):
 
 @inlined
 def record_edge(own, position, target, state):
+    """Writes the record of a step, if the caller wants the graph.
+
+    Position 0 is for the stuttering step of the source, and its successors follow.
+    """
     words = load(own, fields.EDGE_WORDS)
     if words:
         record = load(own, fields.EDGES) + 8 * words * position
@@ -111,6 +116,7 @@ def undo_expansion(context, own):
 
 @inlined
 def end_expansion(context, own, ending):
+    """Makes the code of `Next` return early. With the ending 0, the search itself goes on."""
     store(own, fields.ENDING, ending)
     store(context, h.STATUS, h.STOPPED)
     return 0
@@ -132,18 +138,23 @@ def passes(context, own, field):
 
 @kernel("int64(int64)")
 def emit_and_store(context):
-    """Emits a state (steps.py), and during the search also stores and checks it."""
-    own = load(load(context, BANK), WALKER)
+    """Emits a state (steps.py), and during the search also stores and checks it.
+
+    As in TLC, the invariants are checked in a state that is new or outside the constraints, and the
+    step properties on every step. `source` is 0 for an initial state.
+    """
+    own = load(load(context, BANK), WALKER)  # 0 unless the search is running
     rows = load(context, h.ROWS)
     emit(context)
     if load(context, h.STATUS) & h.FAILED:  # a row without a key is no edge
         store(context, h.ROWS, rows)
     if own == 0 or load(context, h.STATUS):
         return 0
-    if load(context, h.ROWS) > load(context, h.CAP):
+    if load(context, h.ROWS) > load(context, h.CAP):  # `explore` will return BUFFER_FULL
         return end_expansion(context, own, 0)
     search, heap = load(own, fields.SEARCH), load(context, h.HEAP)
     source, state = load(context, h.SOURCE), load(context, h.SUCCESSOR)
+    # `emit` adds a row only for a state within the constraints.
     is_inside = load(context, h.ROWS) > rows
     target = count = load(search, k.COUNT)
     if is_inside:
@@ -156,6 +167,7 @@ def emit_and_store(context):
         steps.use_states(context, state, load(context, h.SPARE))
         is_correct = passes(context, own, h.INVARIANT)
         if not (is_correct and (source or steps.holds(context, load(heap, h.INITIAL_PROPERTY)))):
+            # A state that is not stored can only be reported by the step to it.
             return end_expansion(context, own, fields.PREDICATE if is_inside else fields.STEP)
     if source:
         steps.use_states(context, source, state)
@@ -180,6 +192,7 @@ def take_next_state(search, own):
         source = search[k.COUNT] - 1
         search[k.DEPTH] += 1
     else:
+        # Climb while the source is the first child of its parent.
         while get32(parents, source - 1) != get32(parents, source):
             source = get32(parents, source)
             search[k.DEPTH] -= 1
@@ -197,6 +210,8 @@ def finish_expansion(search, context, own):
     generated, fired = load(context, h.GENERATED), load(context, h.FIRED)
     publish_statistics(context, own)
     store(own, fields.OLD_DIAMETER, load(own, fields.VALUES + fields.DIAMETER))
+    # The counter before those of the actions has the states in the middle of compositions. SOURCE
+    # is -1 while the initial states are listed.
     add(own, fields.OLD_GENERATED, generated + load(fired, 0) * (search[k.SOURCE] >= 0))
     search[k.BUDGET] -= 1 + generated
     ending = load(own, fields.ENDING)

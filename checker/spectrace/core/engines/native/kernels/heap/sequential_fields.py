@@ -16,7 +16,7 @@ _index = count(8)
 SEARCH = next(_index)  # the address of ../fields.py; its SOURCE is -1 for the initial states
 IS_DEPTH_FIRST = next(_index)
 NOTE = next(_index)  # the address of a function that gets violations, which then end nothing
-MUST_EXIT = next(_index)
+MUST_EXIT = next(_index)  # 1 once the spec has evaluated `TLCSet("exit", TRUE)`
 TAKEN = next(_index)  # the states that have left the queue
 OLD_GENERATED = next(_index)  # the statistics before this expansion
 OLD_DISTINCT = next(_index)
@@ -28,5 +28,7 @@ SIZE = next(_index)
 
 EDGE_SOURCE, EDGE_TARGET = range(2)  # the first words of a record, of 32 bits each
 
+# The values of ENDING. DEPTH and STATES are limits. Those from PREDICATE on are failures of the
+# spec: a violation in the newest state, a violation on a step, an evaluation error, a deadlock.
 ENDINGS = (None, "done", "exit", "depth", "states", "predicate", "step", "fault", "deadlock")
 DONE, EXIT, DEPTH, STATES, PREDICATE, STEP, FAULT, DEADLOCK = range(1, len(ENDINGS))

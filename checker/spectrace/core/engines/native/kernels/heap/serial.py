@@ -68,7 +68,7 @@ SHAPE_SHARE = 16
 
 @inlined
 def find_slot(dictionary, start, size):
-    """The number of the entry with these bytes, or 0; and the address of its slot."""
+    """Looks up some bytes. Returns the number of their entry, or 0, and the address of its slot."""
     position = hash_bytes(start, size) >> 1
     while True:
         slot = load(dictionary, fields.TABLE) + 8 * (
@@ -83,7 +83,7 @@ def find_slot(dictionary, start, size):
 
 @inlined
 def register_entry(dictionary, slot, size):
-    """Numbers the entry that follows the others."""
+    """Numbers the entry whose bytes were just written after the others, and puts it in its slot."""
     number = load(dictionary, fields.COUNT)
     put32(load(dictionary, fields.OFFSETS), number, load(dictionary, fields.SIZE))
     release(slot, 0, number)
@@ -107,7 +107,11 @@ def index_entries(dictionary, end):
 
 @inlined
 def find_shape(context, value):
-    """A rough type: the classes of keys and items, and the number of a record's fields."""
+    """Returns the *shape* of an object, a hash of its rough type.
+
+    That is the class of its keys, with the number of fields of a record or else its first item's
+    class.
+    """
     n = length_of(context, value)
     keys = element_class(context, domain_of(context, value)) if is_function(value) else -1
     items = class_of(get32(items_of(context, value), 0)) if n else -1
@@ -169,6 +173,7 @@ def write_token(token, out):
 
 @inlined
 def token_slot(dictionary, value):
+    """Returns the address of an object's entry in the cache from ids to tokens."""
     return load(dictionary, fields.TOKENS) + 8 * (
         value >> 3 & load(dictionary, fields.CAPACITY) - 1
     )
@@ -192,6 +197,8 @@ def write_values(context, dictionary, ids, n, out, end):
             continue
         start = out
         length = length_of(context, value)
+        # In the heap, the id of a function's domain comes right before its values. So it is written
+        # as one more item, and `domains` is 1 or 0.
         domains = np.int64(is_function(value))  # it precedes the items
         out = write_token(length << LENGTH_SHIFT | HAS_DOMAIN * domains | INLINE, out)
         out = write_values(
@@ -202,6 +209,7 @@ def write_values(context, dictionary, ids, n, out, end):
             out,
             end,
         )
+        # The object is written out now. If the dictionary has or takes it, its token replaces that.
         if out < end and out - start <= MAX_ENTRY_BYTES:
             token = (
                 enter_object(context, dictionary, find_shape(context, value), start, out - start)
@@ -215,7 +223,10 @@ def write_values(context, dictionary, ids, n, out, end):
 
 @kernel("int64(int64, int64, int64, int64, int64, int64, int64, int64[::1])")
 def write_rows(context, dictionary, ids, n, row_bytes, out, size, bounds):
-    """Writes `n` ids of each row as a record. Returns whether these fit into `size` bytes."""
+    """Writes `n` ids of each state to `out`. Returns whether all fit into `size` bytes.
+
+    The states are `row_bytes` apart, from the address `ids` on. State i ends at `bounds[i + 1]`.
+    """
     begin(context)
     for i in range(len(bounds) - 1):
         end = write_values(context, dictionary, ids + i * row_bytes, n, out + bounds[i], out + size)
@@ -266,7 +277,11 @@ def push_values(context, dictionary, at, n):
 
 @kernel("int64(int64, int64, int64, uint64[:, ::1], int64)")
 def read_rows(context, dictionary, at, rows, with_keys):
-    """Fills rows with the states at an address. Returns the status."""
+    """Reads states from the bytes at the address `at` into `rows`. Returns the thread's status.
+
+    Under SYMMETRY or VIEW a row begins with the *key* that identifies its state. That is computed
+    only if `with_keys`.
+    """
     begin(context)
     key_words = load(load(context, heap_fields.HEAP), heap_fields.KEY_WORDS)
     n = 2 * (rows.shape[1] - key_words)

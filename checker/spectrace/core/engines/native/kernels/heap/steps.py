@@ -147,6 +147,7 @@ def retry_steps(context, unit):
 
 @inlined
 def compute_constant(context, unit):
+    """Returns the value of a unit that reads nothing. Once a thread has it, all others share it."""
     constants = load(load(context, fields.HEAP), fields.CONSTANTS)
     value = acquire(constants, unit)
     if value == 0:
@@ -205,6 +206,7 @@ def remember(context, unit, words, first, second, third, fourth):
     store(record, fields.MISSES, load(record, fields.MISSES) + 1)
     if needs_review(context, record, 8 * words):
         review_memo(context, record, 8 * words)
+        # There was no room for a first table.
         if load(record, fields.TABLE) == 0:
             return value
     if load(record, fields.MASK):
@@ -230,6 +232,10 @@ def holds(context, unit):
 
 @inlined
 def use_states(context, current, following):
+    """Sets the states from which the code reads unprimed and primed variables.
+
+    For a state predicate, the second is the buffer SPARE, in which an ENABLED builds its steps.
+    """
     store(context, fields.CURRENT, current)
     store(context, fields.NEXT, following)
 
@@ -253,7 +259,7 @@ def begin(context):
 def write_view(context, state, row):
     """Writes a state's key to the start of a row: some of its ids, or the value of the VIEW."""
     heap = load(context, fields.HEAP)
-    store(row, load(heap, fields.KEY_WORDS) - 1, 0)
+    store(row, load(heap, fields.KEY_WORDS) - 1, 0)  # the ids may fill only half of the last word
     places = load(heap, fields.KEY_PLACES)
     if places:
         for index in range(load(heap, fields.KEY_IDS)):
@@ -278,6 +284,7 @@ def write_keys(context, rows, count):
         n = min(count - start, KEYS_AT_ONCE)
         states, stride = rows + start * width + key_bytes, width
         if load(heap, fields.GROUP):
+            # The canonical forms are on the stack, each with two more ids (symmetry.py).
             is_exact = load(heap, fields.VIEW) | load(heap, fields.EXACT_ORDER)
             states = call_at(load(heap, fields.CANONICAL), context, states, stride, n, is_exact)
             stride = fields.ID_BYTES * (load(heap, fields.VARIABLES) + 2)
@@ -297,7 +304,7 @@ def draft_row(context, state, source):
     state_words = load(heap, fields.STATE_WORDS)
     rows = load(context, fields.ROWS)
     target = load(context, fields.OUT) + 8 * (rows * (key_words + state_words) + key_words)
-    if rows >= load(context, fields.CAP):
+    if rows >= load(context, fields.CAP):  # OUT is full, so the loop only compares
         target = state
     different = np.int64(0)
     for index in range(2 * state_words):
@@ -325,7 +332,13 @@ def keep_row(context):
 
 @inlined
 def handle_state(context, is_cut):
-    """Handles the state in SUCCESSOR as TLC does: as a successor, or as an initial state."""
+    """Counts and checks the state in SUCCESSOR as TLC does, and gives it a row unless it is cut.
+
+    It is a successor of SOURCE, or an initial state if that is 0. `is_cut` says that it is known to
+    violate a constraint. WEIGHT is how many times TLC would generate this step. A violation sets
+    VIOLATED, after which no more properties are evaluated in this expansion; with UNCHECKED, none
+    are.
+    """
     if load(context, fields.STATUS):
         return 0
     heap = load(context, fields.HEAP)
@@ -336,7 +349,8 @@ def handle_state(context, is_cut):
     fired = load(context, fields.FIRED)
     store(context, fields.GENERATED, load(context, fields.GENERATED) + weight)
     store(fired, load(context, fields.ACTION), load(fired, load(context, fields.ACTION)) + weight)
-    # A stuttering step leads to its source, which is stored and checked already.
+    # A stuttering step leads to its source, which is stored and checked already. The step property
+    # is the same for all such steps of a state, so it is evaluated only for the first (STUTTERED).
     is_stuttering = draft_row(context, state, source or state) == 0
     if is_stuttering and source and load(heap, fields.SKIPS_STUTTERING):
         if (
@@ -373,6 +387,7 @@ def handle_state(context, is_cut):
         use_states(context, source, state)
         return 0
     use_states(context, state, spare)
+    # No more initial states are needed after a violation, or if they have to be listed again.
     if load(context, fields.STATUS) == 0 and (
         load(context, fields.VIOLATED) or load(context, fields.ROWS) > load(context, fields.CAP)
     ):
@@ -441,11 +456,13 @@ def generate(context, row, out, cap):
     restart(context)
     call_unit(context, load(heap, fields.STEPS if row else fields.INIT))
     store(context, fields.MAY_RETRY, 0)
+    # Flat code has met another shape, so the general code takes all steps again.
     if load(context, fields.STATUS) & fields.RETRY:
         restart(context)
         code = use_general_code(context)
         call_unit(context, load(heap, fields.STEPS))
         store(context, fields.CODE, code)
+    # Canonical forms are faster to compute for many rows together, so the keys come last.
     if load(context, fields.DEFERS_KEYS):
         store(context, fields.DEFERS_KEYS, 0)
         if load(heap, fields.KEY_WORDS) and load(context, fields.STATUS) == 0:
@@ -480,6 +497,7 @@ def prefetch_values(context, row):
     heap = load(context, fields.HEAP)
     state_bytes = 8 * load(heap, fields.STATE_WORDS)
     following = row + 16 * load(heap, fields.KEY_WORDS) + state_bytes
+    # There may be no next row. Reading it is safe if it ends in the same page as this one.
     is_readable = (following + state_bytes ^ row) < MIN_PAGE_BYTES
     if is_readable and load(heap, fields.TABLE_BITS) > CACHED_TABLE_BITS:
         for index in range(load(heap, fields.VARIABLES)):
@@ -493,7 +511,10 @@ def prefetch_values(context, row):
 def successors(row, out, cap, stats, event, memo):
     """Writes the successors of a row to `out`, and returns their number, which may exceed `cap`.
 
-    This is `Kernel.successors` of the search. It takes no steps after an error, as errors are slow.
+    This is `Kernel.successors` of the search. `stats` counts the steps of each action, and `event`
+    gets what was found (../event_fields.py), but only the thread's first finding of each kind.
+    `memo` is the thread's words in the search, which name its context. It takes no steps after an
+    error, as errors are slow.
     """
     context = load(memo, fields.MEMO_CONTEXT)
     store(memo, fields.MEMO_EXTRA_STEPS, 0)
@@ -551,9 +572,11 @@ def complete_row(context, row):
 
 @kernel("int64(int64, int64[::1], uint64[:, ::1], int64, int64[::1], int32[::1], int64)")
 def collect_edges(context, search, buffer, first, ends, targets, arrivals):
-    """Writes the edges of the states from `first` on. Those of the first begin at ends[0].
+    """Computes the edges of the stored states from `first` on, for temporal properties.
 
-    Returns how many states are done.
+    The edges of state `first + i` go to targets[ends[i]:ends[i + 1]], without stuttering steps.
+    Returns how many states are done: fewer if a buffer is full, after an error, or at a successor
+    that is not stored.
 
     search: the fields of the search.
     buffer: for the successors of one state.

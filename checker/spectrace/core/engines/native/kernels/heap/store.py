@@ -111,6 +111,11 @@ def shard_of(hashed):
 
 @inlined
 def table_address(heap, bits, shard):
+    """Returns the address of a shard's slots in the table of 2**bits entries.
+
+    Each size of table has its own place, at the offset `8 << bits`, and the shards divide it
+    evenly.
+    """
     return load(heap, fields.TABLES) + (8 * (fields.SHARDS + shard) << bits - fields.LOG_SHARDS)
 
 
@@ -194,7 +199,10 @@ def register_object(heap, value, hashed):
 
 @inlined
 def describe_set(first, n):
-    """The flags of a set's header, and the class of its elements."""
+    """Returns the flags of a set's header, and the class of its elements.
+
+    Untyped model values do not count for that class, as they can be compared with everything.
+    """
     common = np.int64(fields.MODEL_VALUE)
     for position in range(n):
         own = class_of(get32(first, position))
@@ -209,6 +217,7 @@ def describe_set(first, n):
 
 @inlined
 def has_room(heap, end):
+    """Do the objects up to the offset `end` fit into the limit, together with the hash table?"""
     return end + (8 << acquire(heap, fields.TABLE_BITS)) <= load(heap, fields.LIMIT)
 
 
@@ -280,7 +289,10 @@ def write_object(heap, offset, first, n, domain, hashed):
 
 @called
 def add_object(context, first, n, domain, hashed):
-    """The id of an object that was not found, though another thread may have added it since."""
+    """Adds an object that was not found, unless another thread was faster, and returns its id.
+
+    If the heap is full, it halts the whole search and returns 0.
+    """
     if load(context, fields.STATUS):  # the items may be no values
         return np.int64(0)
     heap = load(context, fields.HEAP)
@@ -486,7 +498,10 @@ def merge_items(context, left, left_end, right, right_end, out):
 
 @called
 def sort_items(context, first, n):
-    """Sorts the top of the stack. Returns the address of the result, which may be above it."""
+    """Sorts the top of the stack. Returns the address of the result, which may be above it.
+
+    Short runs are sorted by insertion, and then merged back and forth with the space above.
+    """
     width = MAX_INSERTION_SORT
     for position in range(n):
         value = get32(first, position)

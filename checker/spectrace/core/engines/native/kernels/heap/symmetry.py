@@ -47,7 +47,7 @@ from .values import (
     upper_id,
 )
 
-LENIENT = np.int64(1)
+LENIENT = np.int64(1)  # for `intern_set`: raise no doubt about elements that cannot be compared
 OF_VARIABLE = 1  # a bit that the id of a set of permutations never has
 MAX_SMALL_LENGTH = 4  # longer values are likely to be new, so they are renamed last
 
@@ -111,6 +111,7 @@ def rename_object(context, value, permutation):
         domain = recall_image(context, keys, permutation) or rename_object(
             context, keys, permutation
         )
+        # The renamed keys may be in another order, so each value goes to the position of its key.
         store(context, fields.STACK, skip_ids(first, n))
         for index in range(n):
             key = get32(items_of(context, keys), index)
@@ -145,9 +146,10 @@ def rename(context, value, permutation):
 
 @inlined
 def precedes(context, left, right, is_exact):
+    """Is one image less than another: in TLC's order if `is_exact`, and else by their ids?"""
     if not is_exact:
         return left < right
-    status = load(context, fields.STATUS)
+    status = load(context, fields.STATUS)  # the order is total, so an error of TLC does not matter
     order = compare(context, left, right)
     store(context, fields.STATUS, status)
     return order < 0
@@ -237,7 +239,10 @@ def has_atomic_keys(context, value):
 
 @inlined
 def apply_image(context, function, permutation, atom):
-    """The value that the image of a function has for one of its keys."""
+    """Returns the value that the image of a function has at the key `atom`, without building it.
+
+    That is the image of the function's value at the key that the permutation maps to `atom`.
+    """
     position = scan(items_of(context, permutation), length_of(context, permutation), atom)
     if position < length_of(context, permutation):
         atom = get32(items_of(context, domain_of(context, permutation)), position)
@@ -277,6 +282,8 @@ def find_least_variable(context, value, tied, is_exact):
     """Like `find_least`, by the quickest method for the kind of the value."""
     if length_of(context, tied) == 1:
         return pack_ids(rename(context, value, get32(items_of(context, tied), 0)), tied)
+    # A search that resumes must keep the canonical forms of the saved one, which may have compared
+    # functions by their ids.
     is_by_id = not is_exact and load(load(context, fields.HEAP), fields.FUNCTIONS_BY_ID) != 0
     if has_atomic_keys(context, value) and not is_by_id:
         return find_least_function(context, value, tied, is_exact)
@@ -311,8 +318,9 @@ def minimise_variable(context, index, states, stride, count, out, is_exact, take
     for row in range(count):
         value = get32(states + row * stride, place)
         own = out + row * out_stride
+        # The id before the variables of a form is the set of its tied permutations.
         tied = get32(own, -1)
-        if index != place and length_of(context, tied) == 1:  # it only serves to break ties
+        if index != place and length_of(context, tied) == 1:  # a flagged index only breaks ties
             continue
         if index & fields.KEYS_ONLY:
             if is_exact and is_function(value):
@@ -350,6 +358,8 @@ def canonicalise(context, states, stride, count, is_exact):
     postponed = skip_ids(out, count * (n + 2))
     store(context, fields.STACK, postponed)
     order = load(heap, fields.VARIABLE_ORDER)
+    # The first pass notes on the stack the variables that had long values, and the second does
+    # these.
     for rank in range(load(heap, fields.RANKED_VARIABLES)):
         if minimise_variable(
             context, load(order, rank), states, stride, count, out, is_exact, False

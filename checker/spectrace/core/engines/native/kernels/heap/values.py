@@ -230,7 +230,10 @@ def domain_of(context, function):
 
 @inlined
 def element_class(context, elements):
-    """The class of the elements of a set; MODEL_VALUE if it is empty."""
+    """Returns the class of a set's elements, or MIXED if they have several.
+
+    Untyped model values do not count. A set with no other elements has their class, MODEL_VALUE.
+    """
     return get32(address_of(context, elements), fields.ELEMENT_CLASS)
 
 
@@ -246,7 +249,8 @@ def is_sequence(context, value):
 def refuses(context, left, right):
     """Would TLC fail to compare the function `left` with `right`, because of their domains?
 
-    A record refuses any other function, and a sequence one of its size over other keys.
+    A record refuses a nonempty function that is no record. A sequence refuses a function of its
+    size whose least key is no small number.
     """
     keys = domain_of(context, right)
     if length_of(context, keys) == 0:
@@ -255,7 +259,7 @@ def refuses(context, left, right):
         return length_of(context, left) == length_of(context, keys) and not is_small(
             get32(items_of(context, keys), 0)
         )
-    # Model values would come first.
+    # `left` is a record if its least key is a string, since model values would come before that.
     first_key = get32(items_of(context, domain_of(context, left)), 0)
     return class_of(first_key) == fields.STRING and element_class(context, keys) != fields.STRING
 

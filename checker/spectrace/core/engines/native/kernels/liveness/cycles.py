@@ -73,6 +73,9 @@ def components(graph, found, stack, own_zone, todo):
     components, 2016.
 
     todo: the nodes to consider, which must be exactly those with zone[node] == own_zone.
+    found: gets the components (graph_fields.py). `low` then tells a node's component.
+    stack: scratch. At each depth, `path` has a node, `indices` the index of its visit, and
+        `next_edges` the edge to go on with.
     """
     ends, targets, edge_perms, moves = graph
     zone, low, members, bounds = found
@@ -122,6 +125,8 @@ def components(graph, found, stack, own_zone, todo):
             if deeper:
                 continue
             depth -= 1
+            # A node that reaches an earlier one waits in `pending`. Any other is the root of a
+            # component, to which the nodes that were visited after it and are still waiting belong.
             if low[node] != indices[depth]:
                 pending[waiting] = node
                 waiting += 1
@@ -162,7 +167,7 @@ def components(graph, found, stack, own_zone, todo):
 
 @inlined
 def reset(facts, label, component):
-    """Resets the facts about a label for a new component."""
+    """Makes a label a class of its own in a new component, neither enabled nor taken."""
     facts[label, fields.COMPONENT] = component
     facts[label, fields.CLASS] = label
     facts[label, fields.SEEN] = -1
@@ -297,6 +302,9 @@ def count_enabled(graph, found, steps, classes, nodes, progress):
     A step is taken if its edge stays in the component. MISSED gets the number of classes that are
     enabled throughout and never taken, which make the component unfair. Without strong fairness, it
     stops as soon as every class is taken, or disabled somewhere. Returns a status.
+
+    `expand` writes a *row* for each step: the successor, its fairness and its label (graph.py). The
+    rows that differ from the state are its edges, in the same order.
     """
     ends, targets, edge_perms, moves = graph
     zone, low, _, _ = found
@@ -337,6 +345,7 @@ def count_enabled(graph, found, steps, classes, nodes, progress):
                 continue
             label = intern_row(row + 8 * program[fields.LABEL], labels, slots, len(labels))
             label = rename(exchanged, label, swaps, count)
+            # Without symmetry, `facts` is cleared only for the labels that occur in this component.
             if facts[label, fields.COMPONENT] != component:
                 reset(facts, label, component)
             root = find_class(facts, label)
@@ -350,7 +359,7 @@ def count_enabled(graph, found, steps, classes, nodes, progress):
                 facts[root, fields.FAIRNESS] = fair
                 facts[progress[fields.CLASSES], fields.FOUND] = root
                 progress[fields.CLASSES] += 1
-            if facts[label, fields.SEEN] != node:
+            if facts[label, fields.SEEN] != node:  # a label may have several steps in one node
                 facts[label, fields.SEEN] = node
                 facts[root, fields.ENABLED] += 1
             target = node_after(targets, edge_perms, moves, edge, case)
@@ -433,12 +442,13 @@ def mark_fair(graph, found, steps, classes, marks, count, next_zone, remaining, 
         if not visited:
             continue
         progress[fields.EXAMINED] += 1
+        # `frames` has columns for the identities only if some renaming changes a label.
         if classes.frames.shape[1] > 1:
             find_classes(graph, found, classes, nodes, progress[fields.EXAMINED])
         status = count_enabled(graph, found, steps, classes, nodes, progress)
         if status != fields.DONE:
             return status
-        if progress[fields.MISSED]:
+        if progress[fields.MISSED]:  # no cycle in this component is fair
             continue
         is_unfair = False
         for i in range(progress[fields.CLASSES]):
@@ -453,6 +463,7 @@ def mark_fair(graph, found, steps, classes, marks, count, next_zone, remaining, 
         progress[fields.MARKED] += 1
         for node in nodes:
             marks[node] |= fields.RECURRENT
+            # A zone of its own. -1 is for the nodes that are out of the search.
             zone[node] = -1 - progress[fields.MARKED]
     return fields.DONE
 
@@ -492,6 +503,8 @@ def nearest(graph, marks, levels, predecessors, queue, nearest_nodes):
     level = 0
     count = 0
     cases = moves.shape[1]
+    # A breadth-first search that takes in the starts of each depth when it gets to that depth. So
+    # the distance of a node includes the way from an initial state to the start of its path.
     while level < len(levels) or head < tail:
         if level < len(levels):
             for node in range(first * cases, levels[level] * cases):

@@ -34,10 +34,12 @@ from .graph_fields import Graph, Table  # noqa: F401  # signatures
 
 @kernel("int64(int64[::1], int64, int64, int64, int64, int64, int64[:, ::1], uint8[:, ::1])")
 def evaluate_cases(search, first, check, bit, row, case_word, cases, results):
-    """Evaluates the predicates `bit` and `bit + 1` of `check` for each case and state from `first`.
+    """Evaluates two conditions of a property in each case, for the states from `first` on.
 
-    The state is copied to the address `row`, and the case is written into that copy at `case_word`.
-    Returns the number of states done.
+    `check` is the compiled function that returns conditions as a mask, and these two are its bits
+    `bit` and `bit + 1`. It reads the state and the case from one row: the state is copied to the
+    address `row`, and the case is written there from `case_word` on. Returns the number of states
+    done.
     """
     for state in range(len(results)):
         if load(search[HALT], 0):
@@ -76,7 +78,10 @@ def successors(search, program, state):
 
 @called
 def intern_row(key, rows, slots, count):
-    """The number of a key in a table of `count` rows. A new key is added; -1 if it is full."""
+    """Returns the number of the words at the address `key` in a `Table` that has `count` rows.
+
+    A new key is added, and the caller has to count it. The result is -1 if the table is full.
+    """
     words = rows.shape[1]
     hashed = np.uint64(0)
     for i in range(words):
@@ -120,6 +125,7 @@ def canonise(search, program, row, edge, slot, edge_perms, permutations, progres
     the table of permutations is full.
     """
     words = search[WORDS]
+    # An entry of the cache RECENT is a successor as it was computed, and then its edge + 1.
     recent = program[fields.RECENT] + (
         np.int64(hash_row(row, words)) & program[fields.RECENT_MASK]
     ) * 8 * (words + 1)
@@ -144,6 +150,7 @@ def canonise(search, program, row, edge, slot, edge_perms, permutations, progres
 def find_targets(search, program, first, last, targets, edge_perms):
     """Looks up the targets of the edges first..last-1, whose hashes and rows are in the buffers."""
     words = search[WORDS]
+    # First prefetch the stored state that each hash probably matches (../table.py).
     for slot in range(last - first):  # their groups were prefetched
         hashed = get(program[fields.HASHES], slot)
         group = search[TABLE] + home_group(hashed, search[BITS])
@@ -152,7 +159,7 @@ def find_targets(search, program, first, last, targets, edge_perms):
     for slot in range(last - first):
         edge = first + slot
         row = load(program[fields.ROWS], slot)
-        if row < 0:
+        if row < 0:  # an earlier edge has the same successor; see `canonise`
             targets[edge] = targets[-1 - row]
             edge_perms[edge] = edge_perms[-1 - row]
             continue
@@ -166,6 +173,7 @@ def find_edges(search, program, begin, graph, idle, labels, permutations, progre
     """Computes the edges of the states from `begin` on, which has the index 0. Returns a status.
 
     It also marks in `idle` the states without a fair step, and collects the labels of fair steps.
+    AT is the first state of the current batch, so a batch that has run out of room is done again.
     """
     ends, targets, edge_perms, _ = graph
     words = search[WORDS]
@@ -237,6 +245,8 @@ def mark_reaching(ends, targets, marks, starts, sources, queue):
     and `sources`, in the form of `ends` and `targets`.
     """
     n = len(marks)
+    # A counting sort by target. Filling `sources` moves each start to the next one, so they are
+    # shifted back afterwards.
     for edge in range(ends[n]):
         if targets[edge] >= 0:
             starts[targets[edge] + 1] += 1

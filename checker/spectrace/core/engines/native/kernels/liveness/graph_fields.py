@@ -124,7 +124,9 @@ class Stack(NamedTuple):
     pending: Ints
     """The visited nodes that are in no component yet."""
     path: Ints
+    """The nodes from the start of the search to the current one."""
     indices: Ints
+    """For each of these, its number in the order of the visits."""
     next_edges: Longs
 
 
@@ -132,8 +134,10 @@ class Steps(NamedTuple):
     """What computes the steps of a stored state again, with their labels (see graph.py)."""
 
     search: Longs
+    """The fields of the stored states (../fields.py)."""
     program: Longs
     labels: LongTable
+    """With `slots`, the `Table` that numbers the labels."""
     slots: Longs
     strong: Long
     """Is some action strongly fair?"""
@@ -149,6 +153,8 @@ class Classes(NamedTuple):
     orbit_count: Long
     """The number of orbits of labels, a lower bound on the number of classes."""
     frames: ByteTable
+    """For each node, the renaming of its identities to those of its component's first node."""
     merged: LongTable
+    """A cache of the permutations by which classes were merged already."""
     queue: Ints
     scratch: IntTable

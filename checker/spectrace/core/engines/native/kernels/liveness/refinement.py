@@ -25,7 +25,11 @@ from . import refinement_fields as fields
 
 @called
 def map_row(search, specs, row, which):
-    """Maps a row into slot `which` of IMAGES, and returns the address of its abstract row."""
+    """Applies the refinement mapping to a row, and returns the address of its abstract row.
+
+    IMAGES has two places, so that both ends of a step can be held at once: `which` is 0 or 1. MAP
+    writes the row there, followed by its abstract row.
+    """
     out = specs[fields.IMAGES] + 16 * specs[fields.WIDTH] * which
     copy(row, specs[fields.ROW], search[WORDS])
     call_at(specs[fields.MAP], specs[fields.ROW], out, 1, specs[fields.STATS], specs[fields.EVENT])
@@ -34,7 +38,10 @@ def map_row(search, specs, row, which):
 
 @called
 def find_slot(specs, slots, before, after, words):
-    """The slot of an abstract step, or the empty one where it belongs."""
+    """Returns the slot of an abstract step, or the empty one where it belongs.
+
+    A slot has the number of a known step + 1. STEPS has the two rows of each, of `words` words.
+    """
     hashed = hash_row(before, words) * MULTIPLIER ^ hash_row(after, words)
     slot = np.int64(hashed >> np.uint64(20)) & (len(slots) - 1)
     while slots[slot]:
@@ -74,13 +81,13 @@ def rehash(search, specs, slots, progress):
 def check_steps(search, specs, slots, progress):
     """Looks for a step that maps to no abstract step, and returns a status."""
     words = search[WORDS]
-    width = specs[fields.WIDTH] - search[WORDS]
+    width = specs[fields.WIDTH] - search[WORDS]  # the words of an abstract row
     for state in range(progress[fields.NEXT_STATE], progress[fields.STATES]):
         progress[fields.NEXT_STATE] = state
         if get(search[HALT], 0):
             return fields.HALTED
         row = search[ARENA] + 8 * words * state
-        abstract_before = 0
+        abstract_before = 0  # an address, once a step needs it
         n = call_at(
             specs[fields.EXPAND],
             row,

@@ -6,6 +6,7 @@
 - packing.py, packed_rows.py: compressing old states in memory, and reading them.
 - canon.py, forget.py: canonical forms under symmetry, and representatives for `--reduce`.
 - blocks.py: sorting and compression for the search from disk.
+- keys.py, bytestrings.py: the set of the states of a TLA+ search from disk.
 
 A lookup in the table of states mostly misses the processor's caches. So expansion.py collects the
 successors of several states in a *batch*, and prefetches their places in the table, before

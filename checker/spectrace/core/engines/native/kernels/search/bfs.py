@@ -27,9 +27,10 @@ from .insertion import find_slot, hash_all, insert_batch
 
 @kernel("int64(int64[::1], int64, int64, int64, int64)")
 def sweep(search, check, want, first, last):
-    """The mask of the predicates that `check` finds true in some of the states first..last-1.
+    """Returns the mask of the predicates that are true in some of the states first..last-1.
 
-    It ends early once all of `want` are found.
+    A *predicate* is a condition on a state, with one bit in a mask. `check` is the compiled
+    function that evaluates those in `want`. It ends early once all of them are found.
     """
     hit = 0
     for state in range(first, last):
@@ -48,7 +49,11 @@ def sweep(search, check, want, first, last):
 
 @inlined
 def save_counters(search):
-    """Saves the counters at the end of a level."""
+    """Saves the counts of transitions at the end of a level: all, the cut ones, and by action.
+
+    A step is *cut* if the spec's constraint excludes it. A checkpoint needs these counts without
+    those of an unfinished level.
+    """
     counters = search[fields.LEVEL_COUNTERS]
     store(counters, 0, search[fields.TRANSITIONS])
     store(counters, 1, load(search[fields.EVENT], CUT))
@@ -109,10 +114,10 @@ def explore(search):
 
 @kernel("int64(int64[::1], int64, int64)")
 def predecessor(search, n, target):
-    """The first of the rows 0..n-1 with a step to the row `target`.
+    """Returns the first of the rows 0..n-1 with a step to the row at the address `target`.
 
-    Returns -1 if there is none or the search was halted, and -2 if the successor buffer is too
-    small.
+    The search from disk stores no parents, and finds its paths in this way. The result is -1 if
+    there is none or the search was halted, and -2 if the buffer for successors is too small.
     """
     words = search[fields.WORDS]
     out = search[fields.OUT]
@@ -178,7 +183,10 @@ def least_predecessor(search, rows, count, target, least):
 
 @kernel("int64(int64[::1], int64, int64, int64)")
 def absorb(search, rows, parents, count):
-    """Inserts the rows at an address, from CURSOR on. Returns RUNNING when all are done."""
+    """Inserts given rows with their parents, such as the initial states, from number CURSOR on.
+
+    Returns RUNNING when all are done, and else the reason why it has stopped.
+    """
     batch = search[fields.BATCH_ROWS]
     while search[fields.CURSOR] < count:
         if load(search[fields.HALT], 0):

@@ -62,7 +62,6 @@ def swap_rows(a, b, words):
 
 @called
 def insertion_sort(rows, n, words, spare):
-    """Sorts a few rows."""
     width = 8 * words
     for i in range(1, n):
         if is_less(rows + i * width, rows + (i - 1) * width, words):
@@ -156,7 +155,6 @@ def lower_bound(rows, first, last, words, row):
 
 @kernel("int64(int64, int64, int64, int64)")
 def count_less(rows, n, words, row):
-    """`lower_bound` as a kernel that Python can call."""
     return lower_bound(rows, 0, n, words, row)
 
 

@@ -85,7 +85,7 @@ def sort_cells(plan, colours, order):
 
 @inlined
 def recolour(plan, row, colours):
-    """One round of refinement."""
+    """Refines once: mixes into each colour the hash of the facts about its element."""
     n = load(plan, fields.ELEMENTS)
     signatures = load(plan, fields.SIGNATURES)
     call_at(load(plan, fields.REFINE), row, colours, signatures)
@@ -216,7 +216,10 @@ def seen_before(plan, depth, i):
 def join_orbits(plan, depth, leaf):
     """Records the automorphism between the current leaf and a stored one with the same image.
 
-    Returns the depth at which the search continues.
+    It joins the orbits at each depth down to the first whose chosen element it moves, since below
+    that it does not fix the choices above. Returns the depth at which the search continues: the
+    first whose current branch has turned out to be equivalent to an earlier one, or else the leaf's
+    parent.
     """
     n = load(plan, fields.ELEMENTS)
     perm = load(plan, fields.PERM)
@@ -274,6 +277,7 @@ def store_leaf(plan, leaf):
 def visit_leaf(plan, row, depth, leaves):
     """Compares a leaf with the stored ones, and returns the depth at which the search continues.
 
+    Two leaves are stored: number 0 is the first that was found, and number 1 the least so far.
     `leaves` is the number of earlier leaves.
     """
     words = load(plan, fields.WORDS)
@@ -336,10 +340,10 @@ def colour_root(plan, row):
 
 @inlined
 def rank_root(plan):
-    """Sets PERM to the rank of each element's colour, if they all differ. Has no branch that
-    depends on the colours, so for a few elements it is faster than sorting.
+    """Sets PERM to the rank of each element's colour, if the colours all differ.
 
-    Returns -1 for a tie or for many elements, else whether PERM moves an element.
+    Returns -1 for a tie or for many elements, and else whether PERM moves an element. No branch
+    depends on the colours, so for a few elements this is faster than sorting.
     """
     if load(plan, fields.ELEMENTS) > MAX_RANKED:
         return -1
@@ -372,10 +376,7 @@ def refine_root(plan, row):
 
 @called
 def search_tree(plan, row):
-    """Searches depth first from the root.
-
-    Afterwards the second stored leaf has the least image.
-    """
+    """Searches the tree depth first. Afterwards the stored leaf 1 has the least image."""
     find_twins(plan, row)
     copy_words(load(plan, fields.TWIN), load(plan, fields.ORBIT), load(plan, fields.ELEMENTS))
     depth = ZERO
@@ -407,6 +408,7 @@ def canonical(row, out, plan):
         copy_words(row, out, words)
         return 0
     n = load(plan, fields.ELEMENTS)
+    # `moves` says whether PERM differs from the identity. It is -1 while only ORDER is known.
     if load(plan, fields.KEY):
         for e in range(n):
             store(load(plan, fields.ORDER), e, e)

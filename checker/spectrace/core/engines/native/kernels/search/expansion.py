@@ -144,7 +144,12 @@ def drop_recent_sized(search, rows, parents, n, first, last):
 
 @called
 def expand_batch(search):
-    """Expands states from SOURCE on until the batch is full, or up to END. Returns a status."""
+    """Expands states from SOURCE on until the batch is full, or up to END. Returns a status.
+
+    The spec's function reports what else it has found in the words `event` (../event_fields.py): an
+    evaluation error, a violated step property, or that a state without steps is no deadlock. After
+    a halt its results are invalid, so the batch is dropped and SOURCE stays.
+    """
     width = 8 * search[fields.WORDS]
     cap = search[fields.CAP]
     event = search[fields.EVENT]
@@ -181,6 +186,7 @@ def expand_batch(search):
         if steps == 0 or (load(event, ERROR_SITE) | load(event, VIOLATED)) != 0:
             record_expansion(search, source, steps, cut)
         if search[fields.CANON]:
+            # With the source in the cache, a stuttering step is dropped as a duplicate.
             copy(
                 row,
                 cache_slot(
@@ -197,6 +203,8 @@ def expand_batch(search):
     if load(search[fields.HALT], 0):
         search[fields.BATCH_FILL] = 0
         return fields.BUDGET_SPENT
+    # RECENT is only for rows that are cheap to compare, and that are compared as a whole. If
+    # COMPARED is less than WORDS, only so many leading words identify a state.
     if search[fields.COMPARED] < search[fields.WORDS] or search[fields.WORDS] > fields.NARROW_WORDS:
         hash_all(search, rows, fill, search[fields.WORDS], search[fields.COMPARED])
     else:

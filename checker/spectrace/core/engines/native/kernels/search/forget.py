@@ -37,7 +37,10 @@ def mix(hashed, word):
 
 @inlined
 def locate_element(record, k):
-    """The word and the shift at which element k of a list begins."""
+    """Returns the word and the shift at which element k of a list begins.
+
+    Small elements share words, PER_WORD in each. Others take ELEMENT_WORDS whole words.
+    """
     per_word = load(record, fields.PER_WORD)
     if per_word == 0:
         return load(record, fields.FIRST_WORD) + k * load(record, fields.ELEMENT_WORDS), _NONE
@@ -97,7 +100,12 @@ def filter_list(out, kept, record):
 
 @inlined
 def find_local_state(record, row):
-    """The address of the entry for the local state of a process; an empty one if it has none."""
+    """Returns the address of the entry for a process's local state; an empty one if it has none.
+
+    The key is the `n` words of the row that hold that state, with all other bits masked out. An
+    entry has 1 + the number of its mask of useful messages, the key, and the XOR that turns it into
+    the representative.
+    """
     n = load(record, fields.KEY_SIZE)
     key_words = load(record, fields.KEY_WORDS)
     masks = load(record, fields.KEY_MASKS)
@@ -118,7 +126,11 @@ def find_local_state(record, row):
 
 @kernel("int64(int64, int64, int64)")
 def forget(row, out, tables):
-    """Writes the representative of `row` to `out`, which is followed by scratch for a mask."""
+    """Writes the representative of `row` to `out`, which is followed by scratch for `kept`.
+
+    That mask has the words of a row, for the messages that are bits of it, and then a bit for each
+    message that a list can hold.
+    """
     words = load(tables, fields.WIDTH)
     kept = out + 8 * words
     mask_words = load(tables, fields.MASK_WORDS)
@@ -154,11 +166,12 @@ def forget(row, out, tables):
 
 @kernel("int64(int64[::1], int64, int64, int64, int64, int64)")
 def first_stuck(search, first, last, terminal, stats, event):
-    """The first of the states first..last-1 that no step changes and that is not terminal.
+    """Returns the first of the states first..last-1 that no step changes and that is not terminal.
 
     Returns -1 if there is none, and -2 if the search was halted. The state is only a candidate for
-    a deadlock: the reduction may have removed a stuttering step. `stats` and `event` are scratch
-    for `expand`.
+    a deadlock: the reduction may have removed a stuttering step. A step that the spec's constraint
+    has cut counts as a change. `terminal` is the compiled test for a state that may have no step,
+    and `stats` and `event` are scratch for the function EXPAND.
     """
     words = search[WORDS]
     out = search[OUT]

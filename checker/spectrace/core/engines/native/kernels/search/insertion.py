@@ -54,10 +54,10 @@ MASK_ROWS = 60  # rows of a batch that are handled together, with one bit each i
 
 @inlined
 def record_event(search, index, state):
-    """Records an event in a state.
+    """Records the event with this index in EVENT_STATES, as the number of its state + 1.
 
-    The least row of a level represents it, so the result does not depend on the order of the
-    search.
+    Of the states of a level with the same event, the least row is kept. So the result does not
+    depend on the order of the search.
     """
     words = search[fields.WORDS]
     arena = search[fields.ARENA]
@@ -80,7 +80,12 @@ def record_events(search, index, bits, state):
 
 @called
 def record_expansion(search, source, successors, cut):
-    """Records the events of one expansion: violated step properties, an error, or a deadlock."""
+    """Records the events of one expansion: violated step properties, an error, or a deadlock.
+
+    `cut` is the number of steps that the spec's constraint has excluded; a state with one is no
+    deadlock. ERROR_SITE is 1 + the number of the place in the spec at which the evaluation has
+    failed.
+    """
     event = search[fields.EVENT]
     error_site = load(event, ERROR_SITE)
     record_events(search, fields.STEPS, load(event, VIOLATED), source)
@@ -163,6 +168,7 @@ def prefetch_rows(search, n):
         slot = group + 8 * (position & fields.GROUP - 1)
         number = np.int64(get(slot, 0) & LOW)
         store(slots, j, slot)
+        # This is row `number - 1` if number > compressed, and else row 0, without a branch.
         row = arena + (number - 1 & mask_if_less(compressed, number)) * width
         store(places, j, row)
         prefetch(row)  # a row may span several cache lines
@@ -237,7 +243,10 @@ def insert(search, rows, parents, n, words, compared):
 
     Known rows are filtered out first, without branches, which would be mispredicted. Groups fill
     from the front, so if the slot of a row is still vacant, its group has not changed and the row
-    is new.
+    is new. The candidate `arena` means "none", so state 0 is always found by the full lookup.
+
+    Only the first `compared` of a row's `words` identify its state. At the limit on states, QUOTA,
+    new rows are dropped and FULL is set.
     """
     arena = search[fields.ARENA]
     count = search[fields.COUNT]
@@ -286,10 +295,12 @@ def insert(search, rows, parents, n, words, compared):
 
 @inlined
 def evaluate(search, first, last):
-    """Evaluates the wanted predicates in the states first..last-1.
+    """Evaluates the wanted predicates in the states first..last-1, by these functions of the spec:
 
-    SUSPECTS, if the spec has it, picks the rows that need it. TOUCHED gives the predicates that a
-    step may have changed; a SCREEN other than CHECK calls it itself.
+    SUSPECTS    optional; returns a mask of the rows in which one of them may be true
+    TOUCHED     returns the predicates that may differ between a row and its parent
+    SCREEN      returns those that are true. It is the plain CHECK, or else a version with a
+                cache, MEMO, that calls TOUCHED itself.
     """
     width = 8 * search[fields.WORDS]
     for start in range(first, last, MASK_ROWS):

@@ -45,6 +45,7 @@ def select_records(data, bounds, chosen, out, out_bounds):
 
 @inlined
 def locate(table, bits, hashed):
+    """Returns the address of a hash's two words in the hash table, or among the buckets."""
     return table + fields.ENTRY_BYTES * (hashed >> fields.HASH_BITS - bits)
 
 
@@ -85,6 +86,7 @@ def find_free_slot(keyset, hashed, key, size, buffer):
 
 @inlined
 def is_in_index(keyset, hashed, key, size, buffer, entries):
+    """Does the index have a key? If so, `buffer` starts with its number. `entries` is scratch."""
     bucket = locate(keyset[fields.BUCKETS], keyset[fields.BUCKET_BITS], hashed)
     if filter_bits(hashed) & ~load(bucket, 1):
         return False
@@ -150,7 +152,10 @@ def add_keys(keyset, data, bounds, hashes, buffer, number, offset, out, is_new):
 
 @kernel("int64(int64[:, ::1], int64[:, ::1], int64)")
 def count_entries(entries, buckets, bits):
-    """Adds entries to the filters of their buckets, and counts them in the following buckets."""
+    """Adds entries to the filters of their buckets, and counts each in the bucket after its own.
+
+    The running sum of these counts is then the start of each bucket in the index.
+    """
     for i in range(len(entries)):
         bucket = entries[i, 0] >> fields.HASH_BITS - bits
         buckets[bucket, 1] |= filter_bits(entries[i, 0])

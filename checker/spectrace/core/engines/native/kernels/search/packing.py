@@ -51,6 +51,8 @@ def pack(directory, arena, first, last, buffer, codes, slots):
     words, n = codes.shape
     head = np.int64(buffer.ctypes.data)
     for number in range(first, last):
+        # The *head* of the block is built in `buffer` first, as its size is not known yet. `size`
+        # counts its words, and `position` the bits of a compressed row.
         size = fields.COLUMNS + words
         position = 0
         for column in range(words):

@@ -64,6 +64,7 @@ AHEAD = 16  # records, for prefetches
 
 @inlined
 def copy_store_fields(search, shared):
+    """Copies the fields of the stored states from the first thread, as they may have grown."""
     for field in range(fields.WANT, fields.QUOTA + 1):
         search[field] = load(load(shared, round_fields.STORE), field)
 
@@ -128,7 +129,12 @@ def prefetch_candidates(search, shared, n):
 
 @called
 def claim_slot(search, shared, slot, record, entry):
-    """Enters a record at this slot or a later one. False if an earlier step has its state."""
+    """Enters a record into the table, as `entry`, at this slot or a later one.
+
+    Returns False if its state is stored, or staged with a parent that is not later. The first word
+    of a record has its parent in half 0, and the index of its slot in half 1. A failed
+    compare-and-swap means that another thread has changed the slot, so that is read again.
+    """
     while True:
         found = acquire(slot, 0)
         number = found & NUMBER
@@ -172,6 +178,8 @@ def stage(search, shared, words, compared):
     for start in range(0, search[fields.BATCH_FILL], MASK_ROWS):
         unknown = 0
         for j in range(start, min(start + MASK_ROWS, search[fields.BATCH_FILL])):
+            # A row needs the table if it differs from its candidate, if it has none (`arena`), or
+            # if it has an earlier parent than the record that it equals.
             is_staged = load(places, j) & 1
             candidate = load(places, j) - is_staged
             is_earlier = is_staged & (get32(parents, j) < get32(candidate - 8 * is_staged, 0))
@@ -233,6 +241,7 @@ def expand_chunks(search, shared):
             search[fields.SOURCE] = load(load(shared, round_fields.BOUNDS), chunk)
             search[fields.END] = load(load(shared, round_fields.BOUNDS), chunk + 1)
             search[fields.NEXT_RECORD] = -1
+        # The caller makes more room, and this thread then goes on within its chunk.
         if acquire(shared, round_fields.PAGES) > load(shared, round_fields.MAX_PAGES):
             return fields.ARENA_FULL
         status = expand_batch(search)
@@ -257,7 +266,11 @@ def find_record(search, record, number):
 
 @called
 def commit_page(search, shared, first):
-    """Moves the rows of the page that begins at a record to the arena, and evaluates them."""
+    """Moves the rows of the page that begins at a record to the arena, and checks the predicates.
+
+    The *live* records, which were not replaced, become the states from the page's TARGET on. Those
+    beyond QUOTA, the limit on states, are dropped.
+    """
     words = search[fields.WORDS]
     table = search[fields.TABLE]
     arena = search[fields.ARENA]
@@ -295,7 +308,7 @@ def commit_page(search, shared, first):
 
 @kernel("int64(int64[::1], int64)")
 def commit_chunks(search, shared):
-    """Stores the staged rows, also after a halt. A chunk is a range of ORDER."""
+    """Stores the staged rows, also after a halt. A chunk is a range of the pages in ORDER."""
     copy_store_fields(search, shared)
     bounds = load(shared, round_fields.BOUNDS)
     while True:

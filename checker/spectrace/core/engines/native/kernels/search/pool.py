@@ -48,7 +48,7 @@ def wait_for_others(pool):
 
 @kernel("int64(int64, int64)")
 def serve(pool, thread):
-    """The life of each thread but the first."""
+    """Runs the share of one thread whenever it is woken, until FUNCTION is 0. Not for the first."""
     while True:
         call_at(load(pool, fields.ACQUIRE), load(pool, fields.LOCKS + thread), BLOCKING)
         if load(pool, fields.FUNCTION) == 0:
@@ -68,6 +68,7 @@ def run(pool):
 
 @kernel("int64(int64)")
 def start(pool):
+    """Wakes the other threads. The caller runs its own share, and then calls `wait`."""
     wake_others(pool)
     return 0
 

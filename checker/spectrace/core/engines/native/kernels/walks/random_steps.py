@@ -28,7 +28,10 @@ def random_below(bits, n):
 
 @called
 def record_reached(walker, hits):
-    """Records predicates that this walk has reached, and in how few steps."""
+    """Records WATCH predicates that this walk has reached, and in how few steps.
+
+    It also updates MAX_LEAST. From that depth on, no walk can improve on any of them.
+    """
     walker[fields.UNREACHED] &= ~hits
     while hits:
         k = lowest_bit(hits)
@@ -49,9 +52,9 @@ def record_reached(walker, hits):
 def choose(walker):
     """Chooses a random successor, counts its step, and returns its index.
 
-    Returns -1 if there is none, or if all have the weight 0.
-
-    No branch depends on which actions are enabled: in a random walk it would be mispredicted.
+    Returns -1 if there is none, or if all have the weight 0. The successors are in the order of
+    their actions, and the lower half of an action's word in STATS says how many it has. No branch
+    depends on which actions are enabled: in a random walk it would be mispredicted.
     """
     actions = walker[fields.ACTIONS]
     stats = walker[fields.STATS]
@@ -109,7 +112,9 @@ def run_walks(walker, last):
             walker[fields.AT] = 0
         if walker[fields.RECORD]:
             copy(row, walker[fields.RECORD] + 8 * words * walker[fields.AT], words)
-        if walker[fields.AT]:  # the wanted predicates were false in the previous state
+        # The wanted predicates were false in the previous state, so CHECK evaluates only those that
+        # the step has TOUCHED.
+        if walker[fields.AT]:
             wanted = (
                 walker[fields.STOP] | walker[fields.UNREACHED]
                 if walker[fields.AT] < walker[fields.MAX_LEAST]
@@ -140,6 +145,7 @@ def run_walks(walker, last):
         if load(event, VIOLATED):
             walker[fields.WHICH] = lowest_bit(load(event, VIOLATED))
             return fields.STEP
+        # A step that the spec's constraint has cut prevents a deadlock.
         if (
             n == 0
             and load(event, CUT) == 0

@@ -27,6 +27,11 @@ from .swarm_calls import add_fact, mix
 
 @kernel("int64(int64[::1], int64)")
 def expand_bits(walker, row):
+    """Writes the successors of a row to OUT, and their number for each action to COUNTS.
+
+    Returns a status, with the number of the failure in WHICH. An *overflow* is no error of the
+    spec: a value has exceeded the room that the row has for it.
+    """
     event = walker[fields.EVENT]
     counts = walker[fields.COUNTS]
     for word in range(events.EVENT_WORDS):
@@ -90,6 +95,11 @@ def find_wanted(walker):
 
 @kernel("int64(int64[::1], int64, int64)")
 def judge_bits(walker, row, before):
+    """Hashes a row and evaluates its predicates. Returns a status.
+
+    If `before` is not 0, it is the previous row, and only predicates that the step may have changed
+    are evaluated.
+    """
     walker[fields.HASH] = mix(hash_row(row, walker[fields.WORDS]))
     wanted = walker[fields.STOP] | find_wanted(walker)
     if before:
@@ -122,6 +132,7 @@ def read_part(part, row):
 
 @kernel("int64(int64[::1], int64, int64)")
 def describe_bits(walker, row, features):
+    """Writes the facts of a row about a mask of features to FACTS, and returns their number."""
     n = np.int64(0)
     while features:
         feature = lowest_bit(features)

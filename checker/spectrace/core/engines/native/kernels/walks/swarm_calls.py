@@ -62,8 +62,7 @@ def describe(walker, row, features):
 
 @inlined
 def compare(walker, row, other):
-    """Returns the mask of the groups in which two rows differ; CHANGED gets that of the
-    features."""
+    """Returns the mask of the groups in which two rows differ. CHANGED gets the features."""
     return call_at(walker[fields.COMPARE], np.int64(walker.ctypes.data), len(walker), row, other)
 
 

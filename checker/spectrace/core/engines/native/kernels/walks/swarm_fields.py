@@ -127,7 +127,7 @@ OVERFLOWING_STEP, OVERFLOWING_PREDICATE = range(3, 5)  # a value exceeds its cap
 PREDICATE, FAULT, STEP, DEADLOCKED = range(5, 9)  # failures of the spec
 
 NEVER = 1 << 62  # steps to a predicate that was not reached
-REGISTER_BITS = 12
+REGISTER_BITS = 12  # log2 of the number of REGISTERS, which are those of HyperLogLog
 
 # facts
 MAX_FEATURES = 60
@@ -155,6 +155,8 @@ CHECKPOINT_ROW = 4
 
 # A projection maps states to cells: it keeps the values of some features, and the sizes of others.
 PROJECTION_COUNT = 4
+# Its words: the masks of both kinds of features, the number of its cells, the key of the cell that
+# was visited last, a list of the addresses of its cells, and the hash table that holds them.
 EXACT, SIZED, CELL_COUNT, LAST_CELL, CELL_LIST = range(5)
 MAX_CELLS = 1 << 11
 CELL_TABLE = CELL_LIST + MAX_CELLS

@@ -52,13 +52,16 @@ def sort_by_action(walker, row, n):
         store(counts, action, 0)
     for index in range(n):
         successor = walker[fields.OUT] + 8 * walker[fields.WORDS] * index
+        # LABELS has the action of each successor, from 1 on. It gets -1 here for a stuttering step.
         action = load(labels, index) - 1
         if may_stutter and is_same(context, row + key_bytes, successor + key_bytes):
             action = -1
         store(labels, index, action)
         if action >= 0:
             store(counts, action, load(counts, action) + 1)
-    starts = load(context, heap_fields.FIRED) + 8  # its counters are not needed after this loop
+    # FIRED has the steps of each action, after one other word. Once read, each counter is reused
+    # for the action's start in ORDER.
+    starts = load(context, heap_fields.FIRED) + 8
     total = 0
     for action in range(walker[fields.ACTIONS]):
         if load(starts, action) and not load(counts, action):  # it stutters, or is cut
@@ -74,7 +77,7 @@ def sort_by_action(walker, row, n):
 
 @inlined
 def is_same(context, state, other):
-    """Do two states agree, apart from their levels?"""
+    """Do two states have the same values? The level, which may follow these, is ignored."""
     heap = load(context, heap_fields.HEAP)
     variables = load(heap, heap_fields.VARIABLES)
     is_last_same = get32(state, variables - 1) == get32(other, variables - 1)
@@ -106,7 +109,10 @@ def expand_ids(walker, row):
 
 @called
 def compute_hash(walker, value):
-    """The sum of a hash of each atom and number in a value together with its position."""
+    """Returns a hash of a value's contents: a sum over its parts, each mixed with its position.
+
+    A position is a hash of the path to the part. The stack has pairs of a value and its position.
+    """
     context = walker[fields.CONTEXT]
     stack = walker[fields.STACK]
     store(stack, 0, value)
@@ -134,6 +140,7 @@ def compute_hash(walker, value):
 
 @inlined
 def hash_value(walker, value):
+    """Returns a hash that does not depend on the ids of sets and functions, through a cache."""
     if value & 3:
         return value
     entry = walker[fields.HASHES] + 16 * (mix(value) & fields.HASH_CACHE - 1)
@@ -160,7 +167,11 @@ def judge_ids(walker, row, _before):
 
 @called
 def describe_value(walker, n, place, salt, value):
-    """Appends a fact for each item of a collection, or else one for the value."""
+    """Appends a fact for each item of a collection, or else one for the value.
+
+    `n` facts are there, and their new number is returned. `place` has the feature and the group,
+    and `salt` tells the facts of this part from those of others.
+    """
     context = walker[fields.CONTEXT]
     if value & 3:
         return add_fact(walker, n, place, mix(salt + value))
@@ -176,7 +187,11 @@ def describe_value(walker, n, place, salt, value):
 
 @inlined
 def follow(context, value, part, position):
-    """The item at the path that starts at this position of a part, and the position of its end."""
+    """Follows the path of a part from `position` on, until it meets EACH or END.
+
+    Returns the item that is reached, and the position of that mark. A step that the value does not
+    have is skipped, since a variable need not keep its shape.
+    """
     while load(part, position) >= 0:
         if is_function(value) and load(part, position) < length_of(context, value):
             value = np.int64(get32(items_of(context, value), load(part, position)))
@@ -204,6 +219,7 @@ def describe_ids(walker, row, features):
             if load(part, position) == fields.END or not is_function(value):
                 n = describe_value(walker, n, place | fields.COMMON, salt, value)
                 continue
+            # Group 0 is COMMON. If there are more items than groups, they share the others.
             for item in range(length_of(context, value)):
                 inner, _ = follow(
                     context, np.int64(get32(items_of(context, value), item)), part, position + 1

@@ -79,7 +79,7 @@ def measure_distance(walker, changes, others):
 
 @inlined
 def find_first(walker, action):
-    """The position of an action's first successor."""
+    """Returns the position of an action's first successor; for ACTIONS, the number of them all."""
     position = 0
     for earlier in range(action):
         position += load(walker[fields.COUNTS], earlier)
@@ -90,7 +90,8 @@ def find_first(walker, action):
 def imitate(walker, model, record, tolerance):
     """Finds the successor whose step is nearest to the record `model`, and writes its `record`.
 
-    Returns False if none has a distance below the tolerance.
+    Returns False if none has a distance below the tolerance. The current state must be expanded,
+    and its sketch must be the first of SKETCHES.
     """
     action = load(model, fields.RECORD_ACTION)
     first = find_first(walker, action)
@@ -230,7 +231,8 @@ def take_planned_step(walker, record, first, size, tolerance):
 def follow_plan(walker, at, size):
     """Extends the trial, which has `at` steps, by the plan from there on, until a state fails.
 
-    Returns the status and the steps.
+    Returns the status and the steps. The status is FINE if no planned step can be imitated, or if
+    the trial is as long as the counterexample without having failed.
     """
     tolerance = TOLERANCES[draw_below(walker, fields.RANDOM, len(TOLERANCES))]
     window = draw_below(walker, fields.RANDOM, WINDOW)
@@ -264,6 +266,8 @@ def try_change(walker):
     size = mutate(walker, size)
     while size and draw_below(walker, fields.RANDOM, 3) == 0:
         size = mutate(walker, size)
+    # The steps before the first change need not run again. Sometimes the trial starts from another
+    # initial state instead.
     kept = 0
     while kept < size and load(walker[fields.PLAN], kept) == kept + 1:
         kept += 1
@@ -275,7 +279,7 @@ def try_change(walker):
         )
     copy(start, find_row(walker, fields.TRIAL, kept), walker[fields.WORDS])
     status, length = follow_plan(walker, kept, size)
-    if status >= fields.PREDICATE:
+    if status >= fields.PREDICATE:  # the statuses from this one on are failures of the spec
         copy(
             find_row(walker, fields.TRIAL, kept),
             find_row(walker, fields.PATH, kept),
@@ -304,6 +308,6 @@ def shorten(walker, steps):
 
 @kernel("int64(int64[::1], int64)")
 def examine(walker, row):
-    """The status of a state."""
+    """Returns the status of a state: a failure in it or in its steps, or else FINE."""
     status = judge(walker, row, 0)
     return expand(walker, row) if status == fields.FINE else status

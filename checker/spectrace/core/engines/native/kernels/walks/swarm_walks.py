@@ -43,7 +43,11 @@ PATIENCE_SCALES = 10
 
 @inlined
 def has_luck(walker, n):
-    """Returns True with the probability 1/n."""
+    """Returns True with the probability 1/n.
+
+    It uses the generator PLANNING. RANDOM is only for weights and steps, so that `retrace` can
+    repeat a walk from its seeds alone.
+    """
     return draw_below(walker, fields.PLANNING, n) == 0
 
 
@@ -97,7 +101,10 @@ def draw_step(walker, total):
 
 @inlined
 def take_step(walker):
-    """Moves to a random successor. Returns its action, or -1 if none has a weight."""
+    """Moves to a random successor. Returns its action, or -1 if none has a weight.
+
+    A step that changes one of the SLOW_GROUPS is drawn again, a few times at most.
+    """
     total = np.int64(0)
     for action in range(walker[fields.ACTIONS]):
         total += weigh(walker, action)
@@ -148,7 +155,11 @@ def begin_walk(walker, span):
 
 @called
 def save_checkpoint(walker, cell):
-    """Makes the current state the checkpoint of a cell. Returns whether there was space."""
+    """Makes the current state the checkpoint of a cell. Returns whether there was space.
+
+    A state may enter cells of several projections. These share the last checkpoint if its span is
+    the current one.
+    """
     number = walker[fields.CHECKPOINT_COUNT]
     if number == 0 or differ(
         walker[fields.SPAN], find_checkpoint(walker, number - 1), fields.CHECKPOINT_ROW
@@ -221,6 +232,7 @@ def draw_projection(walker, projection):
             store(projection, field, load(projection, field) | 1 << feature)
         elif not too_costly:
             too_costly = 1 << feature
+    # Add a feature beyond the budget if no chosen one has ever changed, and sometimes anyway.
     if not has_changes or has_luck(walker, 5):
         field = fields.SIZED if has_luck(walker, 3) else fields.EXACT
         store(projection, field, load(projection, field) | too_costly)
@@ -228,7 +240,11 @@ def draw_projection(walker, projection):
 
 @inlined
 def update_features(walker, features):
-    """Computes VALUES and SIZES of these features in the current state."""
+    """Computes VALUES and SIZES of these features in the current state, for each group.
+
+    A value is the sum of its facts. A size is their number times a hash of the feature, so that the
+    sizes of different features can be added up without being confused.
+    """
     rest = features
     while rest:
         for group in range(walker[fields.GROUPS]):
@@ -251,6 +267,7 @@ def update_features(walker, features):
 
 @inlined
 def add_features(walker, hashes, features):
+    """Adds the VALUES or the SIZES of some features to SUMS, which has a word for each group."""
     while features:
         for group in range(walker[fields.GROUPS]):
             hashed = load(hashes, lowest_bit(features) << fields.GROUP_BITS | group)
@@ -301,7 +318,10 @@ def note_changes(walker, before):
 
 @inlined
 def visit(walker, projection):
-    """Visits the cell of the current state. Returns whether it is new."""
+    """Visits the cell of the current state. Returns whether it is new.
+
+    A known cell gets this state as its checkpoint if that is nearer to an initial state.
+    """
     key = project(walker, projection)
     if key == load(projection, fields.LAST_CELL):
         return False
@@ -347,7 +367,11 @@ def cover(walker, before):
 
 @inlined
 def choose_checkpoint(walker):
-    """The checkpoint of the least visited among some random cells; -1 for an initial state."""
+    """Returns the checkpoint of the least visited among some random cells; -1 for an initial state.
+
+    The cells are those of one random projection. If that is still empty or was cleared, it gets its
+    features here.
+    """
     projection = find_projection(
         walker, draw_below(walker, fields.PLANNING, fields.PROJECTION_COUNT)
     )
@@ -403,6 +427,8 @@ def walk(walker):
     """Runs the next walk. Returns a status."""
     plan_walk(walker)
     begin_walk(walker, walker[fields.SPAN])
+    # The patience is the steps that the walk may take without a new cell. Each doubling is half as
+    # likely.
     scale = lowest_bit(draw(walker, fields.PLANNING) | 1 << PATIENCE_SCALES)
     patience = PATIENCE << scale
     end = walker[fields.AT] + patience
@@ -457,7 +483,11 @@ def continue_run(walker, last):
 
 @kernel("int64(int64[::1], int64)")
 def retrace(walker, rows):
-    """Writes the states from an initial one to the end of the last walk. Returns a status."""
+    """Writes the states from an initial one to the end of the last walk. Returns a status.
+
+    It repeats that walk, then the one that led to its checkpoint, and so on. Each state goes to the
+    position of its depth in `rows`.
+    """
     words = walker[fields.WORDS]
     span = walker[fields.SPAN]
     while True:

@@ -67,5 +67,6 @@ WORDS = next(_index)
 UNIT, ACTION, ACTION_NAME, BINDING_COUNT, BINDINGS = range(5)
 
 # The outcomes of a step: it was taken; there is none; the heap exceeds MAX_HEAP; the walks were
-# halted; an instance exceeds MAX_WIDTH; there is a violation, an error or a deadlock.
+# halted; an instance exceeds MAX_WIDTH; there is a violation, an error or a deadlock. The order
+# matters: those above ENDED make the kernel return to Python.
 MOVED, ENDED, PAUSED, HALTED, TOO_WIDE, WRONG = range(6)

@@ -47,13 +47,15 @@ def read_shared(walker, field):
 
 @inlined
 def publish(walker, register, count):
+    """Writes a count to the register whose address is in this field, as the id of a number."""
     store(load(walker, register), 0, from_number(min(count, heap_fields.MAX_NUMBER)))
 
 
 @inlined
 def count_action(walker, steps):
+    """Adds to the register that counts the steps of the current instance's action in this walk."""
     action = load(load(walker, fields.INSTANCE), fields.ACTION)
-    add(load(load(walker, fields.COUNTERS), action), 0, 2 * steps)  # it holds an id
+    add(load(load(walker, fields.COUNTERS), action), 0, 2 * steps)  # the id of n is 2n + 1
 
 
 @inlined
@@ -66,10 +68,10 @@ def note_action(walker):
 
 @inlined
 def check_successor(walker, state_formula, step_formula):
-    """Are a state formula and a step formula true of SUCCESSOR? They are given as fields of the
-    heap.
+    """Are a state formula and a step formula both true of the state in SUCCESSOR?
 
-    While the first is evaluated, the statistics count the step as taken.
+    Each is given as the field of the heap that has its unit of code; a `step_formula` of 0 is
+    absent. While the first is evaluated, the statistics count the step as taken.
     """
     context = load(walker, fields.CONTEXT)
     source = load(context, heap_fields.SOURCE)
@@ -87,6 +89,7 @@ def check_successor(walker, state_formula, step_formula):
 
 @inlined
 def stop(walker, outcome):
+    """Records an outcome, and makes the code of the current instance return without more offers."""
     store(walker, fields.OUTCOME, outcome)
     store(load(walker, fields.CONTEXT), heap_fields.STATUS, heap_fields.STOPPED)
     return 0
@@ -94,7 +97,11 @@ def stop(walker, outcome):
 
 @kernel("int64(int64)")
 def offer(context):
-    """Checks the state in SUCCESSOR, in TLC's order, and keeps it by reservoir sampling."""
+    """Checks the state in SUCCESSOR, in TLC's order, and keeps it by reservoir sampling.
+
+    OFFERED counts all states of the instance, and ALLOWED those that the walk may take. SOURCE is 0
+    for an initial state. WEIGHT is how many times TLC would generate this step.
+    """
     if load(context, heap_fields.STATUS):
         return 0
     walker = load(load(context, register_fields.BANK), register_fields.WALKER)
@@ -112,6 +119,7 @@ def offer(context):
         return stop(walker, fields.WRONG)
     other_constraint = heap_fields.STEP_CONSTRAINT if source else 0
     if not check_successor(walker, heap_fields.CONSTRAINT, other_constraint):
+        # A false constraint only excludes the state. A status means that its evaluation has failed.
         return stop(walker, fields.WRONG) if load(context, heap_fields.STATUS) else 0
     if source and load(walker, fields.SKIPS_STUTTERING) and not differ(source, state, words):
         return 0
@@ -140,7 +148,11 @@ def forget_offers(walker):
 
 @called
 def attempt(walker, number):
-    """Runs an instance. The outcome is ENDED if it has no state that a walk may take."""
+    """Runs an instance. The outcome is ENDED if it has no state that a walk may take.
+
+    It first notes the instance in ATTEMPTS, and writes the values of its bound names to the
+    context.
+    """
     context = load(walker, fields.CONTEXT)
     instance = load(walker, fields.INSTANCES) + 8 * load(walker, fields.INSTANCE_WORDS) * number
     store(walker, fields.INSTANCE, instance)
@@ -204,6 +216,10 @@ def attempt_group(walker, group):
 
 @inlined
 def choose_step(walker):
+    """Tries groups at random by their weights, until one has a step. Returns the outcome.
+
+    That is WRONG for a deadlock: no instance has offered any state, not even one that is excluded.
+    """
     groups = load(walker, fields.GROUPS)
     untried = load(walker, fields.UNTRIED)
     generated = load(walker, fields.GENERATED)
@@ -227,13 +243,14 @@ def choose_step(walker):
     for group in range(groups):  # one without weight is never taken, but it prevents a deadlock
         if load(load(walker, fields.WEIGHTS), group) == 0:
             outcome = attempt_group(walker, group)
-            if outcome > fields.ENDED:
+            if outcome > fields.ENDED:  # neither MOVED nor ENDED
                 return outcome
     return fields.ENDED if load(walker, fields.GENERATED) > generated else fields.WRONG
 
 
 @inlined
 def prepare_step(walker):
+    """Makes the walk's last state the source of the next step; at LEVEL 0 there is none."""
     context = load(walker, fields.CONTEXT)
     state = load(context, heap_fields.SUCCESSOR)
     level = load(walker, fields.LEVEL)
@@ -272,6 +289,7 @@ def choose_start(walker):
 
 @kernel("int64(int64)")
 def list_initial(walker):
+    """Runs the initial predicate. With IS_LISTING, all its states are written to INITIAL."""
     prepare_step(walker)
     return attempt(walker, np.int64(0))
 
