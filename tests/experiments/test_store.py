@@ -15,7 +15,7 @@ import pytest
 
 import spectrace
 from spectrace.experiments.sweeps.kind import SweepRun
-from spectrace.experiments.sweeps.store import RunStore
+from spectrace.experiments.sweeps.store import RunStore, is_done
 
 RUNS = {"run": {"spec": "two_phase_commit", "engine": "python", "sizes": {"RM": 1}, "repeat": 6}}
 
@@ -84,3 +84,17 @@ main()
     assert done.returncode == 1 and "cannot write" in done.stderr and "resumes" in done.stderr
     kept = count_rows(tmp_path / "s.sqlite")
     assert 0 < kept < 40 and spectrace.sweep(file, jobs=1).ran == 40 - kept
+
+
+@pytest.mark.parametrize(
+    ("stored", "given", "is_reused"),
+    [
+        (None, None, True),
+        (None, 1 << 40, False),
+        (1 << 30, 1 << 30, True),
+        (1 << 30, 1 << 40, False),
+    ],
+)
+def test_a_run_without_enough_memory_is_repeated_with_more(stored, given, is_reused) -> None:
+    row = {"verdict": "unknown", "exit": 20, "stopped_by": "memory", "max_memory": stored}
+    assert is_done(SweepRun("check", "mutex", max_memory=given), row, retry=False) == is_reused

@@ -211,6 +211,8 @@ def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
     if row["stopped_by"] == "time":
         return not _is_raised(row["time_limit"], run.time_limit)
     if row["stopped_by"] == "memory":
+        if row["max_memory"] is None:  # the run had a worker's share, which is not stored
+            return run.max_memory is None
         return not _is_raised(row["max_memory"], run.max_memory)
     return True
 
