@@ -55,8 +55,7 @@ class _Callback(asyncio.Handle):
 
 
 class _Timer(asyncio.TimerHandle):
-    __slots__ = ("args", "context", "created", "function")
-    created: float
+    __slots__ = ("args", "context", "function")
     function: Callable[..., object]
     args: tuple[Any, ...]
     context: Context
@@ -116,7 +115,6 @@ class VirtualLoop(asyncio.BaseEventLoop):
         context = copy_context() if context is None else context
         timer = _Timer(when + 0.0, callback, args, self, context)
         self._fill(timer, callback, args, context)
-        timer.created = self.now
         heapq.heappush(self.timers, timer)
         return timer
 
