@@ -36,7 +36,7 @@ IMPOSSIBLE = "cannot happen where the lemmas and invariants hold"
 
 
 def list_unproved(instance: Instance, proved: Collection[str], deadlock: bool) -> list[NotChecked]:
-    """The properties of the spec, minus those that the solver was asked about."""
+    """Lists the properties of the spec, minus those that the solver was asked about."""
     model = instance.unhidden or instance.model
     account = Account()
     for entry in list_omitted_properties(instance):
@@ -62,6 +62,7 @@ def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecke
     if proof.scope is not None and instance.model.limited:
         reason = "its capacity is not proved to suffice"
         yield NotChecked(Unchecked.CONFIGURATION, "network", reason, USE_CHECK)
+    # The audit of an encoding for any size should have checked a real step of each action.
     if audit and audit.encoding and not audit.encoding.is_empty:
         reached = {*audit.encoding.actions, *proof.impossible}
         names = [action.name for action in instance.actions if action.name not in reached]
@@ -76,6 +77,7 @@ def describe_deadlock(reason: str) -> NotChecked:
 
 
 def may_deadlock(instance: Instance) -> bool:
+    """Can a state count as a deadlock? Not if the spec calls every state `terminal`."""
     return not (isinstance(instance.terminal, ir.Const) and instance.terminal.value is True)
 
 

@@ -6,8 +6,8 @@ over-approximates, so a model may be no real step.
 
 So unproved queries are asked about finite instances (refutation.py), where the reference
 interpreter can replay a counterexample to induction (CTI). These are small instances, and the
-*configured size*, that of the user's instance. That begins at the first undecided query: one false
-query can keep the solver busy for a minute, and a missing lemma often causes dozens.
+*configured size*, that of the user's instance. The latter is asked as soon as a query is undecided:
+one false query can keep the solver busy for a minute, and a missing lemma often causes dozens.
 
 The stages are those of `Attempt` in induction.py: `encode` builds the queries, `solve` asks them,
 `explain` looks for a counterexample, and `settle` corrects the answers by what was confirmed.
@@ -74,11 +74,14 @@ class _Refuted(Exception):
 class UnboundedAttempt(Attempt):
     """A proof for any size.
 
-    Of the instance it uses only the switches (bool and enum parameters) and the faults.
+    Of the instance it uses only the switches (bool and enum parameters) and the faults. `encoded`
+    holds the quantified formulas, `encoded.small` a small instance that guides the solver, and
+    `search` looks for CTIs. smt/plan.py explains the kinds of queries, such as START.
     """
 
-    small_seconds = SECONDS
-    refutes_early = True  # false if only success matters
+    # The search for lemmas changes these two.
+    small_seconds = SECONDS  # for the search in small instances
+    refutes_early = True  # ask the configured size during `solve`; false if only success matters
 
     def encode(self) -> None:
         self.proof, self.encoded = prepare(self.instance, self.settings)
@@ -115,7 +118,8 @@ class UnboundedAttempt(Attempt):
             for action in proof.plan.actions if answers[0].status == "unknown" else ():
                 answers.append(self.encoded.ask_quickly(Query(PRESERVED, name, action)))
                 if answers[-1].status != "proved":
-                    answers = answers[1:-1]  # `ask_all` takes more time for the other two
+                    # The first and the last are not proved. `ask_all` gives them more time.
+                    answers = answers[1:-1]
                     break
             proof.answered += answers
 
@@ -150,9 +154,9 @@ class UnboundedAttempt(Attempt):
         proof.stopped = not proof.confirmed  # `finish` resumes a stopped proof
 
     def _ask_cheapest(self) -> None:
-        """Looks for a CTI in the small instance that is already encoded, then at the configured
-        size."""
-        # The small instance that guides the solver may be encoded already, which can take long.
+        """Looks for a CTI in the small instance that is encoded, then at the configured size."""
+        # `induction` is a cached property that can take long to compute, so it is used only if it
+        # is there already.
         guide = vars(self.encoded.small).get("induction")
         if guide and self.proof.status("refuted") and not self.proof.confirmed:
             with self.search.within(SECONDS, 1 / 4):
@@ -161,6 +165,10 @@ class UnboundedAttempt(Attempt):
             self.search.ask_configured(1 / 2)
 
     def explain(self) -> None:
+        """Looks for a CTI of an unproved query, and then for a real counterexample.
+
+        The fractions are the shares of the remaining time that each search may take.
+        """
         proof = self.proof
         if not self.search.list_open():
             return
@@ -185,7 +193,10 @@ class UnboundedAttempt(Attempt):
 
 
 def prove_any(instance: Instance, settings: Settings) -> Proof:
-    """Proves a model for any size. Raises NotEncodable."""
+    """Proves a model for any size. Raises NotEncodable.
+
+    With a time limit, the solver pauses after a share of it, so that a CTI can still be found.
+    """
     attempt = UnboundedAttempt(instance, settings)
     if settings.end is not None and attempt.ask(SOLVER_SHARE):
         attempt.secure_counterexample(settings.end)

@@ -67,9 +67,10 @@ MIN_WALK_STEPS = 100
 SEED = 0
 OWN_STEPS = ("action", "handler")  # the kinds of steps that are not faults
 
-FIRST_INSTANCES = LEVELS + 1  # for any size, the smallest ones and the given one share the budget
-MAX_INSTANCES = 12  # further ones get the rest of the budget
-UNITS_PER_BINDING = 5000  # charged for each further one
+# For a proof for any size, the LEVELS smallest instances and the given one share the budget.
+FIRST_INSTANCES = LEVELS + 1
+MAX_INSTANCES = 12  # further ones get what is left of it
+UNITS_PER_BINDING = 5000  # charged for making each further instance
 
 
 @dataclass(frozen=True)
@@ -77,7 +78,7 @@ class Claim:
     """The claim that a request has no safety violation and no evaluation error."""
 
     instance: Instance
-    """As it was bound from the request."""
+    """The instance as it was bound from the request, before the proof changed it."""
     queries: int
     """How many queries the solver has answered."""
     deadlock: bool = False

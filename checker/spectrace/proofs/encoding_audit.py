@@ -121,18 +121,18 @@ class EncodingAuditor:
         yield from islice(instances, LEVELS - 1)
 
     def _is_first(self, trace: Trace) -> bool:
-        """Does the trace end in an initial state, or an action, of which none has been checked
-        yet?"""
+        """Does the trace end in the first initial state to check, or in an unchecked action?"""
         if not trace.steps:
             return not self.summary.initial_states
         return trace.steps[-1].action in self.summary.unchecked
 
     def _check(self, checker: InstanceChecker, trace: Trace) -> None:
-        self.meter.spend(0)
+        self.meter.spend(0)  # raises if the budget is used up
         with suppress(TooLarge):
             self._record(trace, checker.allows(trace))
 
     def _record(self, trace: Trace, is_allowed: bool) -> None:
+        """Counts a check. `is_allowed` is false if it was undecided, as an exclusion raises."""
         summary = self.summary
         if not is_allowed:
             summary.undecided += 1

@@ -78,6 +78,7 @@ def confirm_proof(result: Inductive, proof: Proof, wording: Wording) -> None:
                 options, time_limit=options.time_limit - seconds_left(options.end) / 2
             )
         files = build_proof_files(proof, options, CONFIRM_SECONDS, wording)
+        # After Ctrl-C the files are still returned, in a dict of this class.
         if isinstance(files, InterruptedFiles):
             raise KeyboardInterrupt
         result.confirmation = confirm_files(files, result.options)
@@ -93,6 +94,7 @@ def _export_instance(
 ) -> dict[str, str]:
     with encoding_in_time(settings):
         instance, capacities_suffice = with_trial_capacities(instance)
+        # If a complete search has shown that the capacities suffice, no query need show it again.
         ignored = (ir.ErrorKind.OVERFLOW,) if capacities_suffice else ()
         induction = Induction(instance, settings.k, settings.deadlock, ignored)
     actions = p.name_actions(instance.actions)
@@ -141,6 +143,10 @@ def _with_time_limit(settings: Settings, seconds: float) -> Settings:
 
 
 def _list_needed(proof: Proof) -> list[p.Query]:
-    """The queries that a complete proof consists of."""
+    """Returns the queries that a complete proof consists of.
+
+    Whether an action is POSSIBLE is no part of it, and IMPLIED only where it has replaced other
+    queries.
+    """
     asked = [answer.query for answer in proof.answered if answer.query.kind != p.POSSIBLE]
     return [q for q in asked if q.kind != p.IMPLIED or q.target in proof.implied]

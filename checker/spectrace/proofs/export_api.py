@@ -47,7 +47,7 @@ def export_tla_smt2(
     seconds: float | None,
     warnings: list[str],
 ) -> dict[str, str]:
-    """Like `export_smt2`, for a TLA+ module. Appends what it must assume besides to `warnings`."""
+    """Like `export_smt2`, for a TLA+ module. Appends further assumptions to `warnings`."""
     options = ProveArguments(
         module.module,
         timeout=QUERY_SECONDS,

@@ -59,7 +59,8 @@ class EncodingTimeout(UnsupportedError):
 class Attempt:
     """A proof in two parts, between which other work can be done.
 
-    `ask` answers the queries, and `finish` examines counterexamples. It asks first if need be.
+    `ask` answers the queries. `finish` examines counterexamples, and first answers the queries if
+    `ask` was not called, or was stopped by a limit.
     """
 
     instance: Instance
@@ -134,6 +135,7 @@ class Attempt:
     def solve(self) -> None:
         settings = self.proof.settings
         self.ask_start(self.induction.ask)
+        # Without an initial state, induction would prove anything.
         if not self.induction.may_start(start_timeout(settings)):
             self.proof.vacuous = p.NO_START
         elif not self.induction.may_start_in_bound(cap_timeout(settings.end, settings.timeout)):
@@ -258,6 +260,7 @@ def ask_all(
     todo = [q for q in todo if q.kind != p.POSSIBLE or settings.finds_dead_actions]
     for seconds in _round_timeouts(settings.timeout):
         ask_now = partial(_ask_within, ask, seconds, settings.end)
+        # A query that takes longer than this in all has its worker killed.
         limit = None if seconds is None else seconds * attempts * MAX_FACTOR
         undecided = []
         for answer in answer_all(
@@ -265,6 +268,7 @@ def ask_all(
         ):
             if answer.status == "unknown":
                 on_undecided(answer.query)
+            # Before the last round, an undecided query gets another try.
             if answer.status == "unknown" and seconds != settings.timeout:
                 undecided.append(answer)
             else:
@@ -318,6 +322,7 @@ def _find_counterexample(proof: Proof, induction: Induction) -> None:
         if base.trace is not None:
             proof.counterexample = SpecReport(instance, base, settings.deadlock).explain()
             return
+        # Reaching the depth is success. Any other stop leaves the base case undecided.
         if base.verdict is Verdict.UNKNOWN and base.stopped_by not in (StopCause.DEPTH, None):
             proof.answered.append(Answered(Query(p.INITIALLY), "unknown", base.seconds["total"]))
     refuted = proof.status("refuted")

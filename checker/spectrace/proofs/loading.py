@@ -24,8 +24,7 @@ def load_for_proof(
     sizes: Mapping[str, int | bool | str] | None,
     unbounded: bool,
 ) -> tuple[Model, tuple[str, ...]]:
-    """Returns the model, and a warning if its lemma file does not fit this proof and is left
-    out."""
+    """Returns the model, and a warning if its lemma file is left out as it does not fit."""
     model = load_with_lemmas(spec)
     lemmas = model.source.lemmas
     if lemmas is None or not isinstance(spec, str | Path) or str(spec).endswith(".lemmas"):

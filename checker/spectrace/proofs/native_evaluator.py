@@ -46,6 +46,8 @@ class NativeEvaluator:
         self._check = wrap_function(exploration.compiled.addresses["check"], 3)
         layout = self.compiled.layout
         self._expand = Expander(self.compiled.addresses["expand"], layout.words, self.actions)
+        # `check` returns a bit for each predicate. If there are too many, they share bits, and have
+        # to be told apart afterwards.
         self._shared_bits = exploration.shared_bits if has_shared_bits(program) else None
 
     def __call__(self, state: State) -> NativeEvaluation:
@@ -55,6 +57,7 @@ class NativeEvaluator:
             hits = sum(1 << k for k in self._shared_bits.true_predicates(indices, row))
         else:
             hits = self._check(row.ctypes.data, 0, (1 << self.predicates) - 1)
+        # This counts the successors of each action in `stats`, and records an error in `event`.
         self._expand(row)
         return NativeEvaluation(
             [bool(hits >> k & 1) for k in indices],

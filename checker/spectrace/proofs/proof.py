@@ -90,7 +90,7 @@ class Proof:
     small_instance: Instance | None = None
     """The instance of the counterexample to induction, if it is not `instance`."""
     confirmed: set[Query] = field(default_factory=set)
-    """In a proof for any size, the queries that a small instance refutes."""
+    """In a proof for any size, the queries that a finite instance refutes."""
     largest_proved: Instance | None = None
     """The largest small instance up to which all undecided queries were proved."""
     seconds: dict[str, float] = field(default_factory=dict)
@@ -112,9 +112,9 @@ class Proof:
     relevant: list[str] = field(default_factory=list)
     """The variables and messages on which the counterexample to induction depends."""
     suspects: list[str] = field(default_factory=list)
-    """Those of them whose values in its first state no sampled reachable state has together."""
+    """Some of the `relevant` ones, whose values in the CTI no sampled state has together."""
 
-    # Former names.
+    # The names that these attributes had in earlier releases.
     found = property(attrgetter("counterexample"))
     label = property(attrgetter("reachability"))
     step = property(attrgetter("cti_report"))
@@ -157,7 +157,7 @@ class Proof:
         self.answered += [
             Answered(q, "unknown", 0.0) for q in self.plan.rest(self.implied) if q not in answered
         ]
-        # the first k states are checked last
+        # The base case of k-induction is checked after the queries, so it may not have been.
         if self.settings.k > 1 and self.verdict is Verdict.HOLDS:
             self.answered.append(Answered(Query(p.INITIALLY), "unknown", 0.0))
         if self.reachability is None:
@@ -166,8 +166,10 @@ class Proof:
             self.small_instance = None
 
     def settle(self) -> None:
-        """Marks as refuted exactly the queries that a finite instance refutes, in a proof for any
-        size."""
+        """Marks as refuted exactly the queries that a finite instance refutes.
+
+        This is for a proof for any size, where a model of the solver may be no real step.
+        """
         for i, answer in enumerate(self.answered):
             if answer.query in self.confirmed:
                 self.answered[i] = replace(answer, status="refuted")

@@ -96,7 +96,8 @@ def precompile(instance: Instance, settings: Settings) -> None:
     """
     if settings.end is None or settings.end - perf_counter() > KILLABLE_FROM or not can_fork():
         return
-    from spectrace.core.interface.search import Exploration  # noqa: F401  not in every child
+    # Imported before the fork, so that not every child has to.
+    from spectrace.core.interface.search import Exploration  # noqa: F401
 
     def compile_search(_: None) -> None:
         with explore_with(instance, Limits(max_states=1), settings.deadlock):
@@ -136,7 +137,8 @@ def _search_for_cti(
 
     Also returns a counterexample from an initial state, if the search finds one.
 
-    within_bound: whether only the states within the instance's bound matter.
+    within_bound: whether only the states within the instance's bound matter. Otherwise no state is
+    called unreachable once the bound has excluded any (`result.cut`).
     """
     try:
         precompile(instance, settings)

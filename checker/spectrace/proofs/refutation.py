@@ -49,12 +49,17 @@ class CtiSearch:
 
     proof: Proof
     steps: list[SymbolicStep]
-    """Those of the encoding for any size. A spec without faults needs none."""
+    """The steps of the encoding for any size, by which a query finds its action in an instance.
+    A spec without faults needs none."""
     accepts: Callable[[Instance, Cti], bool] = lambda *_: True
     """Whether a CTI may be shown."""
 
     def list_open(self) -> list[Query]:
-        """The unproved queries, the refuted ones first. START has a search of its own."""
+        """Returns the unproved queries, the refuted ones first.
+
+        START, which asks for errors in initial values, is left to a search of its own in
+        any_size.py.
+        """
         answers = (*self.proof.status("refuted"), *self.proof.status("unknown"))
         return [answer.query for answer in answers if answer.query.kind != START]
 
@@ -67,8 +72,7 @@ class CtiSearch:
 
     @cached_property
     def configured(self) -> Induction:
-        """The encoding at the configured size, with few values for unbounded numbers and
-        collections."""
+        """The encoding at the configured size, with small unbounded numbers and collections."""
         given = self.proof.instance
         narrow = self.proof.settings.narrow
         return _encode(narrow(given) if narrow and capacities_of(given) else given)
@@ -142,7 +146,7 @@ def _encode(instance: Instance) -> Induction:
 
 
 def _list_small_instances(instance: Instance) -> Iterator[Instance]:
-    """Yields the instance at small sizes, with the same switches, by the sum of the sizes."""
+    """Yields the instance at small sizes, by their sum. Bool and enum parameters stay as given."""
     model = instance.model
     numbers = [n for n, d in model.params.items() if isinstance(d.type, types.Int)]
     names = [*model.sorts, *numbers]

@@ -1,4 +1,9 @@
-"""The results of `prove`. Their text and JSON are written by `report` and `bmc_report`."""
+"""The results of `prove`: `Inductive` for a proof by induction, and `Bounded` for `--method bmc`.
+
+Each has the verdict, the counterexample, and a list of what was not checked. Its *audit* is the
+test of a positive result by the reference interpreter (audit.py). report.py and bmc_report.py write
+the text and the JSON.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +42,7 @@ class ProofResult(CommandResult):
 
     options: ProveArguments
     audit: ProofAudit | None
-    is_prose = True
+    is_prose = True  # the command may break long lines
 
     asked = property(attrgetter("options"))  # the former name
 

@@ -47,6 +47,7 @@ def sample_traces(instance: Instance, meter: Meter) -> list[Trace]:
     with suppress(WorkLimitExceeded), meter.running():
         while not sampler.is_finished:
             sampler.walk()
+    # The best step of every action comes before the second of any.
     steps = ([trace for _, trace in best] for best in sampler.best.values())
     traces = chain.from_iterable(zip_longest(sampler.starts[:MAX_STARTS], *steps))
     return list({id(trace): trace for trace in traces if trace is not None}.values())
@@ -102,6 +103,8 @@ class _Sampler:
         """Adds a step to a state that the trace does not have yet."""
         actions = self.instance.actions
         states = trace.states
+        # The actions are tried in a random order, in which those that were rarely taken tend to be
+        # first. BEYOND marks a state outside the instance's bound.
         ranks = [self.random.random() * (1 + self.taken[i]) for i in range(len(actions))]
         for index in sorted(range(len(actions)), key=ranks.__getitem__):
             outcomes = islice(successors(self.instance, actions[index], states[-1]), MAX_OUTCOMES)

@@ -73,7 +73,10 @@ def small_instances(model: Model, given: Instance) -> Iterator[Instance]:
 
 
 def vary_sizes(given: Instance) -> Iterator[Instance]:
-    """Instances with one size or all changed: to just above a number of the spec, or further up."""
+    """Yields instances with one size or all changed, for the proofs of TLA+ modules (tla/).
+
+    A size is set to a number of the spec or just above it, is increased, or is set to 1.
+    """
     model = given.model
     sizes = open_sizes(given)
     roots: list[ir.Node] = [statement for action in model.actions for statement in action.body]
@@ -135,6 +138,7 @@ def _candidates(given: Instance, name: str) -> list[int]:
     allowed = None
     if isinstance(declared.lo, int) and isinstance(declared.hi, int):
         allowed = range(declared.lo, declared.hi + 1)
+        # This makes the three least values of the range candidates.
         limits.add(declared.lo + 1)
     small = NUMBERS if name in model.params else SORT_SIZES
     beside_limits = sorted({limit + step for limit in limits for step in (-1, 0, 1)}, key=abs)

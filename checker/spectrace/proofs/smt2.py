@@ -2,6 +2,9 @@
 
 Another solver confirms the proof by answering `unsat` for all files. The files of a proof for any
 size contain only the lemmas that the query is known to need.
+
+A *query* is one proof obligation (`QUESTIONS`). In a proof for any size it may have several
+*cases*, with a file for each. export.py supplies the formulas and Z3's answers.
 """
 
 from __future__ import annotations
@@ -77,6 +80,7 @@ def _file_name(parts: list[str | None]) -> str:
 
 
 def _format_formulas(formulas: Iterable[Any]) -> FormulaText:
+    """Prints formulas with Z3, and cuts off the header and the `(check-sat)` that it adds."""
     solver = z3.Solver()
     solver.add(list(formulas))
     body = solver.to_smt2().split("(set-info :status unknown)", 1)[-1].rsplit("(check-sat)", 1)[0]

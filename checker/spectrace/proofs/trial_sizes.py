@@ -44,6 +44,7 @@ def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
         suppress(UnsupportedError),
         explore_with(instance, SIZING_LIMITS, deadlock=False) as (exploration, result),
     ):
+        # A limit has cut the search short. EVENT is none: it means a violation or an error.
         if result.stopped_by not in (None, StopCause.EVENT):
             return exploration.instance, False
         needed, _ = measure_usage(exploration, result)
@@ -52,8 +53,7 @@ def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
 
 
 def _find_masks(t: Type) -> Iterator[Capacity]:
-    """Yields the capacities of the sets that the solver can encode as bit masks, which never
-    overflow."""
+    """Yields the capacities of the sets that can be bit masks, which never overflow."""
     if isinstance(t, Set) and isinstance(t.cap, Capacity) and card(t.elem) <= MAX_MASK_BITS:
         yield t.cap
     for part in children(t):
@@ -68,6 +68,7 @@ def _shrink_capacities(instance: Instance, needed: Capacities) -> tuple[Instance
     capacities = dict(instance.model.capacities)
     for name in capacities_of(instance):
         size = needed.get(name, 0)
+        # Such a capacity is the lower end of a range of numbers.
         if name.startswith(LOWER_PREFIX):
             capacities[name] = min(size, 0) - 1
         else:

@@ -12,6 +12,10 @@ as its parts. Any other use of a variable is an access to all of it, which is sa
 accesses only cost time.
 
 Adding to a set has a mode of its own, TRAFFIC, since two additions commute.
+
+A `Term` is a node of the syntax tree, and `term.free` has the names that occur free in it.
+`Kind.NEXT` is a primed variable, and `Kind.APPLY` is `f[x]` or `r.field`. The modes of access are
+defined in ../validation/footprints.py.
 """
 
 from __future__ import annotations
@@ -26,7 +30,7 @@ from spectrace.logs.validation.footprints import Mode
 VARIABLES = (Kind.VARIABLE, Kind.NEXT)
 # Apart from those with subactions, the formulas that can give a value to a primed variable.
 ASSIGNING = (Kind.FORALL, Kind.CALL, Kind.COMPOSE)
-ANY_ELEMENT = new_bound("element")
+ANY_ELEMENT = new_bound("element")  # a key for which no event gives a value
 
 Keys = tuple[Term, ...]
 
@@ -43,6 +47,8 @@ class Use(NamedTuple):
 
 
 class Effect(NamedTuple):
+    """The accesses of an action."""
+
     uses: frozenset[Use]
     assigned: frozenset[str] = frozenset()
     """The variables to which a formula may give a value, even if that is the old one."""
@@ -73,6 +79,7 @@ class UseFinder:
                 return self.read(operands[0], (operands[1], *keys)) | self.read(operands[1])
             case Kind.IN if _find_place(operands[1]):
                 return self.read(operands[1], operands[:1]) | self.read(operands[0])
+            # READ_PART conflicts with replacing the function, but not with a change of one entry.
             case Kind.DOMAIN if place := _find_place(operands[0]):
                 return self._read_all(place[1]) | {Use(*place, Mode.READ_PART)}
             case Kind.EXCEPT:
@@ -86,7 +93,7 @@ class UseFinder:
         return frozenset[Use]().union(*map(self.read, terms))
 
     def _run(self, term: Term) -> Effect:
-        """The accesses of an action."""
+        """Returns the accesses of an action. One without primes is only a condition."""
         operands = term.operands
         assigned = frozenset(x.data.name for x in term.free if x.kind is Kind.NEXT)
         if not assigned:
@@ -105,15 +112,16 @@ class UseFinder:
         return Effect(self.read(term))
 
     def _combine(self, term: Term, subactions: dict[int, Term]) -> Effect:
-        """Returns the accesses of an action that is made of other actions, such as a
-        conjunction."""
+        """Returns the accesses of an action that is made of others, such as a conjunction."""
         uses = set(self._read_all(x for n, x in enumerate(term.operands) if n not in subactions))
+        # `\E m \in msgs` reads only the element m, which the event may give.
         if term.kind is Kind.EXISTS and _find_place(term.operands[0]):
             uses = set(self.read(term.operands[0], (term.data,)))
         assigned: set[str] = set()
         for effect in map(self.run, subactions.values()):
             if term.kind is Kind.AND:  # a second assignment is a condition on the variable
                 uses.update(Use(name, (), Mode.READ) for name in assigned & effect.assigned)
+                # What either assignment reads then decides a condition too.
                 twice = {x for x in uses | effect.uses if x.serves in assigned & effect.assigned}
                 uses.update(x._replace(serves=None) for x in twice)
             uses |= effect.uses
@@ -121,8 +129,9 @@ class UseFinder:
         return Effect(frozenset(uses), frozenset(assigned))
 
     def _update(self, variable: str, keys: Keys, value: Term) -> Iterator[Use]:
-        """The accesses of giving a value to a part of a variable."""
+        """Yields the accesses of giving a value to the part of a variable at `keys`."""
         operands = value.operands
+        # The part keeps its old value. `VARIABLES[:1]` admits only unprimed variables.
         if _find_place(value, VARIABLES[:1]) == (variable, keys):
             return
         is_changed_set = value.kind in (Kind.CUP, Kind.DIFFERENCE)

@@ -28,6 +28,8 @@ MAX_MISSES = 3_000  # of the cache, in a row; then states are taken not to repea
 
 
 class DirectSteps:
+    """Finds and caches the one step that explains a line in a state."""
+
     def __init__(self, rules: BindingRules, machine: NamedTlaMachine) -> None:
         self._rules = rules
         self._machine = machine
@@ -35,7 +37,11 @@ class DirectSteps:
         self._misses = 0
 
     def take(self, state: State, decoded: DecodedEvent, expected: Expected) -> Step | None:
-        """The step of an event; None if the shortcut does not apply."""
+        r"""Returns the step of an event; None if the shortcut does not apply.
+
+        `expected` has the logged values, which narrow a wide choice such as `x' \in Nat`.
+        """
+        # The line's rule must have one plan, which is one call of an action, without a `where`.
         match decoded.kind.plans:
             case [[item]] if len(item.calls) == 1 and item.is_once and not item.calls[0].where:
                 call = item.calls[0]

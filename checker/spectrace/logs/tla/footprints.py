@@ -66,13 +66,13 @@ from spectrace.logs.validation.rules import BindingRules, DecodedEvent, calls_in
 
 CHANGES = (Mode.WRITE, Mode.TRAFFIC)
 
-Template = tuple[frozenset[Use], Mapping[str, Term]]  # with the term for each name or argument
-Known = dict[Term, Any]  # the patterns that an event gives for terms
+# Accesses with symbolic keys, and the term for each name or argument that an event may give.
+Template = tuple[frozenset[Use], Mapping[str, Term]]
+Known = dict[Term, Any]  # the patterns that an event gives for terms; `...` stands for none
 
 
 class TlaAnalysis:
-    """The accesses of a module's actions and properties, computed on demand for all its
-    searches."""
+    """The symbolic accesses of a module's actions and properties, shared by all searches."""
 
     def __init__(self, machine: NamedTlaMachine) -> None:
         self.machine = machine
@@ -81,10 +81,9 @@ class TlaAnalysis:
         self.initial_states: list[State] = []  # those of the last search
 
     def _analyse_action(self, action: Action) -> list[Template]:
-        """Returns the symbolic accesses of each route to an action, with the terms of its
-        arguments.
+        """Returns a template for each route to an action.
 
-        A name that two quantifiers bind stays unknown.
+        A name that two quantifiers bind stays unknown, as a logged value may belong to either.
         """
         templates: list[Template] = []
         for route in action.origin:
@@ -114,6 +113,8 @@ class TlaAnalysis:
             return prop.kind == "invariant" and all(map(self._is_about_entries, parts))
 
     def _is_about_entries(self, term: Term) -> bool:
+        r"""Is a formula `f \in [S -> T]` for constant sets, or a `\A n` that reads only entries at
+        n?"""
         operands = term.operands
         if term.kind is Kind.IN and operands[1].kind is Kind.FUNCTION_SET:
             return operands[0].kind is Kind.VARIABLE and not list_variables(operands[1:])
@@ -122,6 +123,12 @@ class TlaAnalysis:
 
 
 class TlaFootprints(Footprints):
+    """The footprints of the events in one search.
+
+    `refusals` names the properties that have refused a step so far. Variables that decide nothing
+    (`unread`, see the base class) are left out, and so is what is read only for their sake.
+    """
+
     def __init__(self, rules: BindingRules, analysis: TlaAnalysis, refusals: Refusals) -> None:
         super().__init__(rules, refusals)
         self._analysis = analysis
@@ -162,11 +169,13 @@ class TlaFootprints(Footprints):
 
     @cached_property
     def _visible(self) -> set[str]:
+        """The variables that the properties read, apart from the local invariants."""
         names = {x.name for x in self._machine.properties}
         return self.list_observed(names - self._analysis.local_properties)
 
     @cached_property
     def _observed_by_entry(self) -> set[str]:
+        """The variables of the local invariants that have refused a step."""
         return self.list_observed(self.refusals & self._analysis.local_properties)
 
     def is_visible(self, footprint: Footprint) -> bool:
@@ -176,16 +185,19 @@ class TlaFootprints(Footprints):
     # ── events ──
 
     def of_event(self, decoded: DecodedEvent) -> Footprint:
+        """Returns the accesses of an event's steps, silent steps, comparisons and `set`."""
         data = decoded.event.data
         plans = [*decoded.kind.plans, *(x.plan for x in self.rules.silent_rules if x.when(data))]
         names = tuple(decoded.env.items())
         parts = [self._of_call(decoded, call) for call in calls_in(plans)]
         for comparison, want in (*decoded.before, *decoded.after):
+            # A field of the default format reads only the node's entry, if it cannot be the whole.
             entry = comparison.otherwise
             is_entry = entry and not self._may_be_whole(comparison.variable, want)
             read = entry if entry and is_entry else comparison
             parts.append(self._instantiate(read.expr.origin.term, names))
         for setting, _ in decoded.sets:
+            # The target of `set` is analysed as an expression, and its reads become writes.
             place = self._instantiate(setting.path.origin.term, names)
             written = {Mode.READ: Mode.WRITE, Mode.READ_PART: Mode.WRITE_PART}
             parts.append(frozenset(x._replace(mode=written.get(x.mode, x.mode)) for x in place))
@@ -195,18 +207,21 @@ class TlaFootprints(Footprints):
     def _may_be_whole(self, variable: str, want: Pattern) -> bool:
         """Can a field of the default format match a variable with several parts, not one entry?"""
         domain = self._domains.get(variable)
+        # A JSON scalar can mean a compound value, as a text in the syntax of TLA+ does.
         if want.meanings is not None:
             compound = [x for x in want.meanings if type(x) not in SCALARS]
             return any(domain is None or domain == _find_domain(x) for x in compound)
         if domain is None or not isinstance(want.plain, list | dict):
             return True
+        # A function may also be logged as a list of pairs [key, value].
         are_pairs = all(isinstance(x, list | tuple) and len(x) == 2 for x in want.plain)
         has_keys = are_pairs or self._machine.reader.align(want.plain, domain) is not None
         return has_keys and len(want.plain) == len(domain)
 
     def _of_call(self, decoded: DecodedEvent, call: ActionCall) -> Footprint:
+        """Returns the accesses of one call of an action, and of its `where` condition."""
         arguments = {}
-        if not call.indexed:
+        if not call.indexed:  # otherwise its arguments differ in each round, and count as unknown
             with suppress(UsageError):  # the search reports it, if it tries this call
                 arguments = self.rules.arguments(decoded, call, 0)
         footprint = self._instantiate(call.action, tuple(arguments.items()))
@@ -258,7 +273,7 @@ class TlaFootprints(Footprints):
         """
         evaluator = self._machine.evaluator
         values: Iterable[Value] = self._list_meanings(self._find_pattern(term, known))
-        if not values:
+        if not values:  # a key such as `i + 1` is evaluated, for all meanings of its names
             rows = product(*(self._list_meanings(known.get(name, ...)) for name in term.free))
             values = [evaluator.read_argument(term, dict(zip(term.free, row))) for row in rows]
         texts = {show(x, evaluator.order).replace('"', "") for x in values if x is not None}

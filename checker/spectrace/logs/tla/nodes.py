@@ -40,11 +40,13 @@ def find_node_argument(
     for name in action.types:
         if not all(_always_binds(route.formula, name) for route in action.origin):
             continue
+        # The actions whose first parameter has this name, and so is their node.
         leading = [x for x in actions if x.parameters[:1] == (name,)]
         sets = _list_sets(machine, [action], name)
         if sets and sets == _list_sets(machine, leading, name):  # there, `node` is in this set
             return name
-        # A number is in many sets that are not those of nodes.
+        # A number is in many sets that are not those of nodes. It counts only if the name is a
+        # first parameter elsewhere, or indexes a variable.
         is_subject = leading or list_indexed(action, name)
         found = [x for node in nodes for x in select_arguments(machine, action, name, node)]
         if any(is_subject or type(x) is not int for x in found):
@@ -92,11 +94,13 @@ def is_record(action: Action, name: str) -> bool:
 
 
 def _find_ranges(action: Action, parameter: str) -> set[str]:
+    """Returns the texts of the sets from which `Next` takes a parameter."""
     ranges = (route.binders.get(route.arguments.get(parameter)) for route in action.origin)
     return {repr(term) for term in ranges if term}
 
 
 def _is_named(route: Route, term: Term, name: str) -> bool:
+    """Is a term the argument, or the bound name, that is called `name` in a route?"""
     return term is route.arguments.get(name) or (term in route.binders and term.data.text == name)
 
 

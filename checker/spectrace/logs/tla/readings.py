@@ -28,7 +28,7 @@ class VariableReading:
         self.variable = variable
         self._entry = entry
         self.fixed = fixed  # WHOLE or ENTRY, if only that one is allowed
-        self.used = {fixed} if fixed else set()
+        self.used = {fixed} if fixed else set()  # the readings of values with the variable's keys
         self.place = ""  # of the first value that fits both readings
         self._evident = set[str]()  # the readings of values that cannot be read in the other way
 
@@ -61,6 +61,7 @@ class VariableReading:
         fits_both = False
         if parts:
             self.used.add(reading)
+            # An object with all keys and only empty values may be a set, as in the example above.
             is_full_set = type(entry) is frozenset and len(parts) == len(function)
             fits_both = is_full_set and all(part in ({}, None) for part in parts.values())
         if fits_both:

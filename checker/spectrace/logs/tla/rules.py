@@ -5,8 +5,8 @@ A *binding* is the user's TOML file, in which each [[event]] is a *rule* for one
 no types, and any definition that is an action can be a step.
 
 Without any [[event]], lines are in the *default format*, and `DefaultRules` makes up the rules as
-lines arrive. There `{"ev": "Pay", "node": "a", "amount": 3, "balance": 7}` is a step `Pay(a,
-3)` of `Pay(n, amount)`, after which `balance`, or else `balance[a]`, is 7. That is:
+lines arrive. There `{"ev": "Pay", "node": "a", "amount": 3, "balance": 7}` is a step
+`Pay(a, 3)` of `Pay(n, amount)`, after which `balance`, or else `balance[a]`, is 7. That is:
 
     ev                     names the action, or is "Init" for the initial state
     node                   is the argument that nodes.py finds, usually the first
@@ -98,6 +98,7 @@ class TlaExpressionReader(StateExpressionReader):
         super().__init__(binding, reader, TlaDecoder(machine))
 
     def _name(self, name: str, text: str, reader: FieldCompiler) -> BoundName:
+        """Compiles an entry of [names]: a field, or `SET = FIELD` with a constant set."""
         if name in self.machine.variables:
             raise self.binding.error(
                 f"`{name}` of [names] would hide the variable", name, "rename it"
@@ -185,13 +186,15 @@ class DefaultRules(TlaRules):
         self._get_node = self.reader.field(NODE)
         self._added = self._find_added_actions()
         arguments = [name for (action,) in self._added.values() for name in action.types]
+        # The fields that the default format reads. `[fields]` in the binding may compute one of
+        # them from other fields.
         self._meaningful = frozenset([*list_field_names(self.machine), *arguments])
         renamed = self._meaningful.intersection(self.binding.fields) - {*self.machine.variables}
         self._renamed = [(name, self.reader.field(name)) for name in renamed]  # arguments
         for log in self.reader.logs:  # the columns of a table may be spelt differently
             log.used_fields |= self._meaningful
         self._nodes: dict[str | int, None] = {}  # the first values of `node`
-        self._rules: dict[Hashable, EventRule] = {}
+        self._rules: dict[Hashable, EventRule] = {}  # those made so far
         self._variables: dict[tuple[str, bool], StateComparison] = {}
         self._find_argument = lru_cache(4096)(self._find_node_argument)
         self._list_indexed = lru_cache(4096)(list_indexed)
@@ -217,12 +220,14 @@ class DefaultRules(TlaRules):
             self.kind(e)
 
     def _find_other_rule(self, e: LogEvent) -> EventRule:
+        """Returns the rule for a line, and makes it if the line is the first of its form."""
         name = self._get_name(e.data)
         if not isinstance(name, str):
             raise UsageError(
                 f"{e.place}: this line has no `ev` with the name of an action",
                 "other lines need a binding; `spectrace new --binding LOG --spec SPEC` drafts one",
             )
+        # If the module has a variable `node`, the field is compared with that instead.
         has_node = (
             (node := self._get_node(e.data)) is not None
             and node is not MISSING
@@ -240,7 +245,10 @@ class DefaultRules(TlaRules):
         return self._rules[key]
 
     def _find_node_argument(self, name: str, node: str | int | None) -> str | None:
-        """The argument of the named action that `node` gives. A compound node is None."""
+        """Returns the argument of the named action that the field `node` gives, if any.
+
+        `node` is None if the logged value is neither a string nor an integer.
+        """
         for action in self._added.get(name, ()):
             return next(iter(action.parameters), None)
         for action in self.machine.named_actions.get(name, ()):
@@ -254,7 +262,10 @@ class DefaultRules(TlaRules):
     def _make_rule(
         self, e: LogEvent, name: str, given: frozenset[str], has_node: bool, argument: str | None
     ) -> EventRule:
-        """The rule for lines like this one."""
+        """Makes the rule for lines with the action `name` and the fields `given`.
+
+        `argument` is the one that `node` gives.
+        """
         known = self.machine.named_actions | self._added
         if name not in known and name != INITIAL:
             hint = suggest_name(name, known) or truncate(f"it has {', '.join(known)}", 400)
@@ -294,6 +305,11 @@ class DefaultRules(TlaRules):
         )
 
     def _compare_variable(self, name: str, has_node: bool) -> StateComparison:
+        """Returns the comparison of a variable with its field.
+
+        If the line `has_node`, the comparison has that with the node's entry as an alternative.
+        """
+
         def compare(text: str) -> StateComparison:
             expression = self.phrase_reader.expr(text, [] if text == name else [NODE])
             read = self.decoder.field_reader(None, name)
@@ -347,6 +363,10 @@ class DefaultRules(TlaRules):
         self.reader.skipped.setdefault(NODE, entry)
 
     def list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
+        """Yields what was read from a line, for the report of unread fields.
+
+        `node` also counts as read if it has confirmed an argument, or selected an entry.
+        """
         yield self._get_name
         yield from super().list_uses(decoded)
         data = decoded.event.data

@@ -75,6 +75,7 @@ from spectrace.logs.validation.search import LogSearch
 
 MAX_ENABLED = 3  # steps of each action that a diagnosis tries
 
+# Logged values: an expression over the state, the values of its names, and what it must equal.
 Expected = list[tuple[Expression, dict[str, Value], Value]]
 
 
@@ -138,6 +139,10 @@ class TlaSearch(LogSearch):
     def _run_call(
         self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: dict[str, Value]
     ) -> Iterator[EventProgress]:
+        """Yields the runs that continue `progress` with a step of one action.
+
+        An attempt `is_hidden` if its steps left no line.
+        """
         decoded = attempt.decoded
         selection: dict[str, Any] = {}
         if call.where:
@@ -190,8 +195,7 @@ class TlaSearch(LogSearch):
         return expected
 
     def _note_error(self, error: ModelError) -> None:
-        """Makes a rejection inconclusive, as the error may have hidden further steps of the
-        action."""
+        """Makes a rejection inconclusive, as the error may have hidden steps of the action."""
         if not error.is_violation:
             self.statistics.cut = error.describe()
             self.error = self.error or self.statistics.cut
@@ -209,8 +213,7 @@ class TlaSearch(LogSearch):
 
 
 def find_meant(comparison: StateComparison, want: Pattern, value: Value) -> StateComparison | None:
-    """Returns the comparison that a field seems to mean: with the variable, or the node's entry of
-    it.
+    """Returns the comparison that a field seems to mean: with the variable or the node's entry.
 
     `value` is that of the variable. The result is None if the shapes of the values do not tell.
     """
@@ -255,6 +258,7 @@ class TlaReasons(Reasons):
             yield "\n".join(lines)
 
     def _explain(self, n: RejectionNote) -> Iterator[str]:
+        """Yields the lines that say why a step is disabled, or a property or condition false."""
         explain_false = self.presenter.explain_false
         match n.kind, n.what:
             case "blocked", TriedCall(args, selection) if n.call and n.state:
@@ -269,8 +273,10 @@ class TlaReasons(Reasons):
                 yield from explain_false(condition.expr, state, n.state, self._env)
 
     def _resolve(self, n: RejectionNote) -> RejectionNote:
-        """Rewrites a note on a whole variable to one on the node's entry, if the field seems to be
-        that."""
+        """Rewrites a note on a whole variable to one on the node's entry, if that seems meant.
+
+        This only chooses which difference is shown, and affects no verdict.
+        """
         comparison, want, got = n.what
         entry = comparison.otherwise
         if entry and n.state:
@@ -278,6 +284,8 @@ class TlaReasons(Reasons):
                 value = entry.expr.evaluate(n.state, None, self._env)
                 function = as_mapping(got)
                 parts = want.reader.align(want.plain, function) or {}
+                # The whole is likely meant by an object with the variable's keys, or by a list in
+                # which some item is right.
                 is_whole = any(
                     type(want.plain) is dict or want.reader.matches(part, function[key])
                     for key, part in parts.items()

@@ -74,6 +74,7 @@ class TlaValidation(Validation):
         try:
             opened = self._open(options)
         except UsageError as error:
+            # If the error names something that the binding has given, it is located there.
             given = [x for x in self.sizes if x not in options.constants]
             given += filter(None, [binding.instance])
             near = next((x for x in given if re.search(rf"\b{re.escape(x)}\b", error.text)), None)
@@ -119,15 +120,18 @@ class TlaValidation(Validation):
             texts[name] = size if isinstance(size, str) else format_constant(size)
         opened = OpenModel(replace(options, constants={**texts, **options.constants}))
         model = opened.model
-        config = model.sources[:2][-1].text
+        config = model.sources[:2][-1].text  # the configuration follows the root module
         known = set(model.model_values)
 
         def unquote(name: re.Match[str]) -> str:
+            # Without its quotes, a name such as "INIT" would be a keyword of configurations.
             may_be_keyword = re.fullmatch("[A-Z_]{4,}", name[1]) and name[1] not in known
             return name[0] if may_be_keyword else name[1]
 
         constants = dict(opened.options.constants)
         for name, text in texts.items():
+            # The first value that the configuration gives this constant, and the names in its new
+            # one.
             words = re.findall(rf"\b{name}\s*=[\s{{]*(\w+)", config) + IDENTIFIER.findall(text)
             if isinstance(sizes[name], list) and known.intersection(words):
                 constants[name] = IDENTIFIER.sub(unquote, text)
@@ -136,8 +140,10 @@ class TlaValidation(Validation):
         return OpenModel(replace(options, constants=constants))
 
     def run(self, follow: bool = False) -> LogResult:
-        """Validates the logs. Raises UsageError if a pass rests on one of two readings that both
-        fit."""
+        """Validates the logs.
+
+        Raises UsageError if a pass rests on one of two readings that both fit.
+        """
         result = self._run_with_one_reading(follow)
         assert isinstance(result.search, TlaSearch)
         for reading in result.search.readings if result.verdict == "accept" else ():
@@ -163,6 +169,7 @@ class TlaValidation(Validation):
             again = copy(self)
             again._fixed_readings = self._fixed_readings | {mixed[0]: reading}
             results.append(again._run_with_one_reading())
+        # If both are rejected, the one that got further is reported.
         return max(results, key=lambda x: (x.verdict != "reject", x.explained))
 
     def _make_search(self, order: Ordering, thorough: bool) -> TlaSearch:
@@ -240,6 +247,7 @@ class TlaValidation(Validation):
 
     def measure_coverage(self, search: TlaSearch, covered: int) -> Coverage:
         taken = search.statistics.actions
+        # In `covered`, bit n stands for action n.
         counts = {1 << n: taken.get(a.name, 0) for n, a in enumerate(self.machine.actions)}
         return self.presenter.make_coverage({bit: n for bit, n in counts.items() if bit & covered})
 

@@ -91,7 +91,7 @@ class WatchedTla(WatchedModel):
         return step, names, True
 
     def _copy(self, plain: Any) -> Pattern:
-        """The code may change a value before a span is judged or a history is shown."""
+        """Copies a value, as the code may change it before a span is judged or it is shown."""
         copied = deepcopy(list(plain) if isinstance(plain, KeysView | ValuesView) else plain)
         return Pattern(copied, self.machine.reader)
 
@@ -152,13 +152,18 @@ class ObservedVariable(NamedTuple):
         return next((x for x in self.compare(state) if not matches(x.plain, x.value)), None)
 
     def compare(self, state: State) -> Iterator[Comparison]:
+        """Yields the parts of the variable that the report is about, each with both values."""
         whole = Comparison((), self.pattern.plain, state[self.name])
         return self._descend(whole, self.model.first[self.name], self.arguments)
 
     def _descend(
         self, part: Comparison, initial: Value, arguments: Sequence[Pattern]
     ) -> Iterator[Comparison]:
-        """The innermost parts that a value is about. `initial`: that part of an initial state."""
+        """Yields the innermost parts that a value is about, by the cases at the top of the file.
+
+        `initial` is the same part of an initial state. `arguments` are those of the step that have
+        not served as a key yet.
+        """
         path, plain, value = part
         reader = self.pattern.reader
         if type(value) is frozenset and is_bool(plain) and len(arguments) == 1:
@@ -174,6 +179,7 @@ class ObservedVariable(NamedTuple):
         )
         is_compound = isinstance(plain, Mapping) or is_collection(plain)
         is_indexed = has_fixed_keys or type(value) is Function
+        # The value is not the function itself, so try it as the entry at one of the arguments.
         if not some and entries and is_indexed and not reader.matches(plain, value):
             for n, argument in enumerate(arguments):
                 key = reader.find_key(argument.plain, entries)

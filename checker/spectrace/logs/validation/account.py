@@ -12,6 +12,9 @@ or listed. The kind `rule` is only for what a run need not exercise. A step or a
 own lines never use has another kind, so that declaring `rule` cannot hide it.
 
 In the code, a variable named `kind` is usually a compiled rule (`EventRule`).
+
+An `Account` collects entries with `supply`, and lists those that `use` has not struck out.
+`DECLARE` is the remedy of listing an entry in `not_checked`.
 """
 
 from __future__ import annotations
@@ -54,7 +57,8 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
             entries += [*_list_arguments(result), *_list_rules(result), *_list_clock(result)]
             entries += [*_list_steps(result), *result.validation.list_doubts(result.search)]
     declared = [*result.binding.not_checked, *result.validation.instance.intended]
-    # Released bindings name single comparisons with the kind `rule`.
+    # Bindings for earlier releases declare a single comparison as `rule TEXT`, so that also
+    # declares `comparison TEXT`.
     renamed = [f"comparison{x[4:]}" for x in declared if re.match(r"rule[ :][^*]", x)]
     entries = mark_intended(entries, renamed)
     where = DeclaredIn.BINDING
@@ -64,7 +68,7 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
     if result.verdict == "accept" and not result.events:
         reason = "no line of the log was checked"
         entry = NotChecked(Unchecked.EVENT, NO_EVENT, reason, "log some, or narrow `ignore`")
-        # Its kind does not declare it.
+        # An empty check must be declared by name: declaring the kind `event` is not enough.
         entries += mark_intended([entry], [x for x in declared if NO_EVENT in x], where)
     return entries
 
@@ -95,12 +99,13 @@ def _list_unused_keys(result: LogResult) -> Iterator[NotChecked]:
 
 
 def _list_lines(result: LogResult) -> Iterator[NotChecked]:
-    """What was left out while the lines were read."""
+    """Yields what was left out while the lines were read."""
     rules = result.rules
     logs = rules.reader.logs
     present = set(list_keys([decoded.event.data for decoded, _, _ in result.survey.samples]))
     for condition, count in rules.ignored.items():
         reason = f"{format_count(count, 'line')} ignored"
+        # Ignoring lines is intended, unless the condition reads a field that may be misspelt.
         if absent := rules.absent[condition] - present:
             reason += f", but no line has `{min(absent)}`"
         remedy = f"correct `ignore`, {DECLARE}"
@@ -110,6 +115,7 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
         yield NotChecked(Unchecked.EVENT, message, reason, f"map it in [message], {DECLARE}")
     for log in logs:
         is_ignored = rules.ignored and log.name not in rules.used_files
+        # `log.at` is the number of the last line that was read.
         if result.verdict == "accept" and len(logs) > 1 and (is_ignored or not log.at):
             reason = "all lines of this log are ignored" if log.at else "this log has no lines"
             remedy = f"give the whole log of each node, {DECLARE}"
@@ -151,6 +157,7 @@ def _list_fields(result: LogResult) -> Iterator[NotChecked]:
     read |= {path[: sign.start()] for path in read for sign in re.finditer(r"[.\[]", path)}
     misspelt = find_misspelt_fields(result.rules.reader.logs[0], [x.path for x in judged])
     clock = result.binding.order.clock
+    # By path, such as `items[].v`. The entries of a vector clock count as one field.
     unread: dict[str, list[JudgedValues]] = {}
     for x in judged:
         if not x.is_read:
@@ -222,6 +229,7 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
     account = Account()
     for (call, *given), event in rules.given.items():
         step = call.action.name.partition("#")[0]
+        # A parameter that the `where` condition reads is not open either.
         selected = [*given, *(call.where.names if call.where else ())]
         for name in rules.planner.list_parameters(call.action):
             if name in selected:
@@ -232,6 +240,7 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
             if name == "self" and name not in (*call.args, *call.named):
                 problem = f"which process takes {step} is not read from the log"
                 entry = replace(entry, warning=f"{problem}: give `self` in [names]")
+            # The binding can leave a parameter open on purpose, by giving it the field `missing`.
             is_intended = name in call.args and call.args[name][2] == "missing"
             account.supply(replace(entry, intended=is_intended))
     return account.list_unused()
@@ -283,6 +292,7 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
         account.supply(NotChecked(kind, subject, reason, remedy, place, warning=warning))
 
     for kind in result.rules.kinds:
+        # A rule that is not in `binding.event` is the implicit one for received messages.
         if not kind.seen and (kind.rule in binding.event or not has_receipts):
             at = kind.rule.at
             is_repeated = sum(other.title == kind.title for other in result.rules.kinds) > 1
@@ -316,7 +326,10 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
 
 
 def _find_shadowing_rule(rules: BindingRules, rule: EventRule) -> EventRule | None:
-    """An earlier rule that has had lines, and whose condition plainly follows from this one's."""
+    """Returns an earlier rule that takes all lines of this one, if the texts show that.
+
+    That rule has had lines, and each conjunct of its `when` plainly follows from this one's.
+    """
     conjuncts = _list_conjuncts(rule.rule.when)
     fixed = {}  # the fields that have the same value in all lines of the rule
     for conjunct in conjuncts.values():
@@ -340,7 +353,7 @@ def _list_conjuncts(condition: str) -> dict[str, ast.expr]:
 
 
 def _lacks(result: LogResult, kind: EventRule, comparison: StateComparison) -> bool:
-    """Does a comparison apply to lines of a rule, and has none of them its field?"""
+    """Does a comparison apply to some lines of a rule, none of which has its field?"""
     lines = [decoded for decoded, _, _ in result.survey.samples if decoded.kind is kind]
     general = [x for table in result.rules.general for x in table]
     if any(x is comparison for x in general) and any(d.before or d.after for d in lines):

@@ -27,7 +27,10 @@ from spectrace.logs.validation.rules import DecodedEvent, StateComparison
 
 @dataclass(eq=False, slots=True)
 class PendingEvent:
-    """An event that was read and may happen later. Other pending events are named by `number`."""
+    """An event that was read and may happen later. Other pending events are named by `number`.
+
+    Its `footprint` has the parts of the state that it reads and writes.
+    """
 
     decoded: DecodedEvent
     number: int
@@ -73,7 +76,7 @@ class KilledProcess:
 
     @cached_property
     def key(self) -> Any:
-        """Equal for two records that explain the same later messages."""
+        """A value that is equal for two records that explain the same later messages."""
         states = (self.state, self.after, self.stepped)
         values = (None if state is None else tuple(state.values()) for state in states)
         return self.restart.event.seq, self.sent_ids, self.sent, *values
@@ -126,8 +129,8 @@ class Difference(NamedTuple):
     """The details of a note "before" or "after"."""
 
     comparison: StateComparison
-    want: Value  # MISSING: the log says that it did not change
-    got: Value  # or the `ModelError` that its evaluation raised
+    want: Value  # the logged value; MISSING if the log says that it did not change
+    got: Value  # the spec's value, or the `ModelError` that its evaluation raised
 
 
 class TriedCall(NamedTuple):
@@ -165,10 +168,11 @@ class RejectionNote:
 
 @dataclass
 class SearchStatistics:
-    """Statistics of a search, for the report."""
+    """The counts of a search, and what limits the meaning of its result."""
 
-    actions: dict[str, int] = field(default_factory=dict)
-    # The search has made an assumption that turned out false, and another one must replace it.
+    actions: dict[str, int] = field(default_factory=dict)  # by name, the steps that were taken
+    # The search tracks messages outside the states, and has met a step that needs them inside. Its
+    # result is worthless, and it must be repeated.
     is_void: bool = False
     # the limit that left out configurations, if any; a rejection is then inconclusive
     cut: str = ""

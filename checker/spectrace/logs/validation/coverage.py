@@ -14,8 +14,6 @@ from spectrace.logs.validation.validate import LogResult
 
 
 class Coverage:
-    """The counts of one validation."""
-
     def __init__(self, result: LogResult) -> None:
         self.result = result
         self.rules = result.rules
@@ -39,7 +37,7 @@ class Coverage:
         taken = self.result.search.statistics.actions
         out = dict[str, int]()
         for name in dict.fromkeys(a.name for a in self.rules.machine.actions):
-            written = name.partition("#")[0]
+            written = name.partition("#")[0]  # the second handler of M is named `on M#2`
             out[written] = out.get(written, 0) + taken.get(name, 0)
         return out
 

@@ -57,6 +57,7 @@ class EventFailures:
         is_first = not waiting or waiting[0].decoded.event.seq > decoded.event.seq
         known = self.by_position.get(decoded.event.seq)
         due = due or (known is not None and known.due)
+        # A failure after all earlier events have happened is easier for the user to follow.
         is_clearer = known is not None and is_first and not known.is_first
         if known is None or is_clearer:
             self.by_position[decoded.event.seq] = EventFailure(

@@ -37,8 +37,10 @@ class Mode(Enum):
     READ = "read"
     WRITE = "write"
     TRAFFIC = "traffic"  # sends or receives: changes the network, but commutes with other traffic
-    READ_PART = "read a part"  # another access says which
+    # These two mark what encloses a part. Another access names the part itself.
+    READ_PART = "read a part"
     WRITE_PART = "write a part"
+    # These three make a receipt depend on the sends that may supply its message.
     SEND = "send"
     RECEIVE = "receive"
     RECEIVE_BY_ID = "receive by id"
@@ -51,7 +53,7 @@ class Access(NamedTuple):
 
 
 class Flow(NamedTuple):
-    """A variable is read to compute another one, or else for a condition."""
+    """`source` is read to compute the variable `target`, or for a condition if that is None."""
 
     source: Hashable
     target: Hashable | None = None
@@ -70,7 +72,8 @@ Refusal = str | RefusedMessage | None  # a property that has refused a step; Non
 Refusals = AbstractSet[Refusal]
 Conflicts = dict[Mode, tuple[Mode, ...]]
 
-# For each mode, those in front of which it cannot be moved. A send can always happen earlier.
+# For the mode of a later access, the modes of earlier ones before which it cannot be moved. The
+# table is not symmetric: a send can always happen earlier, but a receipt not before a send.
 CONFLICTS: Conflicts = {
     Mode.READ: (Mode.WRITE, Mode.TRAFFIC, Mode.WRITE_PART),
     Mode.WRITE: (Mode.READ, Mode.WRITE, Mode.TRAFFIC, Mode.READ_PART, Mode.WRITE_PART),
@@ -113,6 +116,7 @@ class Footprints:
 
     def _find_unread(self, refusals: Refusals) -> frozenset[str]:
         """Returns the variables from which no chain of flows leads to a condition or a refusal."""
+        # An evaluation error has refused a step, and any variable may have caused it.
         if None in refusals:
             return frozenset()
         flows = set(self.list_flows())

@@ -58,7 +58,7 @@ START = Access(("start",), ANY, Mode.READ)  # the event needs a valid initial st
 class RestartEvent:
     """An event with which a killed process restarts.
 
-    `previous`: the position of its last event.
+    `previous` is the position of the process's event before it, or -1.
     """
 
     decoded: DecodedEvent
@@ -69,9 +69,10 @@ class RestartEvent:
 class Lookahead:
     """An index of all events of the logs, by what they access.
 
-    `checked_from`: None if the reduction ignores properties; a rejection then only counts if no
-    property has refused a step. Otherwise orders are kept apart for the properties, from the
-    first event at or after this position that changes what they read."""
+    `checked_from` is None if the reduction ignores properties; a rejection then only counts if no
+    property has refused a step. Otherwise orders are kept apart for the properties, from the first
+    event at or after this position that changes what they read.
+    """
 
     def __init__(
         self, rules: BindingRules, order: Ordering, footprints: Footprints, checked_from: int | None
@@ -92,8 +93,7 @@ class Lookahead:
         self.receipts: dict[Any, list[LogEvent]] = defaultdict(list)
 
     def read(self, logs: list[Log]) -> None:
-        """Reads the logs up to their end or their first error, which the search reports if it
-        gets there."""
+        """Reads the logs up to their end or their first error, which is left to the search."""
         previous: dict[Any, int] = {}
         with suppress(UsageError):
             self.rules.complete(self.order.events(logs))
@@ -139,7 +139,7 @@ class Lookahead:
         return count
 
     def _add(self, e: LogEvent, footprint: Footprint) -> None:
-        chain = (e.source,) if e.node is None else e.node
+        chain = (e.source,) if e.node is None else e.node  # without a node, its file is the chain
         self.chains[chain].append(replace(e, lines=[], data={}))  # `may_wait` reads neither
         for access in footprint:
             by_key = self.index[access.target, access.mode]
@@ -148,6 +148,7 @@ class Lookahead:
                 by_key.setdefault(ALL_CELLS, {}).setdefault(chain, []).append(e.seq)
 
     def footprint(self, decoded: DecodedEvent) -> Footprint:
+        """Returns the accesses of an event, with START and VISIBLE where they apply."""
         footprint = self.footprints.of_event(decoded)
         if self.has_wrong_start:
             footprint |= {START._replace(mode=Mode.WRITE) if decoded.sets else START}
@@ -156,8 +157,7 @@ class Lookahead:
         return footprint
 
     def find_overtakers(self, e: LogEvent) -> Overtakers:
-        """Returns, for each chain, the position of its last event that may have happened before
-        `e`."""
+        """Returns for each chain the position of its last event that may overtake `e`."""
         overtakers = {}
         for name, chain in self.chains.items():
             # If one event of a chain cannot overtake e, the later ones cannot either. `may_wait`
@@ -204,6 +204,7 @@ class Lookahead:
         last = -1
         for mode in self.conflicts[access.mode]:
             by_key = self.index.get((access.target, mode))
+            # An access to a whole variable meets all others, and one to a cell those to that cell.
             for key in (ANY, ALL_CELLS if access.key is ANY else access.key) if by_key else ():
                 for chain, positions in (by_key or {}).get(key, {}).items():
                     if end := bisect_right(positions, overtakers.get(chain, -1)):

@@ -24,6 +24,9 @@ There are three strategies:
   conflict with it are read.
 
 A search that drops configurations at a limit records a *cut*, and can then accept but not reject.
+
+In a log that is ordered by time, the `deadline` of an event is the latest time of one that may
+overtake it. It is `inf` if times set no limit, and `-inf` if the event has to keep its place.
 """
 
 from __future__ import annotations
@@ -77,6 +80,7 @@ class Orders:
         self.order = steps.order
 
     def _pending(self, decoded: DecodedEvent, waiting: Iterable[PendingEvent]) -> PendingEvent:
+        """Makes the record of a new event, with the waiting ones that it may not overtake."""
         earlier = {
             w.number for w in waiting if not self.order.may_wait(w.decoded.event, decoded.event)
         }
@@ -110,6 +114,7 @@ class GreedyOrder(Orders):
         self.footprints: Footprints | None = None
 
     def advance(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
+        """Returns the frontier after one more event was read; an empty one if it gives up."""
         waiting = frontier[0].waiting
         # The complete search may have left several orders. It lists them one after the other.
         if frontier[-1].waiting != waiting:
@@ -175,15 +180,15 @@ class AllOrders(Orders):
         self.lookahead = lookahead
         self.stays_open = stays_open
         self.current: LogEvent | None = None  # the event that was read last
-        self.checked_events = 0  # events read from which on the properties are checked
+        self.checked_events = 0  # how many of the events read so far satisfy `_starts_checks`
 
     def advance(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
         self.current = decoded.event
         groups = _by_waiting(frontier)
         event = self._link(decoded, {w for waiting in groups for w in waiting})
         self.checked_events += self._starts_checks(event)
-        kept: Groups = {}
-        reached: Groups = {}
+        kept: Groups = {}  # the new event waits
+        reached: Groups = {}  # it has happened, and the waiting ones may follow
         for waiting, configs in groups.items():
             longer = (*waiting, event)
             due = self._due(longer)
@@ -206,6 +211,7 @@ class AllOrders(Orders):
         """
         if self.lookahead is None:
             return groups
+        # An infinite horizon means that the event waits for lines that are not written yet.
         overdue = {
             waiting: {w for w in waiting if w.last_overtaker <= position} for waiting in groups
         }
@@ -220,7 +226,7 @@ class AllOrders(Orders):
         return kept
 
     def _link(self, decoded: DecodedEvent, waiting: set[PendingEvent]) -> PendingEvent:
-        """The new event, related to all that wait in some configuration."""
+        """Makes the record of a new event, and relates it to all that wait in any group."""
         event = self._pending(decoded, waiting)
         if self.lookahead:
             event.footprint = self.lookahead.footprint(decoded)
@@ -257,6 +263,7 @@ class AllOrders(Orders):
             held = [w for w in waiting if self.current.time <= w.decoded.event.deadline]
         else:
             held = [w for w in waiting if w.horizon > self.current.seq]
+        # An event is held if an unread one may help it, or if it may have to wait for a held one.
         due = {w.number: w for w in waiting}
         for w in held:
             del due[w.number]
@@ -265,6 +272,7 @@ class AllOrders(Orders):
             if not due:
                 break
             numbers = due.keys() & w.dependents
+            # Properties can tell the orders of visible events apart, so these hold each other.
             if orders_properties and _is_visible(w):
                 numbers |= {
                     n for n, other in due.items() if _is_visible(other) and n not in w.predecessors
@@ -301,6 +309,7 @@ class AllOrders(Orders):
         return super()._happen(configs, event, rest, due)
 
     def _starts_checks(self, event: PendingEvent) -> bool:
+        """Is the event visible, and at or after the position from which properties are checked?"""
         return (
             self.lookahead is not None
             and self.lookahead.is_checked(event.decoded.event.seq)
@@ -308,7 +317,7 @@ class AllOrders(Orders):
         )
 
     def _limit(self, groups: Groups) -> list[Config]:
-        """The configurations, those with the fewest waiting events first."""
+        """Returns the frontier, within the limits, and with the fewest waiting events first."""
         if any(len(waiting) > MAX_WAITING for waiting in groups):
             self.steps.statistics.cut = f"more than {MAX_WAITING} events would have to wait"
             groups = {w: configs for w, configs in groups.items() if len(w) <= MAX_WAITING}
@@ -318,8 +327,7 @@ class AllOrders(Orders):
         )
 
     def _fewest(self, groups: Groups) -> Groups:
-        """Returns the groups to go on with: all, or after a cut those with the fewest waiting
-        events.
+        """Returns the groups to go on with: all, or after a cut those in which the fewest wait.
 
         Too many groups cause a cut, which makes a rejection inconclusive.
         """
@@ -338,9 +346,10 @@ class AllOrders(Orders):
 class DeferredOrders(AllOrders):
     """Follows all orders that can make a difference, and runs events as late as possible.
 
-    In each group it tries only a persistent set: ready events of which one is first, in some
-    equivalent of every order. All groups have the same number of waiting events, so those with the
-    same ones meet.
+    In each group it tries only a *persistent set*: some ready events, such that every order is
+    equivalent to one that begins with one of them. All groups take their steps together. So they
+    have the same number of waiting events, and orders that lead to the same ones are merged at
+    once.
 
     It needs the whole log and ignores which orders properties can tell apart. At a limit, it stops.
     """
@@ -371,8 +380,7 @@ class DeferredOrders(AllOrders):
         return chosen if len(chosen) == len(groups) else []
 
     def _choose(self, waiting: Waiting) -> list[int]:
-        """Returns the indices of a smallest persistent set; none if unread events may belong to
-        each.
+        """Returns the indices of a smallest persistent set; none if each needs unread events.
 
         From each ready event, a set is grown by its *rivals*, the concurrent events on which it may
         depend. A rival that is not ready is represented by a ready predecessor.
@@ -388,7 +396,8 @@ class DeferredOrders(AllOrders):
                 if event.horizon > self.current.seq or len(numbers) >= (len(best) or inf):
                     break
                 for rival in sorted(event.rivals & by_number.keys()):
-                    # It cannot come first if it needs one of the set. Otherwise that is made so.
+                    # A rival with a predecessor in the set cannot come first. Any other is replaced
+                    # by its predecessors, until one is ready.
                     while rival not in ready and by_number[rival].predecessors.isdisjoint(numbers):
                         rival = min(by_number[rival].predecessors & by_number.keys())
                     if rival in ready and rival not in numbers:
@@ -398,6 +407,10 @@ class DeferredOrders(AllOrders):
         return best
 
     def _step(self, groups: Groups, chosen: list[list[int]]) -> Groups:
+        """Lets each chosen event happen in its group, and returns the new groups.
+
+        Here only the key of a group says what waits. `advance` writes that into the configurations.
+        """
         steps = self.steps
         read = steps.position
         reached: Groups = {}

@@ -61,14 +61,14 @@ class PlanRunner:
         self.machine = rules.machine
         self.binding = rules.binding
         self.statistics = SearchStatistics()
-        self.notes: list[RejectionNote] | None = None
+        self.notes: list[RejectionNote] | None = None  # a list only during a diagnosis
         self.enabled_steps = 0  # counts those that were tried, even if they did not match
         self.position = -1  # of the event that was read last
         self.checks_properties = True
-        self.lookahead: Lookahead | None = None
-        # where something that footprints leave out first refused a step
+        self.lookahead: Lookahead | None = None  # the index of all events, in a complete search
+        # the first position at which a step was refused that another order might allow
         self.first_order_sensitive: int | None = None
-        self.refusals: set[Refusal] = set()
+        self.refusals: set[Refusal] = set()  # what has refused steps, such as names of properties
 
     def run_event(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
         """The configurations that the steps of an event lead to."""
@@ -98,6 +98,7 @@ class PlanRunner:
                     )
 
     def _set_initial(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
+        """Applies an event that describes the initial state, and has no steps."""
         if decoded.late:
             self._note("late", config)
             return
@@ -193,6 +194,7 @@ class PlanRunner:
         runs = [progress]
         for i in range(rounds):
             longer = (after for run in runs for after in self._run_round(attempt, run, item, i))
+            # A single run needs no merging, which would compute the key of its state.
             runs = list(islice(longer, 2))
             if len(runs) > 1:
                 # The last round is not limited, as the logged values are about to narrow it.
@@ -216,6 +218,7 @@ class PlanRunner:
         seen = {self._identify(attempt, progress)}
         runs = [progress]
         limit = self.binding.repeat
+        # The extra round only finds out whether the limit cuts anything off.
         for i in range(limit + 1):
             longer = (after for run in runs for after in self._run_round(attempt, run, item, i))
             by_key = self._merge_equal(attempt, longer, is_limited=i > 0)
@@ -327,6 +330,7 @@ class PlanRunner:
     def _violates(
         self, config: Config, before: State | None, after: State, call: ActionCall | None = None
     ) -> bool:
+        """Does a step violate a property? With `before` None, `after` is an initial state."""
         violation = self.machine.find_violation(before, after) if self.checks_properties else None
         if violation:
             self._note_refusal(violation.property.name)
@@ -343,8 +347,7 @@ class PlanRunner:
             self.statistics.cut = error.describe()
 
     def _note_refusal(self, name: str | None) -> None:
-        """Records that the property `name`, or an evaluation error if that is None, refused a
-        step."""
+        """Records that a property, or an evaluation error if `name` is None, refused a step."""
         self.refusals.add(name)
         self._note_order_sensitivity()
 

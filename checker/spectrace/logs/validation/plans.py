@@ -89,7 +89,11 @@ class PlanParser:
         self.phrase_reader = phrase_reader
 
     def plan(self, text: str, args: Texts, near: Any, where: str = "") -> list[PlanItem]:
-        """The items of a plan. Raises UsageError."""
+        """Parses a plan. Raises UsageError.
+
+        `args` has the arguments that its rule gives to all steps, and `where` a condition on each
+        step.
+        """
         used: set[str] = set()
         items = [
             self._item(part.strip(), args, used, near) for part in _split(text, ";") if part.strip()
@@ -115,6 +119,7 @@ class PlanParser:
         return replace(item, calls=tuple(calls))
 
     def _item(self, text: str, args: Texts, used: set[str], near: Any) -> PlanItem:
+        """Parses one item of a plan, and adds the names of the `args` that it takes to `used`."""
         kind = ""
         count = None
         # `A{n}(v = x)` or `(A | B){n}`: what precedes the count, the count, and the rest
@@ -180,6 +185,11 @@ class PlanParser:
         near: Any,
         only_received: bool,
     ) -> ActionCall:
+        """Makes the call of one action, with those of `args` that it has.
+
+        `args` may serve several steps, but the `own` ones, from its brackets, must be parameters of
+        this one.
+        """
         parameters = self.list_parameters(action)
         given = {n: x for n, x in args.items() if n in parameters}
         unknown = own - set(given)

@@ -7,10 +7,11 @@ another value says more than that another step was disabled.
 
     foreign         a field has a value outside its type
     property        the step violates a property
-    after, before   a logged value differs from the spec's, after the step or before it
+    after           a logged value differs from the spec's after the step
     fault           the step has an evaluation error
     call            the line fits no open request of a client
     blocked         the step is disabled
+    before          a logged value differs from the spec's before the step
     late            the line gives the initial state, but steps have been taken
     early           the clock of the line contradicts the order of the events
 

@@ -83,7 +83,7 @@ class EventRule:
 
     rule: EventSection
     when: Getter
-    plans: list[list[PlanItem]]
+    plans: list[list[PlanItem]]  # alternatives, each a sequence of items (plans.py)
     before: list[StateComparison]
     after: list[StateComparison]
     sets: list[InitialSetting]
@@ -92,15 +92,14 @@ class EventRule:
     seen: int = 0  # how many events it has explained
     ignored_by: str = ""  # if it has explained none: the `ignore` that has dropped its lines
     has_read_entry: bool = False  # a field has matched the `otherwise` of its comparison
-    branches: list[Getter] = field(default_factory=list)  # they decide which fields it reads
+    branches: list[Getter] = field(default_factory=list)  # see `BindingRules._find_branches`
     # the optional calls that have explained an event, and the number of such events
     taken_calls: set[ActionCall] = field(default_factory=set)
     with_optional_steps: int = 0
 
     @cached_property
     def optional_calls(self) -> list[ActionCall]:
-        """The calls that an event can do without: `A?`, `A | B`, and those of one plan among
-        several.
+        """The calls that an event can do without: in `A?`, `A | B`, or one of several plans.
 
         `receive?` is no option: it demands the step if a handler accepts the message.
         """
@@ -212,9 +211,12 @@ def without_names(plan: list[PlanItem], names: Iterable[str]) -> list[PlanItem]:
 
 
 class BindingRules:
-    """All rules of a binding, for one instance."""
+    """All rules of a binding, for one instance.
 
-    has_message_ids = False  # they link each receipt to its send
+    Subclasses in ../spec/ and ../tla/ add messages, and rules that are derived from the lines.
+    """
+
+    has_message_ids = False  # the log has ids that link each receipt to its send
 
     def __init__(self, planner: PlanParser) -> None:
         self.planner = planner
@@ -232,11 +234,12 @@ class BindingRules:
         self.ignore = [(text, self.reader.read(text)) for text in binding.ignore]
         # for each of these, the names that it reads and that no ignored line has had
         self.absent = {text: self.reader.list_fields(text) for text in binding.ignore}
+        # the top-level [before] and [after], which apply to every rule that does not opt out
         self.general = self._comparisons(binding.before), self._comparisons(binding.after)
         self.kinds = [self._kind(r) for r in binding.event]
         if binding.receive.when != "false":
             self.kinds.append(self._kind(EventSection("receive", binding.receive.when, "receive?")))
-        self._declared = tuple(self.kinds)
+        self._declared = tuple(self.kinds)  # `kinds` may grow by derived rules
         # The rules that have had no line yet, not even an ignored one. A catch-all, which even
         # matches an empty line, is not meant for the ignored lines.
         conditions = [self.reader.read_quietly(rule.when) for rule in binding.event]
@@ -244,6 +247,7 @@ class BindingRules:
         self.silent_rules = [self._silent_rule(s) for s in binding.silent]
         self.unlogged = self._compile_unlogged(binding.unlogged) if binding.unlogged.do else None
         logged = [p for k in self.kinds for p in k.plans] + [q.plan for q in self.silent_rules]
+        # the actions that occur only in [unlogged]; a diagnosis does not offer them
         self.unlogged_only = {call.action.name for call in self.calls()}
         self.unlogged_only -= {call.action.name for call in calls_in(logged)}
 
@@ -251,6 +255,7 @@ class BindingRules:
 
     def _kind(self, r: EventSection) -> EventRule:
         before, after = self.general if r.observe else ([], [])
+        # Such a line reports the state before its steps.
         if r.observe == "before":
             before, after = before + after, []
         before = [*before, *self._comparisons(r.before), *self._conditions(r.require_before)]
@@ -463,6 +468,7 @@ class BindingRules:
         return out
 
     def note_taken(self, call: ActionCall, arguments: Iterable[str], e: LogEvent) -> None:
+        """Records which arguments a step was given, so that the open ones can be reported."""
         self.given.setdefault((call, *arguments), e)
 
     def note_optional_steps(self, decoded: DecodedEvent, calls: Iterable[ActionCall]) -> None:
@@ -518,6 +524,7 @@ class BindingRules:
         plans = [*kind.plans, *(rule.plan for rule in self.silent_rules if rule.when(e.data))]
         plans += self.unlogged.plans if self.unlogged and self.is_restart(e) else []
         yield from (item.count for plan in plans for item in plan if item.count)
+        # The arguments of a step that never runs are not read.
         own = {call for call in calls_in(kind.plans) if call.action.kind != "handler"}
         taken = own.intersection(call for call, *_ in self.given)
         untaken = own - taken if taken else set()  # alternatives that no line stands for
@@ -535,6 +542,8 @@ class BindingRules:
                 yield use(bound.type, bound.want, bound.text)
             elif name not in decoded.env and "null" in bound.text:  # as for a single process
                 yield bound.want
+        # A field is also read if it decides the rule of the line, or which hidden steps may come
+        # first.
         conditions = [*(when for _, when in self.ignore), *(k.when for k in self._declared)]
         yield lambda data: next((when for when in conditions if when(data)), None)
         hidden = [rule.when for rule in self.silent_rules]
@@ -560,8 +569,7 @@ class BindingRules:
 
     @contextmanager
     def without_records(self) -> Iterator[None]:
-        """Suspends counting and locating of lines, in order to try lines that are not in the
-        log."""
+        """Suspends counting and locating of lines, to try lines that are not in the log."""
         reader = self.reader
         logs, file, unknown = reader.logs, reader.file, self.unknown_messages.copy()
         reader.logs, reader.file = (), None
@@ -576,6 +584,7 @@ class BindingRules:
 
 
 def _in_round(data: Fields, call: ActionCall, i: int) -> Fields:
+    """Returns the fields for round `i` of a call. Unless it repeats, a field `i` is kept."""
     return Round(data, i) if call.indexed and (call.repeats or "i" not in data) else data
 
 
@@ -592,8 +601,7 @@ def _is_skipped(item: PlanItem, data: Fields) -> bool:
 
 
 def _has_more(item: PlanItem, argument: Getter, data: Fields) -> bool:
-    """Is the item `A{n}(v = xs[i])`, in a line with more than n values? Nothing reads the
-    others."""
+    """Is the item `A{n}(v = xs[i])`, in a line whose xs has more than the n items read?"""
     with suppress(UsageError):
         rounds = item.count and item.count(data)
         return type(rounds) is int and argument(Round(data, rounds)) is not MISSING
@@ -601,6 +609,7 @@ def _has_more(item: PlanItem, argument: Getter, data: Fields) -> bool:
 
 
 def _is_stated(comparison: StateComparison, data: Fields) -> bool:
+    """Is a comparison a condition, or does the line have its field?"""
     with suppress(UsageError):
         return comparison.want is None or comparison.want(data) is not MISSING
     return False

@@ -14,11 +14,14 @@ hidden steps:
                  before the event with which the process restarts
 
 A first, cheap search tries such steps and other orders only where nothing else explains an event.
-If it accepts, the log is accepted. But it can fail for a correct log, as when an event matched
+What it finds is a real explanation. But it can fail for a correct log, as when an event matched
 without a silent step that had to come before it. Only a *thorough* search with a `Lookahead`, an
 index of the later events, is complete. validate.py runs one after the other.
 
 Subclasses in ../spec/ and ../tla/ add messages, footprints (read and write sets) and a shortcut.
+
+The *position* of an event (`seq`) is its index in the order of reading. A variable is *unread* if
+it decides no step and no comparison (footprints.py).
 """
 
 from __future__ import annotations
@@ -82,19 +85,21 @@ class LogSearch(PlanRunner):
         self.tracker = Tracker(self._key, limit, cut, _uses_at_most)
         cut = partial(self._cut, f"silent steps lead to more than {limit:,} states")
         self._hidden_tracker = Tracker(lambda run: self._key(run.config), limit, cut, _runs_at_most)
-        self.reorders = order.reorders
+        self.reorders = order.reorders  # the log may allow other orders than that of reading
         self.replay_end = -1  # a diagnosis replays the events up to here, in other orders
         self.replay_left: set[int] = set()  # the positions of those that it has not read yet
         self.failures = EventFailures()
         self.refuted = False  # the event that was read last is wrong in every order and state
-        self.checks_hidden_steps = False  # their properties, even without `checks_properties`
+        # Check the properties in hidden steps even without `checks_properties`, for a diagnosis.
+        self.checks_hidden_steps = False
         self.can_start_again = False  # if this search fails, a complete one follows
         self.survey: FieldSurvey | None = None  # is told of each event
         # A node may keep a message that it cannot handle yet (../spec/refused.py). From this
         # position on, such messages are tried even if an event needs none.
         self.kept_from = inf
         self.merges_unread = False  # states that differ only in unread variables are one candidate
-        self._read_variables: tuple[Hashable, list[str]] = None, []  # with what they are for
+        # the cache of `list_read_variables`: what it was computed from, and the result
+        self._read_variables: tuple[Hashable, list[str]] = None, []
         self.greedy_order = GreedyOrder(self)
         self.all_orders: AllOrders | None = None
         # Times alone tell when an event can wait no longer, so this needs no `Lookahead`.
@@ -173,8 +178,7 @@ class LogSearch(PlanRunner):
         )
 
     def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
-        """Returns the only configuration that `explain` would give, by a shortcut; None if none
-        applies.
+        """Returns the only configuration that `explain` would give, if a shortcut finds it.
 
         It never rejects, so leaving out a case costs only time.
         """
@@ -230,6 +234,7 @@ class LogSearch(PlanRunner):
         return []
 
     def _cannot_start(self, config: Config) -> bool:
+        """Is this an initial state that violates a property, and that no line has corrected?"""
         return config.is_wrong_start and self._violates(config, None, config.state)
 
     def explain(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
@@ -251,10 +256,9 @@ class LogSearch(PlanRunner):
         return tuple(k for k in config.killed if k.sent or k.restart.event.seq != decoded.event.seq)
 
     def _key(self, config: Config) -> Hashable:
-        """Returns the part of a configuration that decides which logs can follow, to merge equal
-        ones.
+        """Returns the part of a configuration that decides which logs can follow.
 
-        The budgets are left to `_uses_at_most`.
+        Those with equal keys are merged. The budgets are left to `_uses_at_most`.
         """
         killed = tuple(process.key for process in config.killed)
         values = tuple(map(config.state.__getitem__, self.list_read_variables()))
@@ -287,6 +291,7 @@ class LogSearch(PlanRunner):
             yield configs
         data = decoded.event.data
         rules = [(i, rule) for i, rule in enumerate(self.rules.silent_rules) if rule.when(data)]
+        # The cheap search tries silent steps of the event's own process before those of any.
         if not self.thorough and any(rule.own_plan is not rule.plan for _, rule in rules):
             own_plans = [(i, rule.own_plan) for i, rule in rules]
             yield self.after_hidden_steps(configs, decoded, own_plans, restarts=[])
@@ -333,6 +338,7 @@ class LogSearch(PlanRunner):
         plans: SilentPlans,
         restarts: list[DecodedEvent],
     ) -> Iterator[HiddenRun]:
+        """Yields the results of one more hidden step, within the budgets."""
         if self._cannot_start(config):
             return
         for i, plan in plans:
@@ -417,6 +423,7 @@ def _uses_at_most(a: Config, b: Config) -> bool:
 
     Budgets only forbid steps, so one that has used no more of any can do all that the other can.
     """
+    # Likewise, a message that the hidden steps of `a` have consumed must be gone in `b` too.
     if a.consumed and not Counter(a.consumed) <= Counter(b.consumed):
         return False
     return all(map(le, a.used, b.used))

@@ -180,12 +180,16 @@ class FieldSurvey:
         self._rules = rules
         self.list_uses = list_uses
         self._shapes: dict[Hashable, Shape] = {}
-        self.samples: list[tuple[DecodedEvent, int, Shape]] = []  # with the index of the line
+        # An event may be a group of lines, so each sample has the index of its line in it.
+        self.samples: list[tuple[DecodedEvent, int, Shape]] = []
         self._words = _list_selecting_words(rules.binding.text)
-        self.unpacks = "json(" in rules.binding.text  # other bindings need not pay for that
+        # Strings that hold JSON are opened (embedded.py) only if the binding parses any.
+        self.unpacks = "json(" in rules.binding.text
 
     def add(self, decoded: DecodedEvent, event: LogEvent) -> Shape:
         """Counts the values of an event, and returns the shape of its last line."""
+        # `kind` has what decides which fields are read: the rule, the number of comparisons that
+        # apply, the received message, the names that have values, and the branches taken.
         received = decoded.received and decoded.received.patterns[0].message.name
         kind = id(decoded.kind), len(decoded.before), len(decoded.after), received, *decoded.env
         for condition in decoded.kind.branches:
@@ -248,6 +252,7 @@ class LineProbe:
         self._latest = 0  # the use that has read the previous value, and may read the next too
 
     def is_changed_by(self, place: Hashable, line: Fields) -> bool:
+        """Does any use change if this is the line? `place` identifies the value that differs."""
         if self._is_group:
             line = merge_lines([line if n == self._n else x for n, x in enumerate(self._lines)])
         likely = self._readers.setdefault(place, [])
@@ -286,9 +291,11 @@ def _try(use: Getter, data: Fields) -> list[Any]:
 def _judge_parts(
     value: Any, shape: Shape, done: Progress, matters: Callable[[Hashable, Any], bool], path: str
 ) -> Iterator[tuple[str, bool, int]]:
-    """The parts of a value that no earlier sample had: path, whether it is read, and how many.
+    """Yields the parts of a value that no earlier sample had: path, is it read, and how many.
 
-    `matters`: does another value in the place of this one change a use?
+    `matters(place, x)` says whether a use changes if x replaces this value. Counts are removed from
+    the shape as they are yielded, so that no value is reported twice. A large value of which
+    nothing is read is yielded as a whole.
     """
     if (
         path
@@ -315,6 +322,7 @@ def _judge_parts(
         if label not in done.judged:
             # The first item of a tuple such as ["send", to, id] often says what the others are.
             place = part_path if is_object else (part_path, n, type(value[0]) is str and value[0])
+            # Once one entry of a map has proved to be read, the others are not tried.
             is_read = bool(done.is_map and done.judged) or any(
                 part_matters(place, x) for x in PROBES
             )
@@ -328,6 +336,7 @@ def _judge_parts(
 def _matters_within(
     matters: Callable[[Hashable, Any], bool], whole: Any, key: Any, place: Hashable, part: Any
 ) -> bool:
+    """Turns `matters` for a list or an object into the same test for its part at `key`."""
     changed = whole.copy()
     changed[key] = part
     return matters(place, changed)

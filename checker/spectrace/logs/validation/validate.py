@@ -13,8 +13,13 @@ searches of growing cost run until the verdict is certain:
 3. Footprints leave out what only properties read. So if a property has refused a step, the search
    is repeated with the orders and the variables that the property can tell apart.
 
-The verdict is reject only if the last search reached no limit, and is otherwise inconclusive. A
-*position* (`seq`) is the index of an event in the order of reading.
+A failure is inconclusive if the last search reached a limit, unless the event is *refuted*: wrong
+in every order and state, as with a value outside its type. A *position* (`seq`) is the index of an
+event in the order of reading.
+
+To sort the events, the cheap search reads ahead only so far. Then it takes an event whose cause it
+has not seen (`gave_up_waiting`). If that cause comes later (`misordered`), the order was wrong, and
+not even an acceptance is final.
 
 The functions at the end find the binding if the user names none.
 """
@@ -133,7 +138,7 @@ class Validation(ABC):
         self.progress: Callable[[str], object] | None = None
         self.reported_candidates = 0
         self.refusals: set[Refusal] = set()  # of all searches so far
-        self.kept_from = inf  # see `LogSearch`
+        self.kept_from = inf  # the position from which messages that nodes keep are always tried
         self.needs_all_states = False  # also those that differ only in unread variables
         # May messages in flight be tracked by their ids alone, and not in the states? A search that
         # finds that it needs them there is void, and is repeated.
@@ -271,6 +276,7 @@ class Validation(ABC):
             growing = self._is_growing()
             deferred = None if growing else self._search_deferred(first, lookahead)
             result = deferred or self._search(True, lookahead)
+            # the first position at which a step was refused that another order might allow
             doubt = result.search.first_order_sensitive
             has_orders = result.search.reorders or lookahead.restarts
             if result.verdict == "reject" and doubt is not None and has_orders:
@@ -280,6 +286,8 @@ class Validation(ABC):
                 continue
             if not growing or result.stopped is None or result.search.refuted:
                 return result
+            # In a log that is followed, a failure stands unless the lookahead has not seen the
+            # event, or the user has interrupted while events waited for more lines.
             if self._is_growing() and not result.search.is_past_lookahead():
                 return result
 
@@ -301,6 +309,7 @@ class Validation(ABC):
             return replace(first, thorough=True)  # all its states have passed the checks
         if result.verdict == "reject" and result.search.enabled_steps < FEW_STEPS:
             return None  # the slower search always finds the earliest event to report
+        # The order that it has found may violate a property where the checks were skipped.
         if checked_from and (result.verdict == "accept" or self.refusals):
             result = self._search(True, lookahead, 0)
         return None if result.verdict == "inconclusive" else result
@@ -320,6 +329,7 @@ class Validation(ABC):
         return self.following and not any(log.interrupted for log in self.logs)
 
     def _lookahead(self, checked_from: int | None) -> Lookahead:
+        """Reads the logs once more, to index their events. For `checked_from`, see `Lookahead`."""
         self.follow(False)
         search = self.search(True)
         search.order.max_read_ahead = inf
@@ -328,7 +338,7 @@ class Validation(ABC):
         lookahead = Lookahead(search.rules, search.order, footprints, checked_from)
         lookahead.has_wrong_start = self.has_wrong_start
         lookahead.read(self.logs)
-        # they were not known when their first sends were read
+        # Ids that several nodes send were not known as such at their first send, so read again.
         if search.order.shared_ids != self.shared_ids:
             self.shared_ids = search.order.shared_ids
             return self._lookahead(checked_from)
@@ -387,6 +397,7 @@ class Validation(ABC):
                 self.follow(False)
                 return self._reject(result, list(past), list(islice(_readable(events), READ_AHEAD)))
             first_open = search.failures.first_open if search.reorders else e.seq
+            # Any event from `first_open` on may yet be blamed, so the context before that is kept.
             while len(past) > DIAGNOSIS_EVENTS and past[DIAGNOSIS_EVENTS].event.seq <= first_open:
                 past.popleft()
             if kind.acts:
@@ -414,10 +425,12 @@ class Validation(ABC):
     ) -> LogResult:
         """Fills in the result of a rejection.
 
-        `read` holds the last events. All but one of them are counted as explained so far.
+        `read` holds the last events, of which all but the final one are counted as explained so
+        far. `unread` holds some that follow, for the diagnosis.
         """
         search = result.search
         last = read[-1]
+        # With several orders, the event to blame need not be the last one read (failures.py).
         cause = None if search.refuted else search.failures.cause()
         if cause is None:
             configs = [c for c in last.before if c.waiting == last.before[0].waiting]
@@ -448,7 +461,11 @@ class Validation(ABC):
         return result
 
     def start(self, search: LogSearch) -> list[Config]:
-        """The configurations before the first event."""
+        """Returns the configurations before the first event.
+
+        If all initial states violate a property, they are kept and marked, since a line may yet set
+        them.
+        """
         used = (0,) * len(search.rules.silent_rules)
         initial = [replace(config, used=used) for config in self._list_initial(search)]
         valid = [c for c in initial if search.machine.find_violation(None, c.state) is None]

@@ -1,10 +1,9 @@
 """Lets `spectrace.watch` take the steps of running code from what that code logs anyway.
 
 A watcher checks *reports* such as `did("Pay", order, status="paid")` against a spec. With an
-adapter, the code need not call it: `log.info("order.pay", order_id=7,
-status="paid")` becomes that report. `Translator` finds the step by the name of the event, and its
-arguments and variables among the fields. The *key* is the identity that is checked by itself, here
-the order.
+adapter, the code need not call it: `log.info("order.pay", order_id=7, status="paid")` becomes that
+report. `Translator` finds the step by the name of the event, and its arguments and variables among
+the fields. The *key* is the identity that is checked by itself, here the order.
 
 The adapters for `logging` and structlog are here, and that for OpenTelemetry is in spans.py.
 """
@@ -69,10 +68,12 @@ class Translator:
         except UnreadableValue as error:
             raise arguments.InvalidArgumentError(f"`events`: {error}", error.hint) from None
         self._left_out = [name for name, field in (fields or {}).items() if field is None]
+        # For each step, the fields that are not to be reported as unread.
         expected = {key, "event", *reserved, *self._left_out}
         self._read = {s: expected | {x for _, x, _ in self._sources[s]} for s in self._sources}
         sources = {field for each in self._sources.values() for _, field, _ in each}
-        self._signs = sources if key is None else {key}  # of an event that is meant as a step
+        # An event with one of these fields seems to be meant as a step.
+        self._signs = sources if key is None else {key}
         known = {name for step in steps for name in reader.signature(step).arguments}
         known |= reader.variables.keys()
         for name in (fields or {}).keys() - known:
@@ -100,8 +101,8 @@ class Translator:
     def _find_sources(
         self, step: str, fields: Mapping[str, str | None], reserved: Collection[str]
     ) -> list[tuple[str, str, bool]]:
-        """Returns (name in the spec, field that gives it, can it be none?) for the values of a
-        step."""
+        """Lists each value of a step: its name in the spec, its field, and whether it may be
+        none."""
         model = self.reader.model
         wanted = {**model.variables, **self.reader.signature(step).arguments}
         prefix, dot, _ = (self.key or "").rpartition(".")
@@ -147,7 +148,7 @@ class Translator:
         for name in self._left_out:
             types = self.reader.signature(step).arguments
             if name in types and not self.reader.model.is_key(types[name]):
-                named[name] = ...
+                named[name] = ...  # any value, on purpose, so it is not reported as left out
         if not self._read[step].issuperset(fields):
             for field in fields:
                 if field not in self._read[step] and fields[field] is not None:

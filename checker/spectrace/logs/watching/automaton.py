@@ -31,7 +31,7 @@ class Node:
 class Edge:
     """What an event does to a node."""
 
-    event: Any
+    event: Any  # what its user wants to know of it: the reported step, or what it covers
     target: Node | None  # None: no candidate explains the event
     covered: int = 0  # the actions and branches that can explain it, as in `Step`
 
@@ -49,8 +49,7 @@ class Automaton:
         self._cached_states = 0
 
     def node(self, candidates: Mapping[Hashable, Any], limit: str = "") -> Node:
-        """Returns the one node for a set of candidates, which are given as {identity:
-        candidate}."""
+        """Returns the one node for a set of candidates, given as {identity: candidate}."""
         identity = frozenset(candidates), limit
         node = self._nodes.get(identity)
         if node is None:

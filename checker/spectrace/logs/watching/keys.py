@@ -39,7 +39,10 @@ class KeyRecord:
 
 
 class BloomFilter:
-    """A set of strings in fixed memory, which may contain more than was added."""
+    """A set of strings in fixed memory, which may contain more than was added.
+
+    The bits of a string are evenly spaced, by an odd stride from the upper half of its hash.
+    """
 
     def __init__(self) -> None:
         self._bits = bytearray(FILTER_BITS // 8)
@@ -63,7 +66,10 @@ class BloomFilter:
 
 
 class KeyTable:
-    """The records of the keys. Finished keys are forgotten first, then the least recently used."""
+    """The records of the keys. Finished keys are forgotten first, then the least recently used.
+
+    A key is *finished* if it is at the start or at an end of the spec, and else *live*.
+    """
 
     def __init__(self, stepper: Stepper, options: WatchOptions) -> None:
         self.stepper = stepper
@@ -73,7 +79,7 @@ class KeyTable:
         self.finished = OrderedDict[str, KeyRecord]()
         self._marks: BloomFilter | None = None
         self._after_forgetting = stepper.initial  # the node of a key that may have been forgotten
-        self._last_merged = stepper.initial
+        self._last_merged = stepper.initial  # saves the union if keys end in the same node
 
     def __len__(self) -> int:
         return len(self.live) + len(self.finished)
@@ -101,11 +107,13 @@ class KeyTable:
         """Makes a key start anew."""
         self.live.pop(key, None)
         self.finished.pop(key, None)
+        # A mark cannot be removed, so a fresh record has to hide it.
         if self._marks is not None and key in self._marks:
             self.store(key, KeyRecord(self.stepper.initial, NO_NAMES), is_finished=True)
 
     def _forget(self, key: str, record: KeyRecord) -> None:
         node = record.node
+        # A key at its start is like a new one, and needs no mark.
         if record.timeline is None and node is self.stepper.initial and not record.names:
             return
         if record.timeline is not None or record.names:  # its states alone do not describe it

@@ -43,12 +43,14 @@ class Observation(Protocol):
         """Returns the observation as text, such as `status[a] = paid`."""
 
     def contrast(self, presenter: Presenter, state: State) -> tuple[str, str, str]:
-        """Returns the place that does not fit a state, and its values in the spec and in the
-        code."""
+        """Returns the place that does not fit a state, and its value in the spec and the code."""
 
 
 class ReportedStep(NamedTuple):
-    """What is known of a step. Equal ones must allow the same steps."""
+    """What the code has reported of a step. It is a key of the cache of outcomes.
+
+    So equal ones must allow the same steps of the spec.
+    """
 
     name: str
     arguments: tuple[tuple[str, Value], ...] = ()  # parameters, choices and message fields
@@ -57,11 +59,11 @@ class ReportedStep(NamedTuple):
 
 
 class WatchedModel(ABC):
-    """The defaults are those of a model without types and keys."""
+    """A spec as a watcher needs it. The defaults suit a model without types and keys."""
 
     machine: StateMachine
     variables: Mapping[str, Type]
-    """Those that the code can report."""
+    """The variables that the code can report."""
     sorts: Collection[str] = ()
     overflowed: Collection[str] = ()
     """The properties that have needed a value that is too large."""

@@ -95,19 +95,24 @@ class Monitor:
         self.keys.discard(key)
 
     def check(self, key: str, form: Form, values: Sequence[Any], span: Interval | None) -> None:
-        """Checks a report. If it comes from a span, `span` has its times."""
+        """Checks a report: its `values`, whose meanings the `form` gives (reports.py).
+
+        If it comes from a span, `span` has its times.
+        """
         record = self.waiting.get(key) or self.keys.find(key)
         try:
             step, names = self.reader.read(form, values, key, record.names)
         except Exception as error:  # also from methods of the values
             self.refuse(key, form.signature.name, error, span)
             return
+        # The parameters that the report leaves out are listed as not checked.
         for tally in self.tallies if form.open else ():
             tally.open.update(form.open)
         if self.span_sources:
             record.names = names
             self._add_interval(key, record, step, span)
             return
+        # An edge without a target is a rejection. A target with a `limit` ends the key's checks.
         edge = self.stepper.automaton.advance(record.node, step)
         earlier_names = record.names
         record.names = names
@@ -147,8 +152,7 @@ class Monitor:
         self.keys.store(key, record, is_finished=False)
 
     def _fail_at_limit(self, key: str, why: str) -> None:
-        """Adds an error to the findings, since a test must not pass when its steps are not
-        checked."""
+        """Adds an error to the findings, as a test must not pass with unchecked steps."""
         subject = f"{self.options.per} {key}" if self.options.per else "the spec"
         self.findings.append(UnsupportedError(f"cannot go on checking {subject}: {why}"))
 
@@ -180,6 +184,7 @@ class Monitor:
         self.findings.append(rejection)
 
     def note_unchecked(self, why: str, steps: int = 1, tallies: Sequence[Seen] = ()) -> None:
+        """Counts steps as unchecked, by default in all tallies, and warns once of each reason."""
         is_new = [tally.add_unchecked(why, steps) for tally in tallies or self.tallies]
         if is_new[0]:
             self.findings.append(f"{self.model.machine.name}: not checked: {why}")
@@ -199,6 +204,7 @@ class Monitor:
     def _add_interval(
         self, key: str, record: KeyRecord, step: ReportedStep, span: Interval | None
     ) -> None:
+        # A report from `did` takes no time. Such moments are made distinct, to keep their order.
         if span is None:
             self._last_moment = max(time.time_ns(), self._last_moment + 1)
             span = Interval(self._last_moment, self._last_moment, step)
@@ -231,6 +237,7 @@ class Monitor:
         self._next_sweep = time.monotonic() + SWEEP_SECONDS
 
     def _settle(self, key: str, record: KeyRecord, now: float, is_final: bool = False) -> None:
+        """Settles the spans of a key, up to the first that has to wait for others."""
         timeline = record.timeline
         assert timeline is not None
         while (first := timeline.first()) is not None and first.due <= now:
@@ -261,6 +268,7 @@ class Monitor:
         except TooManyOrders as limit:
             return str(limit)
         if orders:
+            # There is no edge if the span is optional, and has taken effect in no order.
             edge = timeline.settle(first, orders) or Edge(first.event, None)
             if not first.is_counted:
                 self._count(record, edge)
@@ -288,12 +296,16 @@ class Monitor:
             explanation = Explanation(self.stepper, key, record)
             self._reject(explanation.reject(step, timeline.nodes(), others))
             self._append(record, step)
+        # The key stays checked: in each order, the step may or may not have had its effect.
         recover = self.stepper.recover
         orders = {(done, recover(node, step)): e for (done, node), e in timeline.orders.items()}
         timeline.settle(first, orders)
 
     def _give_up(self, key: str, record: KeyRecord, why: str, extra: int = 0) -> None:
-        """Drops the unsettled spans of a key, and stops checking it."""
+        """Drops the unsettled spans of a key, and stops checking it.
+
+        `extra` counts spans that were not added to its timeline.
+        """
         unsettled = len(record.timeline or ())
         self._waiting_spans -= unsettled
         for tally in self.tallies:

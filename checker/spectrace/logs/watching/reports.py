@@ -64,6 +64,7 @@ class ReportReader:
         self.variables = model.variables
         self._forms: dict[tuple[Any, ...], Form] = {}
         self._signatures: dict[str, Signature] = {}
+        # by call: the step, and the key's names after and before it
         self._steps: dict[tuple[Any, ...] | None, tuple[ReportedStep, Names, Names]] = {}
 
     def signature(self, name: str) -> Signature:
@@ -151,6 +152,7 @@ class ReportReader:
         call = (form, id(names), *others, *kinds) if is_shared else None
         if known := self._steps.get(call):
             return known[0], known[1]
+        # The code passes `...` for a value that it does not know.
         arguments = [(n, t, values[at]) for at, n, t in form.arguments if values[at] is not ...]
         variables = [(n, t, values[at]) for at, n, t in form.variables if values[at] is not ...]
         step, after, is_general = self.model.read(
@@ -159,5 +161,6 @@ class ReportReader:
         if call is not None and is_general:
             if len(self._steps) >= MAX_STEPS:
                 self._steps.clear()
-            self._steps[call] = step, after, names  # the last keeps its id in use
+            # `call` has the id of `names`, which must stay alive so that no other object gets it.
+            self._steps[call] = step, after, names
         return step, after

@@ -55,8 +55,8 @@ class OpenSpan:
     step: str
     key: str | None
     handled: int  # the id of the exception that the code was handling
-    tallies: list[Seen]  # of the blocks in which it started
-    is_counted: bool = False  # as unchecked
+    tallies: list[Seen]  # the total, and those of the `watching` blocks in which it started
+    is_counted: bool = False  # it has been counted as unchecked
 
 
 class OpenSpans:
@@ -120,6 +120,7 @@ class OpenSpans:
     def has_started(self, key: str, moment: float) -> bool:
         """Has an open span that may be of this key started by then?"""
         self._remove_dropped()
+        # A span may get its key attribute after its start. Until then it may be of any key.
         for identity, start in list(self._starts.get(None, {}).items()):
             started = self._spans[identity]
             span = started.span()
@@ -167,6 +168,7 @@ class StepSpanProcessor(SpanProcessor):
             return None
 
     def _note_time(self, moment: int) -> None:
+        """Notes if a span's time is not the present, so that spans then wait for late ones."""
         if not 0 <= time.time_ns() - moment <= PRESENT_NANOSECONDS:
             self._given_times_until = time.monotonic() + self._lateness
 
@@ -199,6 +201,7 @@ class StepSpanProcessor(SpanProcessor):
             self.open.end(span)
             interval.start, interval.end = sorted((int(span.start_time), int(span.end_time)))
             interval.due = self._given_times_until
+            # The step of a span that has failed may have had no effect.
             interval.is_optional = not span.status.is_ok or (
                 is_interrupted and span.status.is_unset
             )

@@ -79,11 +79,15 @@ class Stepper:
         return self.automaton.node({self.machine.key(state): state for state in states})
 
     def unchecked(self, why: str) -> Node:
+        """Returns the node of a key that is no longer checked, for this reason."""
         return self.automaton.node({}, why)
 
     @cached_property
     def anywhere(self) -> Node:
-        """The node of a key of which nothing is known."""
+        """The node of a key of which nothing is known: all reachable states.
+
+        If these are too many to list, such a key is no longer checked.
+        """
         states, is_complete = with_deep_stack(explore)(
             self.machine, self.initial.candidates, self.model.errors_hide_steps
         )
@@ -195,7 +199,11 @@ def explore(
 def _iterate_targets(
     machine: StateMachine, state: State, errors_hide_steps: bool
 ) -> Iterator[State | None]:
-    """The states after each step; None stands for those that cannot be computed."""
+    """Yields the state after each step; None stands for those that cannot be computed.
+
+    A step with an evaluation error is just impossible, unless the error is a limit, or
+    `errors_hide_steps`: in TLA+ it ends the listing of the action's steps.
+    """
     for action in machine.actions:
         try:
             for step in machine.steps(state, action):

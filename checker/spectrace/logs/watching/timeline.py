@@ -46,6 +46,7 @@ class Interval:
     is_optional: bool = False  # it may have had no effect
     due: float = 0.0  # `time.monotonic()` until which earlier intervals may still arrive
     origin: Any = None  # where it was read
+    # An interval that was undone is settled again, and must not be counted or reported twice.
     is_counted: bool = False  # it has been settled before
     is_reported: bool = False  # it has been rejected before
 
@@ -71,7 +72,9 @@ class Timeline:
 
     def __init__(self, node: Node, undo: int) -> None:
         self.orders: Orders = {(frozenset(), node): {}}
-        self.overlapping: list[Interval] = []  # include all that start before the next one ends
+        # The unsettled intervals are in two lists. After `first`, this one includes all that start
+        # before the first one ends.
+        self.overlapping: list[Interval] = []
         self._future: list[Interval] = []  # a heap of the others
         self._settled: list[tuple[Interval, Orders]] = []  # each with the orders before it
         self._horizon = -inf  # the latest end that cannot be undone
@@ -95,7 +98,7 @@ class Timeline:
         return True
 
     def first(self) -> Interval | None:
-        """The interval to settle next."""
+        """Returns the interval to settle next, which is the one that ends first."""
         first = min(self.overlapping, key=attrgetter("end"), default=None)
         while self._future and (first is None or self._future[0].start <= first.end):
             interval = heappop(self._future)
@@ -105,7 +108,11 @@ class Timeline:
         return first
 
     def explain(self, first: Interval, advance: Advance) -> Orders:
-        """The orders in which `first` has taken effect. Raises TooManyOrders."""
+        """Returns the orders in which `first` has taken effect. Raises TooManyOrders.
+
+        It extends each order by overlapping intervals, breadth first, and stops once `first` is in
+        it. Those that may follow `first` are left to their own turn.
+        """
         explained: Orders = {}
         seen = set(self.orders)
         todo = list(self.orders.items())

@@ -54,7 +54,7 @@ class Watcher:
 
     def __init__(self, model: WatchedModel, options: WatchOptions) -> None:
         self._monitor = Monitor(model, options)
-        self._delivering = threading.local()
+        self._delivering = threading.local()  # `is_active` while this thread is in `on_reject`
         self._sweeper: threading.Thread | None = None
         self._raised_in_span: Rejection | None = None  # OpenTelemetry only logs it
         _WATCHERS.add(self)
@@ -189,7 +189,7 @@ class Watcher:
     def _call_back(self, rejection: Rejection) -> None:
         on_reject = self._monitor.options.on_reject
         assert on_reject is not None
-        if getattr(self._delivering, "is_active", False):  # it would never end
+        if getattr(self._delivering, "is_active", False):  # it might recurse for ever
             _warn(f"a step that `on_reject` has reported is rejected: {rejection}")
             return
         self._delivering.is_active = True
@@ -267,6 +267,11 @@ class Watcher:
         return processor
 
     def _keeping_rejection(self, function: Callable[..., None]) -> Callable[..., None]:
+        """Wraps a function so that its first rejection is kept for `flush` to raise.
+
+        OpenTelemetry catches what a processor raises, so a test would otherwise pass.
+        """
+
         def call(*arguments: Any) -> None:
             __tracebackhide__ = True
             try:
@@ -291,6 +296,7 @@ class Watcher:
         with monitor.lock:
             seen = monitor.new_tally()
             monitor.tallies = [*monitor.tallies, seen]
+        # This hands the block's result to pytest's plugin, if that is active.
         for observe in RESULT_OBSERVERS[-1:]:
             observe(seen, None, "")
         try:

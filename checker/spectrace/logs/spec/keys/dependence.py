@@ -65,7 +65,10 @@ Comprehension = ir.SetOf | ir.Fold
 
 
 class CouplingError(Exception):
-    """An expression or statement relates several keys. `why` continues its text."""
+    """An expression or statement relates several keys.
+
+    `why` is the rest of a sentence about `node`, such as "depends on more than one Order".
+    """
 
     def __init__(self, node: ir.Node, why: str) -> None:
         super().__init__(why)
@@ -85,7 +88,7 @@ class SharedStateError(UsageError):
 class Scope:
     """The local names that an expression can use, and the context in which it is evaluated."""
 
-    names: dict[str, Dependence] = field(default_factory=dict)  # without those of another key
+    names: dict[str, Dependence] = field(default_factory=dict)  # omits names of another key
     has_key: bool = False  # one key is in scope
     in_action: bool = False  # an evaluation error for another key would disable this key's step
 
@@ -186,13 +189,15 @@ class Classifier:
     ) -> Dependence | None:
         """Returns the dependence of an operator with a SLICED argument; None if no rule fits.
 
-        Looking up a plain value, as in `o in paid`, reads one slice. Set operations work slice by
-        slice.
+        A plain value contains no key but the one in scope. So looking it up, as in `o in paid`,
+        reads one slice, and so does subtracting from it or intersecting with it. Other set
+        operations work slice by slice. A comparison of whole collections reads all slices.
         """
         first_is_plain = args[0] in PLAIN
         rest_is_plain = PLAIN.issuperset(args[1:])
         match e.op:
             case "index" if rest_is_plain:
+                # In a map from another type, such as workers, each entry has slices again.
                 return OWN if self.is_map_of_keys(e.args[0].type) else SLICED
             case "count" if rest_is_plain:
                 return OWN
@@ -216,6 +221,7 @@ class Classifier:
         return isinstance(t, types.MapOf) and key_types.mentions_key(t.key, self.sort)
 
     def _conditional(self, e: ir.If, scope: Scope) -> Dependence:
+        """Classifies an `If`, which is also the form of `and`, `or` and `implies`."""
         condition = self.classify(e.cond, scope)
         then = self.classify(e.then, scope)
         orelse = self.classify(e.orelse, scope)
@@ -223,7 +229,9 @@ class Classifier:
             results = {then, orelse} - PLAIN
             if len(results) < 2:
                 return results.pop() if results else _join(condition, then, orelse)
-        # One key can decide the condition for all, so the result must then be decided, too.
+        # One key can make an EVERY condition false, or a SOME condition true, for all keys. The
+        # branch that is then taken must be a constant, which that key decides for all as well. So
+        # `EVERY and EVERY` is EVERY, but `EVERY or EVERY` is refused.
         decided, rest = (e.orelse, then) if condition is EVERY else (e.then, orelse)
         if decided == FALSE and rest in (EVERY, FREE):
             return EVERY
@@ -255,6 +263,7 @@ class Classifier:
         return OWN
 
     def _comprehension(self, e: Comprehension, scope: Scope) -> Dependence:
+        """Classifies a set comprehension, or a fold such as a sum or a union."""
         domain = self.classify(e.domain, scope)
         if domain is SLICED and self.selects_own_key(e.where, e.name, scope):
             domain = OWN
@@ -267,6 +276,8 @@ class Classifier:
             if isinstance(e, ir.Fold) and e.kind == "union":
                 return SLICED
             raise self._all_keys_error(e)
+        # A fold over all keys mixes their slices. So does a set whose elements lose their key, like
+        # the set of all amounts paid.
         if isinstance(e, ir.Fold) or not key_types.carries_key(e.body.type, self.sort):
             raise self._all_keys_error(e)
         return self._for_each_key(e, (e.where, e.body), scope)
@@ -312,7 +323,8 @@ class Classifier:
             names.setdefault("self", scope.names["self"])
         signature = (e.name, tuple(names.items()), scope.has_key, scope.in_action)
         if signature not in self._calls:
-            self._calls[signature] = OWN if scope.has_key else FREE  # for recursive calls
+            # A recursive call is assumed to be plain, and that is checked below.
+            self._calls[signature] = OWN if scope.has_key else FREE
             result = self.classify(definition.body, replace(scope, names=names))
             if result not in PLAIN and self._is_recursive(e.name):
                 raise self._all_keys_error(e)
@@ -321,6 +333,7 @@ class Classifier:
         return _join(result, *args) if result in PLAIN else result
 
     def _fit(self, e: ir.Fit, scope: Scope) -> Dependence:
+        """Classifies a conversion to another type, which fails if the value does not fit."""
         value = self.classify(e.value, scope)
         if value in PLAIN:
             return value
@@ -330,8 +343,7 @@ class Classifier:
         return value
 
     def _query(self, e: ir.Sent | ir.Enabled, scope: Scope) -> Dependence:
-        """Classifies `sent` and `enabled`, which concern one key if an argument names it, and else
-        any key."""
+        """Classifies `sent` and `enabled`: OWN if an argument names a key, and else SOME."""
         for argument in parts(e):
             self.plain(argument, scope)
         matched = list(e.args)
@@ -377,6 +389,7 @@ class Classifier:
 
 
 def _join(*dependences: Dependence) -> Dependence:
+    """Returns the dependence of a value that is computed from plain ones."""
     return OWN if OWN in dependences else FREE
 
 
@@ -388,5 +401,6 @@ def _root_name(e: ir.Expr) -> str:
 
 
 def _is_partial(e: ir.Node) -> bool:
+    """Can this node itself fail? The conversion from T to T? cannot."""
     is_optional = isinstance(e, ir.Fit) and e.type == types.Option(e.value.type)
     return is_partial(e) and not is_optional

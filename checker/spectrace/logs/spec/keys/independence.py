@@ -103,7 +103,7 @@ def check_sizes(model: Model, sort: str, declared: InstanceDecl, given: Collecti
 
 
 def without_assumed_size(model: Model, sort: str) -> Model:
-    """The model without assumptions about the number of keys, which is not known."""
+    """Returns the model without assumptions about the number of keys, which is not known."""
     assumes = tuple(a for a in model.assumes if not key_types.uses_size(a.expr, sort))
     return replace(model, assumes=assumes)
 
@@ -147,6 +147,7 @@ class IndependenceAnalysis:
             raise self._error(error.node, f"in {what}, `{text}` {error.why}", hint) from None
 
     def _is_key_process(self, process: str | None) -> bool:
+        """Is there one such process for each key?"""
         return bool(process and key_types.is_key(self.model.processes[process].ident, self.sort))
 
     def _process_scope(self, process: str | None) -> Scope:
@@ -213,6 +214,7 @@ class IndependenceAnalysis:
     # Messages and faults
 
     def check_message(self, message: MessageDecl) -> None:
+        """Checks that each message of this kind belongs to one key, and blocks none of another."""
         sends = [
             (action, s)
             for action in self.model.actions
@@ -230,6 +232,7 @@ class IndependenceAnalysis:
                 why = f"the messages {message.name} of all keys wait in one fifo channel"
                 raise self._error(message, why)
             return
+        # Otherwise the key of a message is its sender, or in one of its fields.
         has_sender = from_key and message.sender is not None
         if sends and not (has_sender or key_types.carries_key(message.payload, self.sort)):
             raise self._error(
@@ -249,7 +252,7 @@ class IndependenceAnalysis:
 
     def check_fault(self, fault: FaultDecl) -> None:
         if fault.kind in ("loss", "duplication"):
-            return
+            return  # these affect one message, and so one key
         if fault.kind == "byzantine" or not self._is_key_process(fault.target):
             raise self._error(fault, f"the fault {fault.kind}({fault.target}) affects all keys")
         assert fault.target is not None
@@ -271,6 +274,8 @@ class IndependenceAnalysis:
                     raise CouplingError(action, f"takes more than one {self.sort}")
                 else:
                     scope = scope.open_key(name)
+            # `check_message` has shown that each message belongs to one key, which is then that of
+            # its handler.
             if action.receive:
                 bound = [*action.receive.fields, action.receive.sender or ""]
                 scope = replace(scope, names=scope.names | dict.fromkeys(bound, OWN), has_key=True)
@@ -329,6 +334,11 @@ class IndependenceAnalysis:
         return inner
 
     def _check_assignment(self, s: ir.Assign, scope: Scope) -> None:
+        """Checks that an assignment changes only the slice of the key in scope.
+
+        Either its target is indexed by a key, as in `status[o] = paid`, or it has the slices of all
+        keys, and the new value must keep those of the others.
+        """
         for index in s.path:
             if isinstance(index, ir.Expr):
                 self.classifier.plain(index, scope)
@@ -343,7 +353,11 @@ class IndependenceAnalysis:
             raise CouplingError(s, f"can change `{s.var}` for more than one {self.sort}")
 
     def _keeps_other_keys(self, e: ir.Expr, assignment: ir.Assign, scope: Scope) -> bool:
-        """Does `e` equal the target of the assignment, except in the slice of the key in scope?"""
+        """Does `e` equal the target of the assignment, except in the slice of the key in scope?
+
+        That is so for the target itself, after adding or removing plain values, and after a filter
+        that all elements of other keys pass.
+        """
 
         def keeps(part: ir.Expr) -> bool:
             return self._keeps_other_keys(part, assignment, scope)
@@ -369,6 +383,7 @@ class IndependenceAnalysis:
 
     def _passes_other_keys(self, condition: ir.Expr, name: str, scope: Scope) -> bool:
         """Is the condition true for each value of `name` that has another key?"""
+        # `a or b` is an `If` whose first branch is true.
         if isinstance(condition, ir.If) and condition.then == TRUE:
             return self._passes_other_keys(condition.cond, name, scope)
         if isinstance(condition, ir.Apply) and condition.op == "not":

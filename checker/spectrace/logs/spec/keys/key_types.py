@@ -42,7 +42,7 @@ def has_one_key(t: types.Type, sort: str) -> bool:
 
 
 def has_map_of_keys(t: types.Type, sort: str) -> bool:
-    """Is a part of every such value a map that has an entry for each key?"""
+    """Can a value of this type contain a map from keys, which has an entry for each of them?"""
     if isinstance(t, types.MapOf) and mentions_key(t.key, sort):
         return True
     return any(has_map_of_keys(part, sort) for part in types.children(t))
@@ -55,6 +55,7 @@ def is_sliceable(t: types.Type, sort: str) -> bool:
             return has_one_key(t.key, sort) and not has_map_of_keys(t.val, sort)
         return is_sliceable(t.val, sort)
     if isinstance(t, types.Set | types.BagOf):
+        # An `OpenSize` is a capacity that the checker chooses, and no limit of the spec.
         is_unlimited = t.cap is None or isinstance(t.cap, OpenSize)
         return is_unlimited and carries_key(t.elem, sort) and not has_map_of_keys(t.elem, sort)
     return False

@@ -48,8 +48,10 @@ MAX_READINGS = 20_000  # that are remembered
 def validation_of_one_key(
     model: Model, binding: Binding, logs: list[Log], instance: str | None, key: str = PLACEHOLDER
 ) -> SpecValidation:
-    """Returns the validation in an instance with one key. Raises UsageError if keys share
-    anything."""
+    """Returns the validation in an instance with one key.
+
+    Raises UsageError if the spec or the binding lets the keys share anything.
+    """
     sort = binding.per
     assert sort is not None
     declared = model.instances.get(instance or binding.instance or "")
@@ -61,7 +63,7 @@ def validation_of_one_key(
     one_key = replace(binding, sizes={**binding.sizes, sort: [key]})
     model = independence.without_assumed_size(model, sort)
     validation = SpecValidation(model, one_key, logs, instance)
-    validation.outside = False
+    validation.outside = False  # messages in flight are kept in the states
     bound = validation.instance
     analysis = independence.IndependenceAnalysis(carried, sort)
     for fault in bound.model.instances[bound.name].faults:
@@ -84,7 +86,7 @@ def _check_sections(binding: Binding, sort: str) -> None:
     if binding.request:
         raise _refusal(binding, "all keys share the open requests of a node", binding.request[0].at)
     for silent in binding.silent:
-        if silent.limit < SilentSteps.limit:
+        if silent.limit < SilentSteps.limit:  # the default is taken for no limit
             raise _refusal(binding, "all keys share the `limit` of these steps", silent.at)
     for event in binding.event:
         if event.set:
@@ -125,7 +127,12 @@ class RuleFields:
 
 
 class KeyedReader:
-    """Reads the key of each line, and the rest of it as a `Reading`."""
+    """Reads the key of each line, and the rest of it as a `Reading`.
+
+    `recall` is the fast way, which only looks at some fields. `read` decodes the line: the decoder
+    then gives the placeholder for every key, and collects the real names in `keys_read`. A `kind`
+    is a compiled [[event]] rule, and a `Getter` computes a value from the fields of a line.
+    """
 
     def __init__(self, rules: SpecRules, binding: Binding) -> None:
         assert binding.per is not None
@@ -135,12 +142,15 @@ class KeyedReader:
         rules.decoder.read_as_keys(self.sort)
         size = binding.sizes.get(self.sort)
         listed = size.get("from", []) if isinstance(size, dict) else []
+        # The fields that may hold a key, as the binding writes them. Those from `[sizes]` come
+        # first, and give the key of a line in which the rule reads none.
         self.key_texts: list[Any] = list(listed) if isinstance(listed, list) else [listed]
         self._size_fields = [rules.reader.read(text) for text in self.key_texts]
         self._fields = {id(kind): self._find_fields(kind) for kind in rules.kinds}
         self._readings: dict[tuple[Any, ...], Reading] = {}
 
     def _typed_fields(self, kind: EventRule) -> Iterator[tuple[types.Type, Getter, str]]:
+        """Yields the type, the getter and the text of each field that a rule may decode."""
         for name in self.rules.phrase_reader.names.values():
             yield name.type, name.want, name.text
         for comparison in (*kind.before, *kind.after):
@@ -153,6 +163,8 @@ class KeyedReader:
         rules = self.rules
         plans = [*kind.plans, *(rule.plan for rule in rules.silent_rules)]
         has_messages = rules.messages.sends or rules.binding.receive.when != "false"
+        # A list of fields does not describe messages, arguments that differ in each round of a
+        # repeated step, or a compound value with a key inside. Such lines are always decoded.
         is_plain = not (has_messages or any(call.indexed for call in calls_in(plans)))
         keys: dict[str, Getter] = {}
         others: dict[str, Getter] = {}
@@ -175,7 +187,7 @@ class KeyedReader:
         """
         fields = self._fields[id(kind)]
         key = None
-        absent: tuple[Any, ...] = ()
+        absent: tuple[Any, ...] = ()  # which fields for the key are missing or null
         for position, getter in enumerate(fields.keys):
             value = getter(data)
             if type(value) is int:
@@ -197,13 +209,16 @@ class KeyedReader:
     def read(
         self, event: LogEvent, kind: EventRule, signature: tuple[Any, ...] | None
     ) -> tuple[str | None, Reading]:
-        """Decodes a line into its key, or None if it has none, and its reading. Raises
-        UsageError."""
+        """Decodes a line into its key, or None if it has none, and its reading.
+
+        The reading is cached under `signature`, if there is one. Raises UsageError.
+        """
         rules = self.rules
         rules.decoder.keys_read.clear()
         decoded = None
         with suppress(ForeignValue):
             decoded = rules.decode(event, kind)
+        # Arguments are otherwise decoded only during the search, but one may be the key.
         for call in calls_in(kind.plans) if decoded else ():
             assert decoded is not None
             with suppress(ForeignValue):  # another step may not need the field
@@ -221,11 +236,11 @@ class KeyedReader:
         return key, reading
 
     def read_keys(self, kind: EventRule, uses: Iterable[Getter], data: Fields) -> list[Any]:
-        """Returns the keys that a line yields, for the survey of unread fields
-        (validation/survey.py).
+        """Returns the keys that a line yields, for the survey of unread fields.
 
-        `uses` are the functions that take values from the line. They decode every key to the same
-        placeholder, so their results alone would make the field of the key look unread.
+        That survey (../../validation/survey.py) changes a field, and looks whether the `uses`, the
+        functions that take values from the line, give other results. They decode every key to the
+        same placeholder, so their results alone would make the field of the key look unread.
         """
         self.rules.decoder.keys_read.clear()
         for use in uses:
@@ -235,8 +250,7 @@ class KeyedReader:
         return [*named, *sorted(self.rules.decoder.keys_read), self._key_from_sizes(data)]
 
     def only_key(self, event: LogEvent) -> str | None:
-        """Returns the key among the values that were decoded last. Raises UsageError for
-        several."""
+        """Returns the key among the values decoded last. Raises UsageError if there are several."""
         keys = sorted(self.rules.decoder.keys_read)
         if len(keys) > 1:
             raise UsageError(

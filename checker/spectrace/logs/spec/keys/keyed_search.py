@@ -49,9 +49,9 @@ PastLine = tuple[str, int, EventRule]  # the file, the number and the rule of a 
 
 
 class Usage(NamedTuple):
-    """What an edge adds to the coverage."""
+    """What an edge adds to the coverage. It is stored as the `event` of the edge."""
 
-    covered: int  # actions and branches
+    covered: int  # a bit for each action and branch
     silent: tuple[int, ...]  # the fewest steps of each [[silent]]
     compared: tuple[int, ...]  # the ids of comparisons
 
@@ -95,6 +95,7 @@ class KeyedSearch:
         self.rules = self.search.rules
         check_comparisons(self.rules, self.sort)
         self.reader = KeyedReader(self.rules, binding)
+        # Each line is an event by itself: none are grouped, or compared with others by [[agree]].
         self._is_simple = not (binding.agree or binding.group.by or binding.group.begin)
         self.has_spans = has_spans and self._is_simple
         self.automaton = Automaton(self._compute)
@@ -120,19 +121,23 @@ class KeyedSearch:
     # The automaton
 
     def make_node(self, configs: Iterable[Config], limit: str) -> Node:
+        """Returns the node of some configurations.
+
+        Their counts of silent steps and their coverage are reset, as these would keep equal nodes
+        apart.
+        """
         fresh = (replace(c, used=(0,) * len(c.used), covered=0) for c in configs)
         return self.automaton.node({_identify(config): config for config in fresh}, limit)
 
     def _compute(self, node: Node, reading: Reading) -> Edge:
-        """Makes a new edge, by running the search for one line from the configurations of a
-        node."""
+        """Makes a new edge, by running the search for one line from the states of a node."""
         decoded = reading.decoded
         if decoded is None:
             return Edge(None, None)
         self.search.statistics.cut = ""
         self.rules.decoder.keys_read.clear()
         configs = self.search.happen(list(node.candidates), decoded)
-        self.reader.only_key(decoded.event)
+        self.reader.only_key(decoded.event)  # raises if the search has decoded several keys
         cut = self.search.statistics.cut
         if not configs:
             self.failed_at_limit = self.failed_at_limit or cut
@@ -153,6 +158,7 @@ class KeyedSearch:
     # Reading
 
     def _events(self) -> Iterator[LogEvent]:
+        """Returns the events in order. Where that order is plain, it bypasses `Ordering`."""
         logs = self.validation.logs
         order = self.search.order
         is_by_file = order.kind == "file" and not order.binding.order.checks_clocks
@@ -195,6 +201,7 @@ class KeyedSearch:
             if key is None and reading.decoded is not None:
                 self._pass_without_key(event, kind, reading)
                 continue
+            # A line that could not be decoded may have no key. It is rejected under this name.
             key = "?" if key is None else key
             state = keys.get(key)
             if state is None:
@@ -206,6 +213,7 @@ class KeyedSearch:
         yield from self.search.list_uses(decoded)
 
     def _pass_without_key(self, event: LogEvent, kind: EventRule, reading: Reading) -> None:
+        """Counts a line that has no key and checks nothing. Raises UsageError for any other."""
         decoded = reading.decoded
         assert decoded is not None
         if any(kind.plans) or decoded.before or decoded.after or decoded.received or decoded.sent:
@@ -232,6 +240,7 @@ class KeyedSearch:
             edge = self.advance(state.node, reading)
             if edge.target is None:
                 limit = state.node.limit or self.failed_at_limit
+                # A line that could not be decoded is wrong in every state, whatever was cut.
                 return Stop(key, event, kind, state, limit if reading.decoded else "")
             state.node = edge.target
             self.count(state, event, kind, edge)
@@ -292,6 +301,10 @@ class SpanAgenda:
         return self._stop is not None
 
     def _settle(self, key: str, last_end: float, now: float) -> None:
+        """Settles the spans of a key that end by `last_end` and have waited long enough by `now`.
+
+        At a rejection or a limit, it sets `_stop`.
+        """
         search = self.search
         state = search.keys[key]
         timeline = state.timeline

@@ -32,8 +32,7 @@ class StutterCheck:
         ]
 
     def check_first_states(self, initial: Iterable[State]) -> None:
-        """Checks the states near the initial ones, to refuse most unfit specs before the first
-        event.
+        """Checks the states near the initial ones, to refuse most unfit specs before any event.
 
         Raises SharedStateError.
         """
