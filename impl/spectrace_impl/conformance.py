@@ -138,6 +138,7 @@ class FollowedService:
                 raise WrongCall(text)
         if self.requests[call.name].action is None and self.admits(opened, call):
             call = self._read(call, state)
+        # A read can be due at once only if it has a reply in this state.
         call = call._replace(is_taken=call.is_taken and bool(call.endings))
         past = self._extend_history(opened, call, None, 0)
         return replace(opened, calls=(*opened.calls, call), past=past)
@@ -197,8 +198,10 @@ class FollowedService:
         return call._replace(is_taken=True) if call.has_reply and not call.expects_reply else call
 
     def _run(self, call: Call, step: str, bound: State, before: State, after: State) -> Call:
-        """Returns a call after a step of its node. If the call was waiting, that step is its
-        action."""
+        """Returns a call after a step of its node, which is its action if it was waiting.
+
+        bound: the values of the step's parameters and of its message's fields.
+        """
         request = self.interface.requests[call.name]
         pending = PendingRequests(self.interface, call.me)
         pending[KEY] = Pending(request, *map(dict, call.progress or [call.arguments]))
@@ -230,7 +233,9 @@ class FollowedService:
     ) -> OpenCalls:
         call = next((call for call in opened.calls if call.id == id), None)
         others = tuple(other for other in opened.calls if other is not call)
-        if status == "unknown":  # a node may always stop waiting, and yet take the call later
+        # The code may always give a call up. A waiting one stays without its id, since the node may
+        # yet take it. One that was running or had a reply is remembered for `list_omissions`.
+        if status == "unknown":
             if call and not call.is_taken and self.requests[call.name].action:
                 others += (call._replace(id=None),)
             is_early = call and (call.has_reply or call.progress)
@@ -239,6 +244,7 @@ class FollowedService:
         if call is None:
             why = "it was never made, has had its reply, or was lost in a crash"
             raise WrongCall(f"there is a reply to a request that is not open: {why}")
+        # A node may refuse any call that it has not taken.
         allowed = call.endings if call.is_taken else (*call.endings, Ending("refused"))
         for ending in allowed:
             if ending.status == status and (status == "refused" or fits(ending)):

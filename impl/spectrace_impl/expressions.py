@@ -53,6 +53,8 @@ class Expression:
             known["self"] = binder.type(self.process.ident)
         bound = bind_expression(instance, body, known)
         self.type = bound.type
+        # The generated function gets the node's variables as `S`, its identity as `SELF`, and the
+        # values of `self.names` as the list `GIVEN`.
         writer = ExpressionWriter(GeneratedModule(instance), local=True)
         writer.env |= {name: f"GIVEN[{i}]" for i, name in enumerate(self.names)} | {"self": "SELF"}
         result = writer.expr(bound)
@@ -119,6 +121,5 @@ def list_variables(instance: Instance, process: str) -> Fields:
 
 
 def _plain_name(variable: str) -> str:
-    """Strips the process from a variable's name, which has it if several processes use that
-    name."""
+    """Strips the process from a variable's name, which has it if the name is ambiguous."""
     return variable.rpartition(".")[2]

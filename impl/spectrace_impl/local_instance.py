@@ -111,11 +111,12 @@ def _lists_huge_map(e: Expr) -> bool:
 class LocalBinder(Binder):
     """Binds for running nodes, which have no network variable and need only one of many choices."""
 
-    reads_in_flight = False
+    reads_in_flight = False  # has any expression asked for the number of messages in flight?
 
     def block(self, body: tuple[Stmt, ...], env: dict[str, Type]) -> tuple[Stmt, ...]:
         narrowed = list(body)
         for i, s in enumerate(body):
+            # A large cluster has too many quorums to try, so choose among the allowed members only.
             if isinstance(s, Choose):
                 narrowed[i] = narrow_quorum_choice(self, s, body[i + 1 :])
         return super().block(tuple(narrowed), env)
@@ -141,7 +142,7 @@ class LocalNetwork(NetworkBuilder):
 
 
 class LocalInstanceBuilder(InstanceBuilder):
-    """Puts a local instance together."""
+    """Adds the actions "start P" and "restart P", and leaves out what only a search needs."""
 
     def instance(self) -> Instance:
         instance = super().instance()

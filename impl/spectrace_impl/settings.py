@@ -35,7 +35,7 @@ def read_run_file(model: Model) -> str | None:
 
 
 def parse_run_file(model: Model, text: str | None, is_strict: bool = True) -> Table:
-    """The top of a spec's run file. Raises UsageError."""
+    """Returns the top-level table of a run file with this text. Raises UsageError."""
     file = TomlFile(str(Path(model.source.name).with_suffix(spec_files.RUN_FILE)), text or "")
     settings = Table(file, file.data(), is_strict=is_strict)
     settings.check_names(settings.data, KEYS, "key")
@@ -58,7 +58,11 @@ class Table:
         self.is_strict = is_strict
 
     def error(self, key: str, text: str, hint: str | None = None) -> UsageError:
-        """The error for the value of a key."""
+        """Returns the error for the value of a key, with its line.
+
+        The line is found by searching the file for the value, if that is a string. Otherwise it is
+        the line of the table's header, or of the key if there is no header.
+        """
         value = self.data.get(key)
         own = self.path.rstrip(".")
         near = value if isinstance(value, str) and value else key
@@ -92,12 +96,12 @@ class Table:
     def wrap(
         self, key: str, data: Mapping[str, Any], keys: Collection[str] | None, what: str = "key"
     ) -> Table:
-        """Like `table`, with the content given."""
+        """Returns `data` as the table under a key, after checking its keys as `table` does."""
         self.check_names(data, data if keys is None else keys, what)
         return Table(self.file, data, f"{self.path}{key}.", self.is_strict)
 
     def names(self, key: str, allowed: Collection[str], what: str) -> tuple[str, ...]:
-        """A name or a list of names. Raises UsageError."""
+        """Returns the name or list of names under a key. what: their kind, for a UsageError."""
         given = self.data.get(key, [])
         names = [given] if isinstance(given, str) else given
         if not isinstance(names, list) or not all(isinstance(n, str) for n in names):

@@ -189,7 +189,7 @@ def _measure_comparison(model: Model, run: SweepRun) -> Row:
     plan = plan_cluster(model, run.instance, settings["nodes"], run.sizes)
     figures, cluster = measure_protocol(plan, settings["seed"], settings["condition"])
     result = result_of(plan, cluster.outcome, None, None, None)
-    # No answer at all, not even during warm-up
+    # These are the only figures if no client was ever answered, not even during the warm-up.
     silent = set(figures) == {"family", "answers"} and result.verdict == "nothing_found"
     return {
         "verdict": "unknown" if silent else result.verdict,

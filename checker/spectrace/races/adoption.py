@@ -53,8 +53,7 @@ def list_other_threads(known: Iterable[Task]) -> dict[int, threading.Thread]:
 
 
 def adopt_waiter(task: Task, awaited: object, wake: Callable[[], object]) -> None:
-    """Calls `wake`, which releases a lock or fills a queue, and adopts an unknown thread that waits
-    for it."""
+    """Calls `wake`, which frees a lock or fills a queue, and adopts an unknown waiter."""
     if others := task.scheduler.other_threads:
         frames = {ident: x for ident, x in sys._current_frames().items() if ident in others}
         if waiters := [ident for ident, frame in frames.items() if _waits_for(frame, awaited)]:
@@ -79,7 +78,7 @@ def _waits_for(frame: FrameType, awaited: object) -> bool:
 
 
 def adopt(host: Task, idents: list[int], wake: Callable[[], object]) -> None:
-    """Schedules the one of these threads that `wake` wakes."""
+    """Calls `wake`, and schedules whichever of these threads it wakes. host: the current task."""
     scheduler = host.scheduler
     # The number and the thread are placeholders. The thread that accepts puts itself in.
     task = Task(scheduler, MAIN, host.thread, is_lasting=True, is_relaying=True)
@@ -89,6 +88,7 @@ def adopt(host: Task, idents: list[int], wake: Callable[[], object]) -> None:
         with uncontrolled():
             wake()
         end = perf_counter() + ARRIVAL_SECONDS
+        # At the timeout, withdraw the offer. If it is gone, a thread has just taken it, so wait on.
         while task.thread is host.thread and (perf_counter() < end or not _take(offer)):
             sleep(MIN_DELAY)
     finally:
@@ -120,6 +120,7 @@ def accept_invitation() -> Task | None:
 
 
 def release_threads(parked: list[Task]) -> None:
+    """Lets the parked threads go on without the scheduler, at the end of the test."""
     for task in parked:
         task.is_released = True
         release(task.gate)
@@ -127,6 +128,7 @@ def release_threads(parked: list[Task]) -> None:
 
 
 def _end_thread(original: Callable[..., Any], thread: threading.Thread) -> None:
+    """Passes the turn on when an adopted thread ends, as it has no body of ours that could."""
     if task := local.task or accept_invitation():
         task.scheduler.leave(task)
     original(thread)

@@ -35,6 +35,7 @@ EXEMPT_MODULES = {
 
 def _find_holders(functions: list[Any]) -> Iterator[Any]:
     """Yields the dicts, classes, closure cells and functions with defaults that refer to these."""
+    # The defaults of functions and the dicts of classes, whose owners a second search finds.
     parts = []
     holders = gc.get_referrers(*functions)
     if gc.get_freeze_count():  # it does not find frozen objects, so search at least the modules

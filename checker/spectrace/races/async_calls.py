@@ -87,6 +87,10 @@ class _DriverLoop(asyncio.SelectorEventLoop):
         return self._incarnations.setdefault(process, Incarnation(process))
 
     def kill(self, process: Hashable) -> None:
+        """Crashes a process of the spec: loops.py skips the callbacks of its *incarnation*.
+
+        That is its life between two crashes, which its tasks inherit through their context.
+        """
         self.incarnation(process).killed = True
         del self._incarnations[process]
 
@@ -107,6 +111,8 @@ _loops = threading.local()
 
 
 class AsyncRun(ThreadRun):
+    """A `ThreadRun` whose calls are asyncio tasks on a loop that the main thread runs."""
+
     def _make_controls(self) -> Any:
         if not hasattr(_loops, "loop") or _loops.loop.is_closed():
             _loops.loop = _DriverLoop()
@@ -141,6 +147,7 @@ class AsyncRun(ThreadRun):
         self._context = copy_context()
         if inspect.iscoroutine(result):
             result = self._loop.run_until_complete(result)
+        # Unless the driver has switched `settle` off, run the callbacks that the method has left.
         for _ in range(CLEANUP_TURNS if self.driver.settle else 0):
             if not self._loop._ready:
                 break
@@ -149,8 +156,7 @@ class AsyncRun(ThreadRun):
         return result
 
     def _call(self, task: Task, position: int) -> None:
-        """Posts a call to the loop and waits for its end, or else makes it in the caller's
-        thread."""
+        """Posts a call to the loop and awaits its end, or makes it in the caller's thread."""
         scheduler, loop = self._scheduler, self._loop
         name = self.scenario.calls[position][1].name
         if name in scheduler.findings.blocking and self.scenario.seed & IN_THREADS:
@@ -162,8 +168,10 @@ class AsyncRun(ThreadRun):
         scheduler.loops.futures[call] = True
         scheduler.loops.callers.append(call)
         self._awaiting[task.number] = call
-        # The task that makes a call may have been ready before or after the others.
         goes_first = bool(self.scenario.seed & (GOES_FIRST << position % ORDERED_CALLS))
+        # The task that makes a call may have been ready before or after the others. The seed gives
+        # the default, `toss` lets a search try the opposite, and `rotate` moves the new task to the
+        # front.
         if len(loop._ready) > 1 and goes_first != self.schedule.toss((task.number, position, 0)):
             loop._ready.rotate()
         task.wait(lambda: call.done() and not call.cancelled() and call.result())

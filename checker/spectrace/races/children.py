@@ -49,7 +49,7 @@ from spectrace.races.sockets import (
 )
 from spectrace.races.tasks import MIN_DELAY, PROGRAM_WAITS, Task, uncontrolled
 
-CHILD_SECONDS = 1.0
+CHILD_SECONDS = 1.0  # the real time that a child gets at each poll
 CALL_DIRECTLY = f"call their code directly; {AS_ONE_STEP}"
 REMEDY = f"races between child processes stay hidden: {CALL_DIRECTLY}"
 
@@ -64,7 +64,7 @@ class Children:
         self.starting: set[Task] = set()
         """The threads that are paused just before they start a child."""
         self.started: list[tuple[object, subprocess.Popen[Any]]] = []
-        """The children that calls have started, each after its call."""
+        """Pairs of a call and a child that it has started."""
         self.sending: set[Task] = set()
         """The threads that are paused just before they write to a pipe."""
         self.written: dict[object, bool] = {}
@@ -232,6 +232,7 @@ def _poll_child(task: Task, original: Callable[..., Any], child: Any) -> Any:
     """Gives a polled child some real time, since the sleeps between two polls are skipped."""
     with uncontrolled():
         with suppress(subprocess.TimeoutExpired):
+            # While the virtual time is 0, no sleep has been skipped that would need making up for.
             child.wait(CHILD_SECONDS if task.scheduler.now else 0)
         return original(child)
 

@@ -69,6 +69,7 @@ def _read_clock(is_wall: bool, original: Callable[..., float], *args: int) -> fl
 
 
 def _read_any_clock(original: Callable[..., float], clock: int) -> float:
+    # A negative id is the CPU clock of a particular thread or process.
     if clock < 0 or clock in (time.CLOCK_PROCESS_CPUTIME_ID, time.CLOCK_THREAD_CPUTIME_ID):
         return original(clock)
     return _read_clock(clock == time.CLOCK_REALTIME, original, clock)

@@ -88,8 +88,11 @@ make_place = cache(Place)  # each switch needs one, and to look it up is faster 
 
 
 def find_origin(innermost: FrameType | None) -> Origin:
-    """Returns the innermost frames of the user's project, and then the innermost one of a
-    library."""
+    """Returns the lines that a report shows for an event, the outermost first.
+
+    They are the innermost run of frames in the user's project, and then the innermost frame of an
+    installed library that is no framework. A `with` block's machinery does not end that run.
+    """
     own: Origin = ()
     installed: Origin = ()
     for frame in _walk_outwards(innermost):
@@ -139,8 +142,7 @@ def is_standard(file: str) -> bool:
 
 @cache
 def find_package(file: str) -> str | None:
-    """Returns the top-level package of a library's file, or None for a file of the user's
-    project."""
+    """Returns the top-level package of a library's file; None for the user's project."""
     for folder in (f"site-packages{os.sep}", f"dist-packages{os.sep}", STANDARD_FOLDER):
         if folder in file:
             return file.rpartition(folder)[2].partition(os.sep)[0].removesuffix(".py")

@@ -56,6 +56,8 @@ def _switch_at_paths(task: Task, verb: str, names: Iterable[Any], changes: objec
     """Switches before an operation on these paths if it may race, and returns whether it did.
 
     changes: is the operation a write? Then its paths and their folders count as written.
+    There is no switch in a function that the driver declares as one step (`is_in_client`), nor for
+    the I/O of logging and of libraries with switches of their own (`is_unscheduled`).
     """
     findings = task.scheduler.findings
     written = findings.written
@@ -179,8 +181,7 @@ def _use_file(
 
 @uncontrolled()
 def _name_descriptor(task: Task, fd: int) -> Any:
-    """Returns the path of a descriptor, or "a file". It is None for a pipe and for captured
-    output."""
+    """Returns a descriptor's path, or "a file"; None for a pipe and for captured output."""
     key = identify(fd)
     is_file = key and stat.S_ISREG(os.fstat(fd).st_mode) and key not in map(identify, (1, 2))
     return task.scheduler.findings.descriptors.get(key, "a file") if is_file else None
@@ -198,6 +199,7 @@ def _read_descriptor(task: Task, original: Callable[..., Any], fd: int, /, *args
 
 def _write_descriptor(task: Task, original: Any, /, *args: Any, **kwargs: Any) -> Any:
     operation = partial(original, *args, **kwargs)
+    # The target is the first argument, except in `copy_file_range(src, dst, …)`.
     for fd in args[1:2] if original.__name__ == "copy_file_range" else args[:1]:
         if is_pipe(fd):
             switch_at_pipe(task, fd, "write to a pipe")
@@ -237,7 +239,8 @@ def _retry(task: Task, key: object, attempt: Callable[[], object], text: str, ti
             task.note(text, is_wait=True)
         moves = scheduler.moves
         left = None if deadline is None else deadline - scheduler.now
-        is_foreign = key not in scheduler.system_locks  # then it is polled in real time
+        # If no thread here has taken the lock, another program holds it, and needs real time.
+        is_foreign = key not in scheduler.system_locks
         outside = f"another program ({text})" if is_foreign else None
         task.wait(partial(task.has_moved, moves), POLL_SECONDS if is_foreign else left, outside)
     scheduler.system_locks.add(key)
@@ -281,8 +284,7 @@ def _keep_method(name: str, lock: Any, method: object) -> None:
 
 
 def list_functions() -> list[Patch]:
-    """Returns the patches for functions of modules, which aliases.py also applies to other
-    names."""
+    """Returns the patches for functions of modules, which aliases.py applies as well."""
     locks = import_module("fcntl") if os.name == "posix" else object
     changes = "remove unlink mkdir rmdir truncate chmod rename replace link symlink"
     writes = "write pwrite writev pwritev ftruncate sendfile copy_file_range"

@@ -84,6 +84,7 @@ class Findings:
         self.extensions: set[str] = set()
         """The native extensions that calls have used (native_code.py)."""
         self.is_profiling = False
+        """Does the current schedule look for native code?"""
         self.inspected: set[CodeType] = set()
         """The functions in which the profiler has looked for native objects."""
         self.modules: set[str] = set()
@@ -99,7 +100,9 @@ class Findings:
         self.server_clock: str | None = None
         """A statement that depends on a server's clock."""
         self.has_server_timeout = False
+        """May a server end a wait by itself, as with `lock_timeout`?"""
         self.real_seconds = REAL_SECONDS
+        """How much real sleep is left."""
 
     def is_relay(self, place: Place | None) -> bool:
         """Does the lock or queue at this place belong to a framework, so that it is no switch?"""
@@ -121,8 +124,7 @@ class Findings:
     def omit(
         self, kind: Unchecked, subject: str, reason: str, remedy: str, place: str | None = None
     ) -> None:
-        """Adds an entry to `not_checked` that is also a warning. The first of each subject
-        counts."""
+        """Adds an entry to `not_checked`, with a warning, unless its subject has one."""
         entry = NotChecked(kind, subject, reason, remedy, place, warning=f"{reason}; {remedy}")
         self.not_checked.setdefault((kind, subject), entry)
 
@@ -148,6 +150,7 @@ class Findings:
         return True
 
     def note_shared_memory(self) -> None:
+        """Makes a call's use of `mmap` a limit, unless threads switch in plain Python code."""
         if local.task and local.task.is_under_test and not (self._traced or self.sees_all_accesses):
             remedy = "name the modules that use it in `switch_in`"
             self.add_limit("uses `mmap`, whose reads and writes are no switch", remedy)

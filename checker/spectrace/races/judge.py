@@ -48,8 +48,7 @@ class MissingWait(Mismatch):
 
 
 class OrderJudge:
-    """Judges the calls of one schedule. starts: the states of the spec in which they may have
-    begun."""
+    """Judges the calls of one schedule. starts: the spec's states that they may begin in."""
 
     def __init__(self, graph: InputGraph, starts: Sequence[Node], calls: Sequence[Call]) -> None:
         self._graph = graph
@@ -66,7 +65,7 @@ class OrderJudge:
         stalled = None
         for link in self._list_ends():
             if difference := observer.compare(observation, link.node.key, False):
-                observer.converted.clear()
+                observer.converted.clear()  # it must learn only from the state that fits
                 differences.append(difference)
             enabled = self._graph.expand(link.node) if self._waiting else {}
             due = next((call for call in self._waiting if call.input in enabled), None)
@@ -82,8 +81,7 @@ class OrderJudge:
         raise self._describe_results()
 
     def _list_steps(self, done: int, node: Node) -> Iterator[tuple[int, Label, Node]]:
-        """Yields each call that can follow those in `done`, as its index, a step and the next
-        state."""
+        """Yields each call that can follow `done`: its index, a step and the next state."""
         inputs = self._graph.expand(node)
         for i in list_next(done, self._predecessors):
             for label, target in inputs.get(self._calls[i].input, ()):

@@ -8,9 +8,9 @@ for two more kinds of point:
 - a *use*: a call, or a store to anything but a local, after a computation in the same line;
 - a *late read*: the first read after a call, as of `count` in `sum(self.values) / self.count`.
 
-There is no point where a `with` line is visited again for its `__exit__`. At the end of a schedule,
-threads are unwound by raising `Stop` at their points, and one that is stopped there would never
-release its lock. tracing.py delivers the events.
+Python visits a `with` line again to call `__exit__`, and that visit is not a point. At the end of a
+schedule, threads are unwound by raising `Stop` at their points, and one that is stopped there would
+never release its lock. tracing.py delivers the events.
 """
 
 from __future__ import annotations
@@ -42,6 +42,7 @@ class LineTracer(Tracer):
     needs_lines = True
 
     def __init__(self, modules: Sequence[str]) -> None:
+        # Opcodes change between versions of Python, and unknown ones would silently give no points.
         sample = compile("with a:\n a.b += 1", "", "exec")
         if not (find_exits(sample) and "store" in _find_uses(sample).values()):
             raise describe_unknown_version("`switch_in` does not know its opcodes")
@@ -74,8 +75,7 @@ class LineTracer(Tracer):
 
     def _list_callbacks(self) -> dict[int, Callable[..., Any]]:
         def jump(code: CodeType, source: int, target: int) -> Any:
-            """Reports the turn of a loop within one line, which LINE, unlike `settrace`, does
-            not."""
+            """Reports a loop's turn within one line, which LINE, unlike `settrace`, omits."""
             if target > source or _find_line(code, target) != _find_line(code, source):
                 return DISABLE
             return self._trace_step(sys._getframe(1), "line")
@@ -89,6 +89,8 @@ class LineTracer(Tracer):
 
 
 class _Points:
+    """The points of one function by their offsets, and the names in `switch_in` that match it."""
+
     def __init__(self, code: CodeType, modules: Sequence[str]) -> None:
         self.modules = modules
         self.uses = _find_uses(code)
@@ -101,8 +103,7 @@ def _find_line(code: CodeType, offset: int) -> int | None:
 
 
 def find_exits(code: CodeType) -> frozenset[int]:
-    """Returns the offsets at which a `with` line is visited again, where `Stop` would skip
-    `__exit__`."""
+    """Returns the offsets in `with` lines at which `Stop` would skip `__exit__`."""
     entered = set()
     exits = set()
     for step in dis.get_instructions(code):

@@ -95,11 +95,13 @@ class Loops:
         self.timers: dict[int, Timing] = {}
         """When each timer is due, by the id of its handle."""
         self.asides: dict[Any, Aside] = {}
+        """For each loop, the `Aside` in which its adapters run."""
         self.cleanups: dict[Hashable, Callable[[], object]] = {}
         """What is run at the end of the calls, before `teardown`."""
         self.shared: set[Any] = set()
         """The loops of the driver and test clients. Production has one, so they may share locks."""
         self.has_parallel_jobs = False
+        """Has an executor with several threads got a job while another was unfinished?"""
         self.blocking_steps: dict[Task, int] = {}
         """For each thread that runs a loop, the blocking statements of its current callback."""
         self.blocking: set[str] = set()
@@ -130,8 +132,11 @@ class Loops:
         return bool(delay >= patience and place and classify_file(place.file) == "project")
 
     def note_blocking_step(self, task: Task, statement: str) -> None:
-        """Counts a blocking statement. No other call on the loop can get between two in a
-        callback."""
+        """Counts a blocking statement, as no call can get between two of one callback.
+
+        On the driver's loop, the action is noted, so that async_calls.py also tries it in threads.
+        On a loop that is older than the calls, the gap is listed as not checked.
+        """
         if task not in self.blocking_steps or statement in IMPLIED_ENDS:
             return
         self.blocking_steps[task] += 1
@@ -148,19 +153,24 @@ class Loops:
         That is a posted callback, a ready descriptor, or its first timer. poll: the real `select`.
         """
         scheduler = task.scheduler
+        # A thread that is being stopped gets some turns of its loop, to cancel its tasks. They use
+        # up at most half of the stops after which it would be given up.
         if task.is_stopped and timeout == 0 and task.stops < MAX_STOPS // 2:
-            task.stops += 1  # it may cancel its tasks
+            task.stops += 1
             return []
         if "-portal-" in task.thread.name:  # of a test client
             self.shared.add(loop)
         outside = None
         if timeout != 0 or task.points % BUSY_TURNS == 0:
             outside = _expect_answers(task, loop)
+        # A timeout of 0 means that callbacks are ready. The selector always has one descriptor,
+        # through which other threads wake the loop.
         is_due, has_sockets = timeout == 0, len(loop._selector.get_map()) > 1
 
         def ring() -> None:
             nonlocal is_due
             is_due = True
+            # Make sure that the loop's own clock is past the timer.
             self.epoch = max(self.epoch, timer.when() - scheduler.now + TICK)
 
         def is_ready() -> object:
@@ -192,14 +202,18 @@ class Loops:
         unknown = Timing(timer.when() - self.epoch, scheduler.patience)
         due, delay, _ = self.timers.get(id(timer), unknown)
         sleeps = [each for each in loop._scheduled if _is_delay(each)]
+        # A short timeout may fire in reality, so it competes with other threads as a delay does.
         is_short = delay < scheduler.patience and task.can_switch()
         serves_call = any(CALL in each._context for each in sleeps)
+        # Outside `setup` and the like, a delay counts as a sleep only if a call may be waiting for
+        # it, or if the work that calls leave behind has to run.
         is_awaited = scheduler.has_calls or (serves_call and scheduler.findings.awaits_delayed_work)
+        # To fire early matters only if a call is running, or one is yet to arrive.
         meets_call = scheduler.has_calls or (scheduler.expects_calls and task.can_switch())
         return scheduler.add_event(
             task,
             ring,
-            ready=bool,
+            ready=bool,  # never true, so only its time can make it happen
             due=due,
             is_deadline=CALL in timer._context and not (is_short or timer in sleeps),
             is_sleeping=bool(sleeps) and (is_awaited or not scheduler.is_settling),
@@ -209,6 +223,7 @@ class Loops:
         )
 
     def _wakes_caller(self, timer: Any) -> bool:
+        """Does this timer end an `asyncio.sleep` of a call itself, rather than of a helper?"""
         if getattr(timer._callback, "__qualname__", None) != SLEEP_CALLBACK:
             return False
         return any(caller._fut_waiter is timer._args[0] for caller in self.callers)
@@ -240,12 +255,12 @@ def _expect_answers(task: Task, loop: Any) -> str | None:
 
 
 def _list_events(scheduler: Scheduler, loop: Any, poll: Callable[..., Any]) -> list[Any]:
-    """Returns the selector's events, without the answers that the schedule has not delivered
-    yet."""
+    """Returns the selector's events, less the answers that the schedule has yet to deliver."""
     events: list[Any] = sorted(poll(0), key=lambda event: event[0].fd)
     if not events:
         return events
     sockets, aside = scheduler.sockets, scheduler.loops.asides.get(loop)
+    # The answers for an adapter's pending round trip are read in its `Aside`, and not here.
     if aside and not all(job.done() for job in aside.jobs):
         own = _list_scheduled(scheduler, loop)
         events = [event for event in events if event[0].fd in own]
@@ -276,8 +291,7 @@ class Aside:
 
     @contextmanager
     def running(self) -> Iterator[deque[Any]]:
-        """Swaps this set into the loop for the block. Yields the loop's usual queue of
-        callbacks."""
+        """Swaps this set into the loop for the block, and yields the loop's usual queue."""
         loop, members = self.loop, vars(self.loop)
         own = {
             "_thread_id": threading.get_ident(),
@@ -364,6 +378,10 @@ def find_await(owner: Any) -> Place | None:
 
 
 def _run_callback(task: Task, original: Callable[..., Any], handle: Any) -> None:
+    """Runs a callback of a loop, and notes for the report at which `await` its task goes on.
+
+    The callbacks of a process that the driver has crashed with `self.kill` are skipped.
+    """
     task.scheduler.loops.blocking_steps[task] = 0
     task.scheduler.order(id(handle._loop), task)
     if (incarnation := handle._context.get(INCARNATION)) and incarnation.killed:

@@ -130,6 +130,7 @@ def _find_module(value: Any) -> str:
 
 
 def _is_below_orm(frame: FrameType | None) -> bool:
+    """Is this frame in Django or SQLAlchemy, or called from there through libraries only?"""
     while frame and find_package(frame.f_code.co_filename) not in ("django", "sqlalchemy", None):
         frame = frame.f_back
     return bool(frame and find_package(frame.f_code.co_filename))
@@ -137,8 +138,7 @@ def _is_below_orm(frame: FrameType | None) -> bool:
 
 @cache
 def find_extension(module: str) -> str | None:
-    """Returns the package of a module if that has native code which may hide a race, or else
-    None."""
+    """Returns a module's package if that has native code which may hide a race, or None."""
     package = module.partition(".")[0]
     if package in NATIVE_CLIENTS | FOREIGN_INTERFACES:
         return package

@@ -50,8 +50,7 @@ def end_counting(task: Task) -> None:
 
 @contextmanager
 def counting_writes(scheduler: Scheduler) -> Iterator[None]:
-    """Counts the writes of all threads. One that begins or ends in the block sees to its own
-    count."""
+    """Counts the writes of all threads. `Scheduler` does so for those that begin or end."""
     scheduler.counts_writes = True
     for task in (scheduler.main, *scheduler.list_threads()):
         begin_counting(task)

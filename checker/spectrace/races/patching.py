@@ -77,6 +77,8 @@ class Replacement:
 
 
 def wrap_for_tasks(original: Any, wrapper: Callable[..., Any]) -> Callable[..., Any]:
+    """Returns a function that calls `wrapper` in scheduled threads, and `original` in others."""
+
     def call(*args: Any, **kwargs: Any) -> Any:
         task = local.task
         if (task or INVITED) and not ("coverage" in sys.modules and _is_for_coverage(args)):
@@ -139,8 +141,7 @@ def replacing_builtin(kind: type, name: str, replacement: object) -> Iterator[No
 
 
 def wrapping_all(wrappers: list[Patch]) -> ExitStack:
-    """Applies the patches until the returned stack is closed. Names that an owner lacks are
-    skipped."""
+    """Applies the patches until the returned stack is closed. It skips missing names."""
     with ExitStack() as stack:
         for owner, names, wrapper in wrappers:
             for name in vars(owner).keys() & names.split():

@@ -71,7 +71,9 @@ class Run(ABC):
         self.stopped: list[str] = []
         """The names of the code's threads and tasks that were stopped at the end."""
         self.was_observed = False
+        """Has `observe` given any value to compare after the calls?"""
         self.is_hanging = False
+        """Has a thread exceeded `step_timeout`, or could one not be stopped?"""
         self.was_helped = False
         """Has a thread outside the scheduler ended a wait?"""
         self.warnings: list[str] = []
@@ -79,11 +81,13 @@ class Run(ABC):
         self.has_late_work = False
         """Has a call ended with its response, while its request was still being served?"""
         self.transactions = OpenTransactions()
-        self._ended = 0
+        self._ended = 0  # how many calls have ended
 
     def play(self) -> None:
+        """Plays the schedule. A failure of the code is left in `error`, and is not raised."""
         methods = self.graph.methods
         random.seed(self.scenario.seed)
+        # `_set_up` calls `__init__`, so that it runs under the scheduler.
         self.driver = driver = methods.driver.__new__(methods.driver)
         mailbox = Mailbox(self.graph.spec, driver.translate, methods.ignored_messages)
         driver._session = Session(self.graph.spec, self.starts[0].key, mailbox, methods.dispatch)
@@ -116,8 +120,7 @@ class Run(ABC):
                 self.error = failure
 
     def _set_up(self) -> None:
-        """Runs `setup`, and keeps as `starts` the initial states that agree with what `observe`
-        gives."""
+        """Runs `setup`, and keeps in `starts` the initial states that fit `observe`."""
         driver = self.driver
         player = self.player
         self._evaluate(driver.__init__)  # type: ignore[misc]

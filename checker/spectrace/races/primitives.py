@@ -48,10 +48,12 @@ from spectrace.races.tracing import invoke
 
 RLock: Any = type(threading.RLock())
 LIBRARY = {"threading", "queue", "concurrent.futures._base", "concurrent.futures.thread"}
+# The modules whose frames `find_site` skips on its way out to the code.
 INNER = {*LIBRARY, __name__, wrapping.__module__, wrapping_builtin.__module__}
 IMPORT_MODULES = ("importlib._bootstrap", "_frozen_importlib")
 # A switch at their locks shows nothing, or would happen only in the first schedule.
 QUIET_MODULES = ("logging", "functools", "tempfile", *IMPORT_MODULES)
+# These methods of `Condition` use locks only as its own mechanism, so they are no switch.
 QUIET_FUNCTIONS = ("wait", "notify", "_is_owned", "_release_save", "_acquire_restore")
 LOCKED = ("locked",) if hasattr(RLock, "locked") else ()  # new in Python 3.14
 BOUND_BY_CONDITION = ("acquire", "release", *LOCKED, "_release_save", "_acquire_restore")
@@ -105,6 +107,7 @@ def _is_free(lock: Any) -> bool:
 
 
 def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: float = -1) -> bool:
+    """Replaces `acquire`, as shown above. A failed attempt is followed by a switch, too."""
     acquire = _ORIGINALS[RLock if isinstance(lock, RLock) else type(lock)]["acquire"]
     if timeout != -1 and (timeout < 0 or not blocking):
         return bool(acquire(lock, blocking, timeout))  # raises ValueError
@@ -133,7 +136,8 @@ def _release(task: Task, original: Callable[..., Any], lock: Any, *exception: ob
     text, place = find_site("release") if _may_switch() else ("", None)
     is_holder = task.scheduler.held.get(lock) is task
     try:
-        # Others must get to see it held, since they may only try it. Nobody tries that of a queue.
+        # Code that only tries a lock must get a chance to find it held. So add a point if there was
+        # none since it was taken. The lock inside a queue or the like is never tried.
         is_unseen = task.acquired_at == task.points or task.scheduler.findings.sees_all_accesses
         if place and is_unseen and _is_used_directly():
             task.switch(None, place, need=Need.IF_LOCKS_ARE_TRIED)
@@ -144,7 +148,8 @@ def _release(task: Task, original: Callable[..., Any], lock: Any, *exception: ob
             task.scheduler.held.pop(lock, None)
     if place:
         task.note(text, place)
-        # A release that is a signal, or that others may try for, is a step of its own.
+        # To release another thread's lock is a signal, and always a step of its own. To release
+        # one's own is a step only if the code tries locks.
         task.switch(None, place, need=Need.IF_LOCKS_ARE_TRIED if is_holder else Need.ALWAYS)
 
 
@@ -231,6 +236,7 @@ def _ask_lock(task: Task, original: Callable[..., Any], lock: Any) -> Any:
 
 
 def _is_set(original: Callable[..., Any], event: threading.Event) -> Any:
+    # `threading` itself asks the event `_started` of its threads, which is no step of the code.
     if local.task is None or sys._getframe(2).f_globals is vars(threading):
         return original(event)
     return _use(local.task, original, event)
@@ -326,8 +332,7 @@ def _add_callback(original: Callable[..., Any], job: Any, fn: Callable[[Any], ob
 
 
 def _forget_workers(pool: Any) -> None:
-    """Makes a pool that outlives the schedule forget its stopped threads, so that it starts new
-    ones."""
+    """Makes a pool that outlives the schedule forget its stopped threads and start new ones."""
     pool._threads = {thread for thread in pool._threads if thread.is_alive()}
     if not pool._threads:
         pool._idle_semaphore = threading.Semaphore(0)

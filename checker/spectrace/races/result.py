@@ -32,6 +32,7 @@ TEXT_WIDTH = 100
 MIN_LANE_WIDTH = 30
 MAX_STRETCH = 16  # lines of one thread in a row; of more, the middle is left out
 MAX_LINES = 400
+# The list of columns in a SELECT.
 COLUMNS = re.compile(r'(?<=SELECT )(?:[\w".]+(?: AS [\w"]+)?, )+[\w".]+(?: AS [\w"]+)?(?= FROM )')
 GAP = re.compile(r"… ([\d,]+) more")
 MAX_COLUMNS_WIDTH = 40
@@ -74,8 +75,7 @@ def find_source(file: str) -> str:
 
 
 def choose_frames(events: Sequence[Event]) -> Callable[[str], bool]:
-    """Returns a test for the files that a traceback shows. With requests, frameworks are left
-    out."""
+    """Returns a test for the files that a traceback shows: with requests, no frameworks."""
     has_requests = any(event.kind is Kind.REQUEST for event in events)
     return lambda file: not has_requests or classify_file(file) != "framework"
 
@@ -94,6 +94,8 @@ def _fold_libraries(events: Sequence[Event]) -> Iterator[Event]:
 
     If there is no request and no statement, a library is itself under test, and nothing is folded.
     """
+    # A library's event is dropped if its origin, the application's lines that led to it, is shown
+    # anyway: with a statement (`explained`), or with the thread's previous event (`latest`).
     explained = {event.origin for event in events if _is_statement(event)}
     traced = {event.place.file for event in events if event.place and event.kind is Kind.LINE}
     latest: dict[int, Origin] = {}

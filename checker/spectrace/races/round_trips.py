@@ -58,6 +58,7 @@ class RoundTrips(Aside):
             job.exception()  # or asyncio would log it
 
     async def switch(self, text: str | None = None) -> None:
+        """Lets other calls run, and then notes the step that follows, if it has a text."""
         if local.task and local.task.can_switch():
             await self._pause(None)
         if text:
@@ -89,8 +90,7 @@ class RoundTrips(Aside):
             await self._pause(ready)
 
     async def _pause(self, ready: Callable[[], object] | None) -> None:
-        """Suspends this coroutine until the scheduler chooses it, which it may once `ready()` is
-        true."""
+        """Suspends this coroutine until `ready()` is true and the scheduler chooses it."""
         task = local.task
         if task is None or task.is_stopped:
             raise asyncio.CancelledError
@@ -117,8 +117,7 @@ def _note(text: str, is_wait: bool = False) -> None:
 
 
 def find_round_trips() -> RoundTrips | None:
-    """Returns the running loop's `RoundTrips`; None outside a scheduled loop and inside a round
-    trip."""
+    """Returns the running loop's `RoundTrips`; None if it is unscheduled or in a round trip."""
     loop = asyncio._get_running_loop()
     if local.task is None or not isinstance(loop, asyncio.BaseEventLoop):
         return None
@@ -137,6 +136,7 @@ async def run_at_once(original: Callable[..., Any], /, *args: Any, **kwargs: Any
 
 
 def _run_as_client(function: Callable[[], Any]) -> Any:
+    """Runs a function that `switch_at` names, with no switch at its files or sockets."""
     if (task := local.task) is None or task.is_in_client:
         return function()
     task.is_in_client = True

@@ -47,7 +47,7 @@ DEFAULT_SCHEDULES = 2_000
 SCHEDULES_PER_SCENARIO = 6
 MAX_FRUITLESS_DRAWS = 2_000  # in a row, in which no calls could overlap
 MAX_STORED_EDGES = 1_000_000
-FEW_SCHEDULES = 20
+FEW_SCHEDULES = 20  # with fewer that overlap, a test that runs out of time is inconclusive
 NEW_THREADS = (
     "this failure needs no overlap; if the driver passes without `threads`, note that callers are "
     "new threads: they start with an empty context, without the context variables and thread-local "
@@ -84,9 +84,9 @@ class ConcurrentRunner:
         self._sites: set[SwitchSite] = set()
         self._schedules = schedules or DEFAULT_SCHEDULES
         self._rng = random.Random(options.seed)
-        self._waiting: Counter[str] = Counter()
-        self._begun: set[str] = set()
-        self._returned: set[str] = set()
+        self._waiting: Counter[str] = Counter()  # by action, the calls that have stayed waiting
+        self._begun: set[str] = set()  # the actions of which any call has begun
+        self._returned: set[str] = set()  # and those of which one has returned
         self._has_parallel_jobs = self._has_threads = self._has_delays = False
         self._stopwatch = Stopwatch(self.result.seconds, started, options.time_limit)
 
@@ -156,20 +156,23 @@ class ConcurrentRunner:
     def _play_random(self, remaining: int) -> Iterator[Run]:
         fruitless = 0
         scenarios = self.searcher.scenarios
-        with_requests = 0  # scenarios so far; they are slow, so a run can afford only a few
+        # Scenarios with web requests are slow, so a test can afford only a few. Every second one
+        # therefore has calls that compete.
+        with_requests = 0
         while remaining and fruitless < MAX_FRUITLESS_DRAWS:
             if self.graph.stored_edges > MAX_STORED_EDGES:
                 self.graph.forget_steps()
             draw = scenarios.draw_competing if with_requests % 2 else scenarios.draw
             scenario = draw(self._rng, self.options.depth)
+            # Async actions that block must run in threads at least once (async_calls.py).
             if scenario and self.searcher.findings.blocking and not self._has_threads:
-                scenario = replace(scenario, seed=scenario.seed | IN_THREADS)  # at least once
+                scenario = replace(scenario, seed=scenario.seed | IN_THREADS)
             fruitless = 0 if scenario else fruitless + 1
             count = min(remaining, SCHEDULES_PER_SCENARIO)
             for run in self.searcher.play_random(scenario, self._rng, count) if scenario else ():
                 remaining -= 1
                 yield run
-                if run.order is None:  # it breaks a precondition
+                if run.order is None:  # it broke a precondition, or met a limit
                     break
             if scenario and run.has_requests:
                 with_requests += 1
@@ -181,6 +184,7 @@ class ConcurrentRunner:
         if run.warnings or run.not_checked:
             result.warnings = list(dict.fromkeys([*result.warnings, *run.warnings]))
             result.add_not_checked(*run.not_checked, warns=True)
+        # The searcher has cleared its error, so it is neither a pass nor a failure.
         if run.order is None and run.error is None:
             return
         result.schedules += 1
@@ -214,8 +218,7 @@ class ConcurrentRunner:
     # a failure
 
     def _shrink(self, failure: Run, store: FailureStore | None) -> Run:
-        """Returns the smallest failure found. It saves the failure first, as it may be
-        interrupted."""
+        """Returns the smallest failure found. It saves one first, in case of an interrupt."""
         self.result.found_with = len(failure.calls)
         _save(failure, store)
         if not self.options.shrink or failure.is_hanging:
@@ -270,8 +273,7 @@ class ConcurrentRunner:
     # no failure
 
     def _judge_extent(self) -> None:
-        """Decides what a pass is worth. Raises DriverError if nothing could overlap or was
-        compared."""
+        """Decides what a pass is worth. Raises DriverError if the test could not fail."""
         result = self.result
         searcher = self.searcher
         findings = searcher.findings
@@ -337,6 +339,7 @@ class ConcurrentRunner:
         return [NotChecked(Unchecked.SWITCH, subject, reason, remedy) for subject in subjects]
 
     def _judge_jobs(self) -> None:
+        """Adds a limit if an executor's jobs could overlap, but none had a place to switch at."""
         is_seen = any(x.kind is not Kind.AWAIT and not x.is_unrelated for x in self._sites)
         if self._has_parallel_jobs and not (is_seen or self.searcher.findings.sees_all_accesses):
             reason = "hands jobs to several threads, but no job has reached a switch"

@@ -99,9 +99,9 @@ class Scenarios:
         return next(filter(None, drawn), None) or self.draw(rng, depth)
 
     def draw(self, rng: random.Random, depth: int, writers: int = 0) -> Scenario | None:
-        """Draws a walk in the spec and deals it out to the threads. None if it is not worth
-        playing.
+        """Draws a walk in the spec and deals it out to threads; None if not worth playing.
 
+        depth: the longest prefix.
         writers: how many threads must begin the overlap with a call that would change the state.
         """
         graph = self._graph
@@ -143,7 +143,9 @@ class Scenarios:
         if writers and self._count_writers(fork, calls[prefix:]) < writers:
             return None
         seed = rng.getrandbits(32)
-        if 0 <= last_change < prefix:  # once the last seat is sold, few races are left
+        # If only the prefix changes the state, most such scenarios are dropped: once the last seat
+        # is sold, few races are left. The low bits of the seed serve as the dice.
+        if 0 <= last_change < prefix:
             seed, remainder = divmod(seed, KEPT_ONE_IN)
             if remainder:
                 return None
@@ -159,6 +161,7 @@ class Scenarios:
     def _count_writers(self, node: Node, calls: Sequence[tuple[int, AbstractInput]]) -> int:
         """Counts the threads whose first call would change the state `node`."""
         edges = self._graph.expand(node)
+        # In a dict the last value of a key wins, so this keeps the first call of each thread.
         first_calls = dict(reversed(calls)).values()
         return sum(any(key != node.key for _, key in edges.get(x, ())) for x in first_calls)
 
@@ -182,6 +185,7 @@ class Scenarios:
         weights: dict[Any, int],
         calls: Sequence[tuple[int, AbstractInput]],
     ) -> AbstractInput:
+        """Draws an action by its weight, and then one of its offered inputs."""
         signatures = list(dict.fromkeys(input.signature for input in offered))
         (signature,) = rng.choices(signatures, [weights[s] for s in signatures])
         own = [input for input in offered if input.signature is signature]
@@ -199,6 +203,7 @@ class Scenarios:
         return self._arguments[input]
 
     def _find_actor(self, input: AbstractInput) -> Any:
+        """Returns who makes a call: its process, or an argument among `callers`, or None."""
         assert input.label
         if input.label.signature.has_identity:
             return input.label.signature.process, input.label.actor
@@ -238,8 +243,7 @@ class Scenarios:
         return orders
 
     def find_inputs(self, start: int, texts: Sequence[str]) -> list[AbstractInput] | None:
-        """Returns the calls of a saved failure from their texts; None if the spec lacks one of
-        them."""
+        """Returns the calls of a saved failure by their texts; None if the spec lacks one."""
         graph = self._graph
         found: dict[str, AbstractInput] = {}
         nodes = {graph.node(graph.starts[start])}
@@ -253,7 +257,6 @@ class Scenarios:
 
 
 def list_next(done: int, predecessors: Sequence[int]) -> list[int]:
-    """Returns the indices of the calls that are not in the bit set `done`, but whose predecessors
-    are."""
+    """Returns the calls, by index, that are not in the bit set `done` but may come next."""
     left = ~done
     return [i for i, earlier in enumerate(predecessors) if left >> i & 1 and not earlier & left]

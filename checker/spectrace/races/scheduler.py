@@ -140,6 +140,7 @@ class Scheduler:
         self.alone: Task | None = None
         """A caller beside which no task can go on until its call ends, or a task is added."""
         self.is_spinning = False
+        """Have the threads passed `MAX_POINTS` points without a call beginning or ending?"""
         self.is_settling = False
         self.is_at_rest = False
         """Does the main thread run because nothing else can or may?"""
@@ -153,20 +154,21 @@ class Scheduler:
         """What outside the scheduler has not ended a wait in time."""
         self.was_helped = False
         """Has a thread outside the scheduler ended a wait?"""
+        # It interrupts the main thread if its counter `call` stands still for `step_timeout`.
         self._watchdog = watchdog
         self.late_call = watchdog.late_call
+        """A copy of the watchdog's. If they differ, it has interrupted a hang meanwhile."""
         self.patience = patience
         self._grace = grace
         self._is_over = False
         self._numbers = count(FIRST_BACKGROUND)
-        self._ready: list[int] = []
+        self._ready: list[int] = []  # the tasks that could go on at the previous choice
         for task in findings.parked:
             task.scheduler = self
         self.note_progress()
 
     def note_progress(self) -> None:
-        """Notes that a call begins or ends, which restarts the limits on points, sleeps and
-        time."""
+        """Notes that a call begins or ends, which restarts the limits on points and time."""
         self.moves += 1
         self.alone = None
         self._progress_at = self.now
@@ -200,7 +202,10 @@ class Scheduler:
         return task
 
     def add_event(self, owner: Task, happen: Callable[[], object], **state: Any) -> Task:
-        """Lets the schedule decide when something happens to the loop that `owner` runs."""
+        """Lets the schedule decide when something happens to the loop that `owner` runs.
+
+        state: the fields of the event's `Task` that say when it can be chosen.
+        """
 
         def deliver() -> Task:
             self.remove_event(event)
@@ -223,7 +228,10 @@ class Scheduler:
             self._ready = [number for number in self._ready if number != event.number]
 
     def start(self, thread: threading.Thread, number: int | None = None) -> Task:
-        """Starts a thread, which waits until it is chosen. A caller really starts only then."""
+        """Starts a thread, which waits until it is chosen. A caller really starts only then.
+
+        number: that of a caller; None for a thread of the code.
+        """
         task = Task(self, number or MAIN, thread, is_stopped=self._is_over, is_started=not number)
         task.is_of_call = bool(number) or self.has_calls
         vars(thread).update(run=partial(_run, task, thread.run), _daemonic=True)
@@ -328,8 +336,7 @@ class Scheduler:
             unpin_thread(cpus)
 
     def _pick_or_fail(self, last: Task) -> Task:
-        """Returns the thread that goes on, after any chosen events. An error gives the main
-        thread."""
+        """Returns the next thread, after any chosen events; the main one after an error."""
         try:
             while (chosen := self._pick(last)) and chosen.deliver:
                 last = chosen.deliver()
@@ -340,13 +347,12 @@ class Scheduler:
         return chosen or self.main
 
     def _pick(self, last: Task) -> Task | None:
-        """Returns the task that goes on after a point of `last`; None to return to the main
-        thread."""
+        """Returns the task that goes on after a point of `last`; None for the main thread."""
         self._watchdog.call += 1
         self._points += 1
         visit, need = last.visit, last.need
         last.visit, last.need, last.has_stepped = 0, Need.ALWAYS, True
-        last.points += not visit
+        last.points += not visit  # a point at a site has a name of its own (schedules.py)
         if self._points > MAX_POINTS:
             self.is_spinning = True
             return None
@@ -363,6 +369,7 @@ class Scheduler:
         # something outside is awaited, whose answer could have come first.
         sleeping = []
         if first and first.is_impatient and first.number not in ready and not self._find_outside():
+            # The running threads may be polling for the sleeper, so its sleep has to end sometime.
             if first.is_sleeping and self._points and self._points % SPIN_POINTS == 0:
                 return first
             # However long a call sleeps, another one may arrive just as it wakes.
@@ -386,6 +393,7 @@ class Scheduler:
         chosen = self.schedule.choose(
             point, current, ready, sleeping, is_inside, need, last.is_spinning, is_handover
         )
+        # A latecomer should begin after all timers (specless/orders.py). Note if some are left.
         if chosen in self.schedule.latecomers and self.tasks[chosen].call == NO_CALL:
             self.schedule.is_pause_cut |= bool(timed or self._find_outside())
         return self.tasks[chosen]
@@ -397,8 +405,7 @@ class Scheduler:
         return self.has_calls and has_workers and has_relay
 
     def _list_ready(self) -> tuple[list[int], list[Task]]:
-        """Returns the numbers of the tasks that can go on, and the tasks whose waits can time
-        out."""
+        """Returns the numbers of the tasks that can go on, and the tasks with a timeout."""
         parked = self.findings.parked
         for task in parked[:]:
             if task.is_done or task.is_stopped:
@@ -445,9 +452,11 @@ class Scheduler:
         self._ready = []
         if self.loops.futures and (woken := self._poll(0)):  # some conditions look closer then
             return woken
+        # With no call to be judged, nothing outside is worth real time.
         if self.is_ending or (self.is_settling and not self.has_calls):
             return self._pass_time(timed, is_awaited=self.is_ending and self.has_calls)
         seconds = self._watchdog.seconds or DEFAULT_TIMEOUT
+        # Wait for what is outside in real time, but only until the first timeout.
         if outside := self._find_outside():
             is_needed = self._must_persist()
             end = self._progress_at + (seconds if is_needed else OUTSIDE_SECONDS)
@@ -466,6 +475,8 @@ class Scheduler:
         waited = _get_due(woken) - self._progress_at if woken and not woken.is_call_asleep else 0
         if self.has_calls and waited > self.patience:
             self.findings.note_wait(waited)
+        # Before a wait counts as a failure, a server's own timeout may still end it, and so may
+        # input for a background thread.
         if not woken and self._must_persist() and self.findings.has_server_timeout:
             return self._poll(seconds)
         if not woken and self._must_persist() and self.sockets.readers:
@@ -485,8 +496,7 @@ class Scheduler:
         return self.tasks[ready[0]] if ready else None
 
     def _pass_time(self, timed: list[Task], is_awaited: bool) -> Task | None:
-        """Returns the task whose timeout comes next, or None if no timeout is worth skipping time
-        for.
+        """Returns the task whose timeout is next; None if none is worth skipping time for.
 
         is_awaited: may a call, or the main thread, be waiting for it?
         """
@@ -494,6 +504,10 @@ class Scheduler:
         most = MAX_PERSISTENT_SLEEPS if is_persistent else MAX_SLEEPS
         # A wait that is cut short counts as lasting for good. That is safe, since a call that stays
         # waiting against the spec gets a second, persistent try before it is a failure.
+        #
+        # The loop looks for a task that justifies skipping time: a sleeper that has not slept too
+        # often, an awaited timeout within the patience, or any wait of `setup` and the like. Time
+        # then passes to the earliest timeout, which may be another task's.
         for task in timed:
             is_soon = _get_due(task) <= self._progress_at + self.patience
             matters = is_soon or is_persistent or (task.serves_call and is_awaited)
@@ -504,6 +518,8 @@ class Scheduler:
                 # A thread that polls through a very long sleep of another one oversleeps.
                 rested = (each for each in timed if each.sleeps < SPIN_POINTS or each is task)
                 first = min(rested, key=_get_due)
+                # A helper's sleep, such as a heartbeat, must not carry the time past a call's long
+                # timeout, since that would hide a lost wake-up.
                 expires = any(x.is_deadline and _get_due(x) <= _get_due(first) for x in timed)
                 if expires and not (is_soon or task.serves_call or is_in_setup):
                     continue
@@ -534,7 +550,7 @@ class Scheduler:
         self.main.is_inside = run_loop is not None
         try:
             with suppress(Stuck):
-                (run_loop or partial(self.main.wait, bool))()
+                (run_loop or partial(self.main.wait, bool))()  # `bool()` is never true
         finally:
             self.is_settling = self.is_at_rest = self.main.is_inside = False
             self.note_progress()
@@ -562,6 +578,7 @@ class Scheduler:
             acquire(self.main.gate, False)
 
     def _unwind(self, task: Task) -> None:
+        """Wakes a stopped thread, so that it raises `Stop`. If it does not end, injects that."""
         with suppress(RuntimeError):  # it is open already
             release(task.gate)
         if not _await_end(task, POLL_SECONDS if task is self.running else STOP_SECONDS):
@@ -580,14 +597,13 @@ class Scheduler:
             if task not in known:  # a thread has started it while it was unwound
                 self._unwind(task)
             elif not task.is_stopped:
-                task.due = task.due and task.due - self.now
+                task.due = task.due and task.due - self.now  # the next schedule begins at time 0
                 self.findings.parked.append(task)
         return [task for task in self.list_threads() if task.is_stopped and _is_alive(task.thread)]
 
 
 def _run(task: Task, body: Callable[[], object]) -> None:
-    """The body of a scheduled thread: waits for its first turn, runs `body`, and reports its
-    error."""
+    """The body of a scheduled thread: awaits its turn, runs `body`, and reports its error."""
     acquire(task.gate)
     unpin_thread(task.cpus)
     is_relaying, task.is_relaying = task.is_relaying, False

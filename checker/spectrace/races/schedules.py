@@ -30,7 +30,7 @@ MAX_POINTS = 20_000  # without a call beginning or ending; then the calls count 
 LONG_PAUSE = 2_000  # choices, which are enough for several requests
 MAX_STREAK = 100  # points after which a thread lets the next one run, since it may be spinning
 LONG_STREAK = 5_000  # the same, where a long call has to be able to run without a break
-VISIT_BITS = 24
+VISIT_BITS = 24  # the low bits of the name of a point at a site, which count the visits
 RETURN = "return"  # the text of a step that only returns to native code
 
 
@@ -150,7 +150,7 @@ class Schedule:
         self._rng = rng
         self._chance = chance
         self._pause = pause
-        self._paused: int | None = None
+        self._paused: int | None = None  # the thread that is passed over while `_pause` counts down
         self._streak = 0  # the choices in a row at which the running thread has gone on
         # How often a thread may run beyond `max_streak`, so that it can reach a late target.
         self._extensions = 0 if targets is None else LONG_STREAK // MAX_STREAK
@@ -184,8 +184,7 @@ class Schedule:
         self.events: list[Event] = []
 
     def hold_back(self, thread: int) -> None:
-        """Pauses a thread while all others go on as far as they can, in half of the random
-        schedules.
+        """In half of the random schedules, pauses a thread while all others go on.
 
         It is for a point that matters, and that a random pause would seldom hit.
         """
@@ -193,8 +192,7 @@ class Schedule:
             self._paused, self._pause = thread, LONG_PAUSE
 
     def toss(self, point: Point) -> bool:
-        """Chooses between two orders without a preemption. Returns False unless the point is
-        forced."""
+        """Chooses between two orders without a preemption: True if the point is forced."""
         if is_forced := point in self.forced:
             self.taken[point] = 1
         self.options.append(Choice(point, [1], False, len(self.events), len(self.options)))
@@ -236,6 +234,8 @@ class Schedule:
         must_yield = can_go_on and (is_spinning or self._streak >= self.max_streak)
         if must_yield:
             usual = ready[(ready.index(current) + 1) % len(ready)]
+            # That is a switch which the systematic search has not asked for. It loses no schedule
+            # only if the tracer has seen the thread spin at a site.
             self.is_partial |= not (is_spinning and find_site_number(point))
             self.max_streak = self.max_streak if is_spinning else MAX_STREAK
         # Replay the exceptions, or else draw them.

@@ -111,10 +111,10 @@ class Searcher:
         return findings.suspects_all_files, len(findings.blocking), findings.tries_locks
 
     def find_twins(self, run: Run) -> dict[int, int]:
-        """Maps a caller to the last choice at which an earlier one with the same call had not
-        begun.
+        """Returns, for each caller with a *twin*, the choice at which that twin first runs.
 
-        Up to there, to choose it would only mirror another schedule. Only `race` has such callers.
+        A twin is an earlier caller with the same call, which only `race` has. Until it has begun,
+        to choose the later caller would only mirror another schedule.
         """
         return {}
 
@@ -198,8 +198,7 @@ class Searcher:
         return run
 
     def fails(self, scenario: Scenario, is_ahead: bool = False) -> bool:
-        """Does the scenario fail in the usual schedule? This experiment helps to explain a
-        failure."""
+        """Does the scenario fail in the schedule without forced switches?"""
         return self._play(scenario, Schedule(), is_ahead=is_ahead).error is not None
 
     def _play_in_real_time(self, failure: Run) -> Run:
@@ -211,6 +210,7 @@ class Searcher:
         self.findings.real_seconds = REAL_SECONDS
         run = self._replay(failure)
         self.findings.real_seconds = 0
+        # If the date is ahead even now, the sleeps did not fit into REAL_SECONDS.
         if run.error is not None and SKIPPED.wall:
             reason = f"sleeps too long for the server's clock in `{statement}`"
             run.limit = Limit(reason, SHORTER_SLEEPS, True)
@@ -221,8 +221,7 @@ class Searcher:
         return run
 
     def _excuse(self, run: Run) -> None:
-        """Turns the failure of a run with a `limit` into an inconclusive verdict, which still shows
-        it."""
+        """Turns a failure with a `limit` into an inconclusive verdict that still shows it."""
         assert run.limit
         self.findings.add_limit(run.limit.reason, run.limit.remedy)
         self.is_blocked |= run.is_hanging or run.limit.is_final
@@ -242,15 +241,14 @@ class Searcher:
         elif not run.is_hanging and self._breaks_precondition(run):
             run.error = run.order = None
         else:
-            self.findings.real_seconds = SHRINK_SECONDS
+            self.findings.real_seconds = SHRINK_SECONDS  # so that its replays can sleep as it did
         return run
 
     def _replay(self, run: Run, grace: float = 0.0) -> Run:
         return self._play(run.scenario, Schedule(run.schedule.taken), grace)
 
     def _confirm(self, run: Run) -> Run:
-        """Returns the run that counts. It has a `limit` if its failure may be due to the
-        scheduler."""
+        """Returns the run that counts. It has a `limit` if the scheduler may be at fault."""
         findings = self.findings
         if findings.server_clock and SKIPPED.wall:
             reason = "skipped time was not applied to the server's clock, which matters in"
@@ -269,6 +267,7 @@ class Searcher:
         if earlier and again and again.error and len(again.stopped) < len(earlier.stopped):
             reason = f"needs `{earlier.stopped[0]}`, which was stopped after an earlier schedule"
             run.limit = Limit(reason, "start it in each `setup`, or before the run", True)
+        # The code may wait for a thread that could not be adopted, so give those real time once.
         if not self._has_tried_grace and list_other_threads(findings.parked):
             self._has_tried_grace = True
             if self._replay(run, GRACE_SECONDS).was_helped:
@@ -277,6 +276,7 @@ class Searcher:
         return run
 
     def repeat(self, scenario: Scenario, forced: Mapping[Point, int]) -> Run:
+        """Plays the schedule that has these exceptions to the usual order, and no random ones."""
         return self.play(scenario, Schedule(forced))
 
     def play_random(self, scenario: Scenario, rng: random.Random, count: int) -> Iterator[Run]:
@@ -285,7 +285,7 @@ class Searcher:
         A toss of a coin at each point finds races that need many switches. A few points that are
         drawn evenly from the whole calls find late ones.
         """
-        points = 10
+        points = 10  # the choices of the previous schedule; at first a guess
         for number in range(count):
             # Long calls need few switches, at any of their points.
             chance = rng.choice((0.5, 0.2, min(0.5, 4 / points), min(0.2, 2 / points)))

@@ -1,5 +1,4 @@
-"""Shrinks the failure of a race test: to fewer calls, fewer that overlap, and fewer thread
-switches.
+"""Shrinks the failure of a race test: to fewer calls, fewer that overlap, and fewer switches.
 
 A *scenario* lists the calls of each thread; those of its *prefix* run first, one at a time. A
 schedule is kept as the switches that it forces (`schedule.taken`), so it can be replayed and
@@ -30,7 +29,7 @@ from spectrace.races.systematic import SystematicSearch
 RANDOM_SCHEDULES = 40  # for each smaller scenario
 MAX_PAIRS = 12  # of requests that are tried on their own
 SYSTEMATIC_SCHEDULES = 500
-MAX_LENGTH_FOR_PAIRS = 12
+MAX_LENGTH_FOR_PAIRS = 12  # calls, up to which two or three are also removed at once
 MAX_SCHEDULES = 3_000  # in search of fewer calls, and as many again for fewer switches
 EVENTS_PER_SCHEDULE = 50  # a longer schedule counts as several
 REQUEST_COST = 10  # and one with web requests as so many more
@@ -52,8 +51,7 @@ class ScheduleShrinker:
         self._tried: set[Scenario] = set()
 
     def is_repeatable(self) -> bool:
-        """Does the scenario fail again? The first run may have filled caches, so any schedule
-        counts."""
+        """Does the scenario fail again? Any schedule counts, as caches may have filled."""
         return self._search(self.best.scenario, self.best.schedule.taken)
 
     def shrink(self) -> None:
@@ -93,8 +91,7 @@ class ScheduleShrinker:
                 yield searcher.play(scenario, Schedule(rng=self._rng, chance=chance))
 
     def _list_pairs(self) -> Iterator[Scenario]:
-        """Yields scenarios of two overlapping calls, after a short way to each state that calls
-        reach."""
+        """Yields scenarios of two overlapping calls, after a short way to each state."""
         graph, scenario = self.best.graph, self.best.scenario
         ways = {self.best.starts[0]: scenario.calls[:0]}
         for call in scenario.calls:
@@ -125,6 +122,7 @@ class ScheduleShrinker:
         return False
 
     def _search(self, scenario: Scenario, forced: Mapping[Point, int]) -> bool:
+        """Plays a scenario with these switches, and then at random. Has it become `best`?"""
         overlaps = len({thread for thread, _ in scenario.calls[scenario.prefix :]}) > 1
         count = RANDOM_SCHEDULES if overlaps else RANDOM_SCHEDULES // 4
         others = self._searcher.play_random(scenario, self._rng, count)
@@ -179,10 +177,12 @@ class ScheduleShrinker:
         scenario = self.best.scenario
         yield from self._interrupt_first_thread(scenario)
         last = max((thread for thread, _ in scenario.calls), default=0)
+        # The lowest-numbered thread begins, so reverse the numbers to interrupt the last one too.
         mirrored = tuple((last + 1 - thread, input) for thread, input in scenario.calls)
         yield from self._interrupt_first_thread(replace(scenario, calls=mirrored))
 
     def _interrupt_first_thread(self, scenario: Scenario) -> Iterator[Run]:
+        """Plays the scenario without forced switches, and then with one before each step."""
         plain = self._searcher.repeat(scenario, {})
         yield plain
         latest = {choice.events_before: choice for choice in plain.schedule.options}

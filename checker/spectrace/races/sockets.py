@@ -44,12 +44,14 @@ from spectrace.races.tasks import MAIN, Task, uncontrolled
 
 ANSWER_SECONDS = 0.1  # after which a request is taken to wait
 HTTP_SECONDS = 1.0
+# The next three find a readable text in what is sent. COMMAND keeps passwords out of the report.
 HTTP = re.compile(rb"([A-Z]+ \S+) HTTP/\d|\x17\x03\x03")  # an event loop sends only TLS records
 SQL = re.compile(
     rb"(?i)(?:select|insert|update|delete|with|begin|start|commit|rollback|set|lock|unlock"
     rb"|replace|merge|call|savepoint|release|create|alter|drop|truncate)\b[\s -~]*"
 )
 COMMAND = re.compile(rb"(?i)(?!auth|pass|login)[a-z][ -~]{0,80}(?=\r?\n|\Z)")
+# The requests that are taken to release no lock, so waiting ones are not polled after them.
 KEEPS_LOCKS = re.compile(r"(?i)(select|insert|update|delete|begin|start)(?!.*(unlock|release))")
 ADAPTED = {"psycopg", "psycopg2", "redis"}
 TOOLS = {"logging", "linecache", "coverage", "bdb"}  # their I/O is no part of what the code does
@@ -95,6 +97,7 @@ class Sockets:
         own, peer = socket.getsockname(), None
         with suppress(OSError):
             peer = socket.getpeername()
+        # A socket without addresses is taken for one end of a `socketpair`.
         if not (own or peer) or {_find_port(own), _find_port(peer)} & self.listening:
             self.inner[fd] = socket
             return None
@@ -175,6 +178,8 @@ def wait_for_input(
     """
     sockets = task.scheduler.sockets
     channel = max(sockets.list_channels(fds), key=lambda each: each.is_asking, default=None)
+    # A call, the driver or an open request needs this input. Otherwise the thread only listens, as
+    # a client's background reader does, and must not keep virtual time from passing.
     is_needed = task.number == MAIN or CALL.get(None) is not None or (channel and channel.is_asking)
     with uncontrolled():
         if poll(0):
@@ -209,8 +214,7 @@ def _send(task: Task, original: Callable[..., Any], socket: Any, data: Any, *arg
 
 
 def _switch_at_request(task: Task, channel: Channel | None, data: bytes) -> None:
-    """Switches before data is sent, and notes what stays hidden in a server that is not
-    scheduled."""
+    """Switches before data is sent, and notes what stays hidden in an unscheduled server."""
     http = HTTP.match(data)
     found = http or COMMAND.match(data) or SQL.search(data)
     text = (
@@ -255,6 +259,7 @@ def _receive(
     elif channel and channel.is_asking and asyncio._get_running_loop():
         raise BlockingIOError  # the schedule decides when the answer arrives
     result = run_known(task, receive)  # TLS may have to answer
+    # The answer has come. Other threads may run before the code uses it.
     if channel and channel.is_asking:
         sockets.note_answer(channel)
         task.switch(None)

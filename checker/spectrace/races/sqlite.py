@@ -44,8 +44,7 @@ _rollback = sqlite3.Connection.rollback
 
 
 def _ask(connection: sqlite3.Connection, sql: str) -> Any:
-    """Runs a statement past the patches and the connection's factories, and returns its first
-    row."""
+    """Runs a statement past the patches and the factories, and returns its first row."""
     return next(_execute(sqlite3.Cursor(connection), sql), None)
 
 
@@ -63,6 +62,7 @@ def _run(
 def _retry(
     task: Task, connection: sqlite3.Connection, text: str, statement: Callable[[], Any]
 ) -> Any:
+    """Runs a statement, and again after each move of another thread while it is locked out."""
     scheduler = task.scheduler
     milliseconds = _read_timeout(connection)
     deadline = scheduler.now + milliseconds / 1000
@@ -103,7 +103,8 @@ def _would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error)
     if ENDS_TRANSACTION.match(text):
         return True
     milliseconds = _read_timeout(connection)
-    try:  # it is refused exactly if this connection holds a lock
+    # SQLite refuses a checkpoint with SQLITE_LOCKED exactly if this connection holds a lock.
+    try:
         checkpoint = partial(_ask, connection, "pragma wal_checkpoint(passive)")
         _run_without_waiting(connection, checkpoint, milliseconds)
     except sqlite3.OperationalError as refusal:
@@ -145,6 +146,7 @@ def _run_statement(
 ) -> Any:
     connection = _find_connection(owner)
     text = describe(sql)
+    # `_run_without_waiting` would hide the timeout from this statement, or undo its change.
     if text.lower().startswith("pragma busy_timeout"):
         with uncontrolled():
             return original(owner, sql, *rest)
@@ -195,8 +197,7 @@ def _book_late_commit(cursor: sqlite3.Cursor) -> None:
 
 
 def _run_exclusively(connection: sqlite3.Connection, statement: Callable[[], Any]) -> Any:
-    """Runs a write with RETURNING after locking readers out, since its late commit cannot be
-    retried.
+    """Locks readers out and runs a write with RETURNING, whose late commit cannot be retried.
 
     SQLite keeps the lock of the exclusive mode until the next statement has ended.
     """
@@ -243,7 +244,7 @@ def _run_script(task: Task, original: Callable[..., Any], owner: Any, script: st
         _end_transaction(task, _commit, connection)
     level = _find_implicit_level(connection)
     with uncontrolled():
-        cursor = original(owner, "")
+        cursor = original(owner, "")  # an empty script, for the cursor that has to be returned
         if level is not None:
             connection.isolation_level = None  # a script begins no transaction by itself
     try:

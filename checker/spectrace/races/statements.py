@@ -58,6 +58,7 @@ def _insert_values(text: str, values: Any) -> str:
         return str(value) if isinstance(value, Number | date | UUID) else reprlib.repr(value)
 
     text = PLACEHOLDER.sub(show, text)
+    # Some values have no placeholder, or they are the rows of an `executemany`.
     if len(set(used)) != len(values) or any(isinstance(x, tuple | dict) for x in values):
         raise LookupError
     return text
@@ -73,7 +74,6 @@ def switch_at_rows(
 
 
 def switch_unless_patched(library: str, statement: object, values: object = None) -> None:
-    """Switches before an ORM's statement, if the library below it has no adapter, as with
-    pg8000."""
+    """Switches before an ORM's statement if its library, such as pg8000, has no adapter."""
     if is_controlled() and library.partition(".")[0] not in PATCHED:
         switch(describe(statement, values))

@@ -43,7 +43,7 @@ LATE_RANK = 4  # for a choice that is not just before a step
 
 
 class Node(NamedTuple):
-    """A schedule of the tree."""
+    """A schedule of the tree: the seed of its scenario, and its exceptions in their order."""
 
     seed: int
     forced: tuple[tuple[Point, int], ...]
@@ -59,8 +59,7 @@ class Level:
 
 
 class SystematicSearch:
-    """A queue of the schedules that are yet to be tried. budget: how many will be played at
-    most."""
+    """A queue of the schedules that are yet to be tried. budget: the most that are played."""
 
     def __init__(self, searcher: Searcher, scenario: Scenario, budget: int) -> None:
         self._searcher = searcher
@@ -108,6 +107,7 @@ class SystematicSearch:
         knowledge = searcher.measure_knowledge()
         forced = dict(node.forced)
         run = searcher.repeat(replace(self._scenario, seed=node.seed), forced)
+        # If the root has lost points, the code has changed for good, and the tree is void.
         if node == self._root:
             points = {choice.point for choice in run.schedule.options}
             if not self._root_points <= points and self._restarts <= MAX_RESTARTS:
@@ -120,7 +120,7 @@ class SystematicSearch:
             self._tried.add(node)
             self._current.append(node)
             self._add_children(node, run)
-        else:
+        else:  # an exception could not be made, so look at the root next
             self.unrepeated.add(node)
             self._restarts += 1
             if self._restarts <= MAX_RESTARTS:
@@ -129,6 +129,7 @@ class SystematicSearch:
             self._dropped.add(node.preemptions + 1)
         if searcher.findings.blocking:  # async calls are also tried in threads
             self._add(Node(self._scenario.seed ^ IN_THREADS, (), 0), 0)
+        # There are new points. Play the earlier schedules again, at the level of their children.
         if searcher.measure_knowledge() != knowledge:
             for stale in self._current:
                 self._push(stale, stale.preemptions + 1, self._ranks[stale] + LATE_RANK)
@@ -153,6 +154,7 @@ class SystematicSearch:
             last = [choice.point for choice in choices].index(node.forced[-1][0])
             choices = choices[last + 1 :]
         choices = [choice for choice in choices if self._is_needed(choice)]
+        # If the levels up to this one already exceed the budget, the next is never reached.
         ahead = sum(level.known for level in self.levels[: node.preemptions + 1])
         is_last_level = node.preemptions and ahead > self._budget
         twins = self._searcher.find_twins(run)
@@ -163,6 +165,7 @@ class SystematicSearch:
             is_arrival = thread < FIRST_BACKGROUND and bool(thread or choice.events_before)
             is_delay = is_arrival and self._searcher.is_async and run.has_threads
             for other in choice.others:
+                # Of two callers with the same call, the later one need not begin first.
                 if twins.get(other, -1) >= choice.number:
                     continue
                 preempts = choice.is_preemption or is_delay or other in choice.sleeping
@@ -180,8 +183,12 @@ class SystematicSearch:
 
 
 def _rank_choices(choices: Sequence[Choice], events: Sequence[Event]) -> Iterator[int]:
-    """Yields a rank for each choice, by the step that has followed it. A higher one is varied
-    later."""
+    """Yields a rank for each choice, by the step after it. A higher one is varied later.
+
+    The rank has two parts. One says whose step it is: a statement and the project's lines come
+    before those of libraries. The other is the distance from the first or last visit of the thread
+    to that place, which puts the middle of a loop last.
+    """
     steps = {choice.events_before: choice for choice in choices}
     places: list[object] = []
     ranks = []

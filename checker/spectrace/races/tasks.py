@@ -108,6 +108,7 @@ class Task:
     successor: int | None = None
     """The last such thread that it has woken."""
     serves_call: bool = False
+    """Was its latest wait on behalf of a call?"""
     is_inside: bool = True
     """False for a caller between its calls."""
     is_in_client: bool = False
@@ -122,7 +123,9 @@ class Task:
     """The CPUs that it may use, if the thread that has started it was pinned."""
     is_started: bool = True
     is_stopped: bool = False
+    """Is it being unwound with `Stop`?"""
     is_released: bool = False
+    """Is the test over, so that it goes on without the scheduler?"""
     is_done: bool = False
     call: int = NO_CALL
     """For a caller, the position of its current call among all calls of the schedule."""
@@ -141,6 +144,7 @@ class Task:
     sleeps: int = 0
     """How often time was skipped for it since a call has last begun or ended."""
     stops: int = 0
+    """How often it was told to stop again, up to `MAX_STOPS`."""
     acquired_at: int = -1
     """Its `points` when it last took a lock."""
     writes: int | None = None
@@ -155,6 +159,11 @@ class Task:
         return CALL.get(None) is not None or (self.number != MAIN and self.scheduler.is_settling)
 
     def can_switch(self, place: Place | None = None) -> bool:
+        """May another thread be chosen here?
+
+        Not at a framework's lock that only passes calls on, and not in `setup`, `observe` or
+        `teardown` of the main thread.
+        """
         if self.is_stopped or self.is_released:
             return False
         if place and find_package(place.file) and self.scheduler.findings.is_relay(place):
@@ -173,6 +182,7 @@ class Task:
         scheduler.moves += 1
         if scheduler.recording:
             scheduler.recording.release_garbage()
+        # If no other task can run (`alone`), the point is only counted, which is faster.
         if self.can_switch(place) and not (scheduler.alone is self and scheduler.pass_point(self)):
             if place is None:
                 self.hold_back_late_work()
@@ -191,6 +201,7 @@ class Task:
             self.scheduler.schedule.is_partial = True
             return
         self.scheduler.moves += 1
+        # A long computation has many such points, and must not pass for an endless loop.
         if not (is_late or self.is_spinning):
             self.scheduler.refund_point()
         self.visit = name_visit(site, visit)
@@ -211,8 +222,7 @@ class Task:
         scheduler.hand_over(self)
 
     def hold_back_late_work(self) -> None:
-        """Lets the schedule delay the first step of the work that follows a response
-        (responses.py)."""
+        """Lets the schedule delay the first step after a response (responses.py)."""
         if (call := CALL.get(None)) and call.is_late:
             call.is_late = False
             self.scheduler.schedule.hold_back(self.number)
@@ -247,6 +257,7 @@ class Task:
             self.record(kind, text, place, is_wait)
 
     def record(self, kind: Kind, text: str, place: Place | None, is_wait: bool) -> None:
+        # The main thread, whose number is 0, has no lane of its own.
         event = make_event(self.number or FIRST_BACKGROUND, kind, text, place, is_wait)
         self.scheduler.schedule.events.append(event)
         if self.scheduler.recording and kind is Kind.STATEMENT and not is_wait:
@@ -319,7 +330,7 @@ class Task:
         self.stops += self.is_stopped
         if self.stops > MAX_STOPS:  # it has a bare `except` in a loop
             sys.setprofile(None)
-            acquire(_make_gate())
+            acquire(_make_gate())  # blocks for good
         raise Stop
 
     def clean_up(self) -> None:

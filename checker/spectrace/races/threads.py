@@ -67,7 +67,9 @@ from spectrace.races.tasks import (
 )
 from spectrace.races.tracing import Tracer
 
-_calls = itertools.count(1, 10**9)  # the watchdog must never see a number twice
+# The watchdog reports a hang if its counter stands still, so it must never see a number twice. The
+# scheduler adds 1 at each point, hence the wide steps.
+_calls = itertools.count(1, 10**9)
 SHOWN_FRAMES = 8
 MIN_BUSY_SHARE = 0.05  # of `step_timeout`; a thread that has used less CPU time is blocked
 OTHER_LOOP = re.compile("attached to a different loop|Event loop is closed")
@@ -119,7 +121,7 @@ class ThreadRun(Run):
         self._is_judged = False
         # When the last of the long timers is due that calls have left, and a later call may cancel.
         self._latest_due = 0.0
-        # Has n if at least n calls have ended. It is emptied once they are judged.
+        # The numbers from 0 to that of the calls that have ended. Once judged, it is empty.
         self._stages = {0}
         self._counts_writes = counts_writes
         futures = self._scheduler.loops.futures
@@ -176,8 +178,7 @@ class ThreadRun(Run):
                 self.warnings.append(f"the thread {task.thread.name} blocks, and cannot be stopped")
 
     def _find_limit(self) -> Limit | None:
-        """Returns why the failure may be due to the scheduler or the test; None if it is the
-        code's."""
+        """Returns why the failure may be due to the scheduler or the test, or None."""
         scheduler = self._scheduler
         if scheduler.unanswered and isinstance(self.error, Mismatch):
             reason = f"waits for {scheduler.unanswered}, which is not scheduled"
@@ -231,6 +232,7 @@ class ThreadRun(Run):
         if any(code in PROGRAM_WAITS for code, _ in frames):
             scheduler.unanswered = "another program"
         others = [task for task in scheduler.list_threads() if task is not scheduler.running]
+        # Another thread could have gone on, so the running one may only be waiting for that.
         if any(task.is_inside and (task.ready is None or task.due) for task in others):
             scheduler.excuse = Limit(
                 f"spins in `{frames[-1][0].co_name}` while a thread is paused",
@@ -287,6 +289,7 @@ class ThreadRun(Run):
             is_final = self.is_hanging or self._has_lost_call or scheduler.is_spinning
             if is_final or scheduler.errors or not self.waiting:
                 raise
+            # A call still waits, perhaps only because its wait was cut short. Give it more time.
             scheduler.is_persistent = True
             self._settle_and_judge()
 
@@ -377,8 +380,7 @@ class ThreadRun(Run):
                 return
 
     def _make_condition(self, position: int) -> Callable[[], bool]:
-        """Returns a test for whether a call may begin: the calls that run first and alone must have
-        ended.
+        """Returns a test for whether the prefix, whose calls run alone, lets a call begin.
 
         The scheduler asks at each choice, so the test is a lookup in C.
         """
@@ -387,6 +389,8 @@ class ThreadRun(Run):
     @uncontrolled()
     def _begin(self, position: int) -> Input:
         scheduler = self._scheduler
+        # This call may cancel a long timer that an earlier one has left, whose work is then never
+        # seen. Remember its time for `_note_delayed_work`.
         if scheduler.expects_calls and not scheduler.has_calls:
             threads = (x for x in scheduler.list_threads() if x.is_of_call and not x.is_relaying)
             dues = [x.due for x in threads if x.due] + scheduler.loops.list_dues()
@@ -440,6 +444,8 @@ class ThreadRun(Run):
         scheduler.is_persistent = scheduler.expects_calls = False
         scheduler.schedule = Schedule()  # what follows is neither shown nor repeated
         try:
+            # Calls were left unfinished. Cancel their asyncio tasks, and have each worker raise
+            # `Stop` in its wait (as its `errand`), so that it drops the call's job.
             if (self.waiting or scheduler.errors) and (loops.futures or self._list_lasting()):
                 self._drain()
                 for future, is_of_call in loops.futures.items():

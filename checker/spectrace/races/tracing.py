@@ -1,5 +1,4 @@
-"""Calls a tracer before the lines or instructions of a race test's threads, on any version of
-Python.
+"""Calls a tracer before the lines or instructions of a race test's threads, on any Python.
 
 A race test can then switch threads in plain Python code. `Tracer` is the plumbing for that. Its
 subclasses say which functions are traced and where to switch: lines.py for `drive`, and
@@ -34,7 +33,7 @@ def invoke(function: Callable[[Any], Any], argument: object) -> Any:
 
 
 class Tracer(ABC):
-    """The base of the tracers. modules: the names of the modules or packages in `switch_in`."""
+    """Switches threads in the modules or packages with these names, which come from `switch_in`."""
 
     needs_lines = False
     recording: Any = None
@@ -116,8 +115,7 @@ class Tracer(ABC):
 
     @contextmanager
     def monitoring(self) -> Iterator[None]:
-        """Switches tracing on for the block. With `settrace`, each thread also needs
-        `enter_thread`."""
+        """Traces for the block. With `settrace`, each thread also needs `enter_thread`."""
         if not MONITORING:
             self._is_active = True
             try:

@@ -22,6 +22,7 @@ from weakref import WeakKeyDictionary
 from spectrace.drivers.result import shorten_path
 from spectrace.races.events import CALL, CallContext, find_origin
 
+# `FOR UPDATE` and `FOR NO KEY UPDATE` only lock rows, and `ROLLBACK TO` ends no transaction.
 WRITES = re.compile(r"(?<!for )(?<!key )\b(insert|update|delete|truncate|create|copy|merge) ", re.I)
 ENDS = re.compile(r"(commit|end|rollback(?!.* to ))\b", re.I)
 ROLLS_BACK = re.compile(r"rollback\b", re.I)
@@ -72,8 +73,7 @@ TRANSACTIONS: ContextVar[OpenTransactions] = ContextVar("transactions")
 
 
 def note_statement(connection: Any, text: str) -> None:
-    """Tracks the open transactions of `setup`. A database's adapter calls it before each
-    statement."""
+    """Tracks the open transactions of `setup`. Adapters call it before each statement."""
     transactions = TRANSACTIONS.get(None)
     if transactions is None:
         return

@@ -1,5 +1,4 @@
-"""`spectrace tlc -coverage`: TLC's messages with the counts of the initial predicate and each
-action.
+"""`spectrace tlc -coverage`: TLC's messages that count the initial states and each action.
 
 Each count is a pair such as `12:40`: the states that were new, and all that were generated. The
 native engine, which compiles the spec to machine code, counts them during the search. But it
@@ -58,6 +57,8 @@ class Coverage:
         """Writes the final counts, after a repetition of the search if they are not TLC's."""
         result = report.result
         counts = self._counts if result.engine == "native" else None
+        # Only a search that a failure has ended (`EVENT`) counts more than TLC. If it is too large
+        # to repeat, its counts are accepted as they are.
         is_exact = (
             result.stopped_by != StopCause.EVENT or result.distinct_states > MAX_REPEATED_STATES
         )
@@ -110,6 +111,7 @@ def _count_candidates(evaluator: Evaluator) -> int:
     parts = conjuncts(model.init)
     for length in range(1, len(parts)):
         prefix = make(Kind.AND, *parts[:length])
+        # These conjuncts mention all variables, so the others may be mere filters.
         if len(prefix.free) == len(model.variables):
             options = replace(evaluator.context.options, quiet=True)
             shortened = Evaluator(replace(model, init=prefix), options, evaluator.order)

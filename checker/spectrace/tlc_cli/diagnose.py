@@ -78,6 +78,8 @@ class _SyntaxLoader(ModuleLoader):
         assert module.location
         for name in module.extends:
             self.find(name)
+        # Only resolving would visit each INSTANCE, so they are found in the text. A module that is
+        # nested in this one has no file.
         nested = set()
         for match in _IMPORT.finditer(module.code):
             if match[1] == "MODULE" and match[2] != module.name:
@@ -127,6 +129,7 @@ def _list_unknown_in_proofs(module: syntax.Module) -> Iterator[syntax.Unknown]:
         if any(node.type == "instance" for node in nodes):
             continue
         words = {node: code.data[node.start_byte : node.end_byte].decode() for node in nodes}
+        # In the grammar, an `identifier` declares a name, and an `identifier_ref` uses one.
         introduced = {word for node, word in words.items() if node.type == "identifier"}
         for node, word in words.items():
             if node.type != "identifier_ref" or not word.isidentifier():

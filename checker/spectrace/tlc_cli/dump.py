@@ -50,8 +50,7 @@ T = TypeVar("T")
 
 
 def create_dump(dump: Dump, metadir: Path | None) -> Dump:
-    """Creates the empty file, so that a wrong path is known before the search. Raises
-    UsageError."""
+    """Creates the empty file, to find a wrong path before the search. Raises UsageError."""
     path = Path(str(dump.path).replace("${metadir}", str(metadir or "states")))
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -154,8 +153,7 @@ class _StateText:
         return [self._escape(start + wrap_values(text, width)) for text in texts]
 
     def format_nodes(self, nodes: Sequence[Node]) -> Iterator[str]:
-        """Returns the text of each state. It works by variable, and formats each distinct value
-        once."""
+        """Returns the text of each state. It formats each value of a variable only once."""
         tokens = list(zip(*nodes, strict=True)) or [()] * len(self._order)
         columns = []
         for index, start in zip(self._order, self._starts, strict=True):
@@ -165,8 +163,7 @@ class _StateText:
         return map(self._newline.join, zip(*columns, strict=True))
 
     def format_alias(self, node: Node, before: Node | None) -> str:
-        """Formats a state, by the ALIAS if there is one, without the values that `before` has
-        too."""
+        """Formats a state, by the ALIAS if any, without the values that `before` has too."""
         old = {} if before is None else self._name_values(before)
         return self._escape(self._printer.format_values(self._name_values(node), old).strip())
 
@@ -221,7 +218,7 @@ class _Graph:
 
         It adds the initial states and the sources of edges to `ranks`, by their levels.
         """
-        is_strict = "strict" in self._options
+        is_strict = "strict" in self._options  # at most one edge between two states
         # TLC takes stuttering steps only for temporal properties.
         stutters = "stuttering" in self._options and self._repetition.model.temporal_properties
         for source, level, node, transitions in self._run_in_batches(limit):

@@ -49,7 +49,7 @@ The error occurred when TLC was evaluating the nested
 expressions at the following positions:
 """
 ASSERT_FAILED = "The first argument of Assert evaluated to FALSE; the second argument was:\n"
-# Errors that are located in a module, but that TLC finds after SANY has passed it.
+# Errors that are located in a module, but that TLC finds after its parser, SANY, has passed it.
 CONFIGURATION_CODES = (errors.CONFIGURATION, errors.NO_VALUE, errors.UNSUPPORTED)
 CONFIGURATION_STARTS = ("this conjunct of `", "the property `")
 
@@ -108,6 +108,7 @@ def describe_failure(failure: Failure, printer: TracePrinter) -> Outcome:
         return _describe_error(failure, failure.error, printer)
     behaviour = failure.behaviour
     assert behaviour
+    # Without an error, only a deadlock has no formula.
     if failure.formula is None:
         message = make_error(Code.DEADLOCK, "Deadlock reached.")
         return Outcome(Status.DEADLOCK, [message, *_show_behaviour(behaviour, printer)])
@@ -288,12 +289,11 @@ def is_in_module(diagnostic: Diagnostic) -> bool:
     ):
         return False
     name = diagnostic.source.name
-    return name.endswith(".tla") or name.startswith("<")
+    return name.endswith(".tla") or name.startswith("<")  # a source without a file
 
 
 def describe_configuration(diagnostic: Diagnostic) -> Outcome:
-    """Returns TLC's outcome for an error that it finds in the configuration, after SANY has
-    passed."""
+    """Returns TLC's outcome for an error in the configuration, which it finds after SANY."""
     span = diagnostic.span
     place = f"{diagnostic.source.name}, line {span.line}, column {span.column}"
     text = _join_hint(f"{place}: {diagnostic.message}", diagnostic.hint)

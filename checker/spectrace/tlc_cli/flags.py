@@ -216,12 +216,12 @@ def _read_memory(words: Words) -> int:
     size = re.fullmatch(r"([1-9][0-9]{0,15})([kmgt]?)", text.lower())
     if not size:
         raise UsageError(f"-Xmx needs a size such as 4G, not `{text}`")
+    # Each further suffix is another factor of 1024.
     return int(size[1]) << 10 * " kmgt".index(size[2] or " ")
 
 
 def _is_stack(words: Words) -> bool:
-    """Reads the class of TLC's queue. Is it the depth-first one? The others differ only in
-    storage."""
+    """Reads the class of TLC's queue. Is it depth-first? The others differ only in storage."""
     name = words.take()
     if name not in QUEUES:
         raise UsageError(f"{words.flag} does not know `{name}`", suggest_name(name, QUEUES))

@@ -1,5 +1,4 @@
-"""A folder whose `bin/java` runs spectrace in place of TLC, its parser SANY and the PlusCal
-translator.
+"""A folder whose `bin/java` runs spectrace in place of TLC, its parser SANY and `pcal.trans`.
 
 The TLA+ extension of VS Code and many scripts start these tools through `java`, but let the user
 choose the Java home. `spectrace tlc --java-home` makes one whose `java` is a shell script. That

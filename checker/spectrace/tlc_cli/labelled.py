@@ -43,6 +43,8 @@ def _add_labels(model: Model) -> Model:
     label = Variable("label", len(model.variables))
     actions: list[Action] = []
 
+    # The next-state relation is a tree of disjunctions and `\E`. Its leaves are the actions, in the
+    # order of `model.actions`, and the operands of each are its body and then its arguments.
     def mark(term: Term) -> Term:
         if term.kind is Kind.OR:
             return with_operands(term, map(mark, term.operands))
@@ -69,8 +71,7 @@ def _add_labels(model: Model) -> Model:
 
 
 class LabelledSearch:
-    """Repeats a search for up to `max_states` states. The arguments of all actions must be
-    constant.
+    """Repeats a search for up to `max_states` states. Action arguments must be constant.
 
     Raises NotCompilable and MemoryLimitExceeded.
     """
@@ -99,22 +100,22 @@ class LabelledSearch:
                 self.machine.optimise()
 
     def read_ids(self, states: slice | Array) -> Array:
-        """Returns a row for each of these states: the id of each variable's value, and the
-        label's."""
+        """Returns a row for each state: the id of each variable's value, then the label's."""
         ids = self.search.partition.rows()[states, self.machine.key_words :].copy().view(np.uint32)
         return ids[:, list(self.machine.layout.places)]
 
     def take_edges(self) -> Array:
         """Removes the edges of the last slice, and returns their sources, targets and label ids."""
+        # A record has the numbers of the source and the target, and then the ids of the target's
+        # variables. `places` has the column of each variable, and the label is the last.
         records = np.concatenate(self.search.edges).view(np.uint32)
         self.search.edges.clear()
-        self.search.memory += records.nbytes
+        self.search.memory += records.nbytes  # the search had deducted them from its budget
         edges = records[records[:, 1] != NO_PARENT]  # such a target is beyond the limit
         return np.asarray(edges[:, [0, 1, 2 + self.machine.layout.places[-1]]].T, np.int64)
 
     def show(self, values: Sequence[int]) -> list[str] | None:
-        """Returns the text of each value, given by its id, on one line; None if too long or too
-        deep."""
+        """Returns a line of text for each value's id; None if one is too long or too deep."""
         ids = array("I", values)
         size = SCALARS.write_lines(self._context.address, *ids.buffer_info())
         *lines, _ = decode_text(ctypes.string_at(self._context.words[h.STACK], size)).split("\n")

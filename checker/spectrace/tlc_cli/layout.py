@@ -1,8 +1,8 @@
 """Breaks the text of a value into lines where TLC does, so that `spectrace tlc` prints the same.
 
 A part that fits stays on its line. A set, tuple, record or function that does not gets a line for
-each item, and a value that does not fit beside its key goes below it. With a width of 30, `[id |->
-1, log |-> <<"put", "get", "cas">>]` becomes
+each item, and a value that does not fit beside its key goes below it. With a width of 30,
+`[id |-> 1, log |-> <<"put", "get", "cas">>]` becomes
 
     [ id |-> 1,
       log |->
@@ -78,6 +78,7 @@ def _lay_out(text: str, width: int, following: int) -> list[str]:
     arrow = ARROWS.get(bracket)
     width -= len(opening)
     lines: list[str] = []
+    # In a record or a function, keys and values alternate.
     values = range(1, len(items), 2) if arrow else range(len(items))
     for index in values:
         value = items[index]

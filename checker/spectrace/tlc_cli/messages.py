@@ -121,8 +121,7 @@ class MessageWriter:
 
     @contextmanager
     def warn_if_slow(self, work: str) -> Iterator[None]:
-        """Warns if the block takes long. It encloses work that Python does in place of machine
-        code."""
+        """Warns if the block, in which Python does the work of machine code, takes long."""
         started = time.process_time()
         yield
         if (seconds := time.process_time() - started) > SLOW_SECONDS:

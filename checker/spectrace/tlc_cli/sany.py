@@ -25,7 +25,7 @@ from spectrace.tlc_cli.diagnose import is_syntax_error
 from spectrace.tlc_cli.traces import format_span, name_module
 
 FAILURE = 255
-ESCALATED_IN_PARSING = 2
+ESCALATED_IN_PARSING = 2  # -messagesAsErrors has made an error of a warning about PlusCal
 SEMANTIC_FAILURE = 4  # only with -error-codes: otherwise SANY ends with 0
 USAGE = """\
 usage: spectrace tlc --parse [-error-codes] [-s] [-l] [-suppressMessages CODES]
@@ -183,8 +183,7 @@ def _list_warnings(loader: ModuleLoader) -> Iterator[Diagnostic]:
 
 
 def _check_translation(source: Source) -> Iterator[Diagnostic]:
-    """Yields a warning if a PlusCal algorithm or its translation has changed since it was
-    translated.
+    """Yields a warning if a PlusCal algorithm or its translation was edited afterwards.
 
     The editor relies on these words to ask before it overwrites an edited translation.
     """

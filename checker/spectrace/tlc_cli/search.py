@@ -1,5 +1,4 @@
-"""The model checking of `spectrace tlc`: runs our search, and writes what TLC would, in TLC's
-order.
+"""The model checking of `spectrace tlc`: runs our search, and writes what TLC would, in order.
 
 The search is that of `spectrace check`. The spec's own output, as from `Print`, is *held*
 (`session.held`) at first, because TLC prints its count of the initial states before the output of
@@ -92,8 +91,7 @@ class Search:
         self._progress: Progress | None = None
 
     def run(self) -> int:
-        """Loads the model, searches and reports. Returns the exit code, and raises what `check`
-        does."""
+        """Loads, searches and reports. Returns the exit code, and raises as `check` does."""
         session = self.session
         threads = self.options.threads
         workers = f"{threads} worker{'' if threads == 1 else 's'}"
@@ -115,13 +113,16 @@ class Search:
             result, report = self._search(model)
             if self.settings.continues and _can_continue(report):
                 result, report = self._continue(model, pristine, result, report)
-        except AssumptionFails as error:  # `_PERIODIC` is evaluated after a report of progress
+        except AssumptionFails as error:
+            # The configuration's `_PERIODIC` formula is evaluated after a report of progress, and
+            # fails like an assumption.
             if self._progress is None:
                 raise
             return self._conclude_periodic(error, self._progress)
         return self._conclude(result, report)
 
     def _search(self, model: TlaModel) -> tuple[Result, TlaReport]:
+        """Runs one search. If it cannot be saved, it is run without checkpoints."""
         try:
             result = check_model(model, self.options, self.session.end)
         except UsageError as error:
@@ -162,7 +163,7 @@ class Search:
                 session.write_failure(failure)
             model = model.drop_safety(failure.formula.name)
             session.opened = model.opened
-            session.set_quiet(has_all)
+            session.set_quiet(has_all)  # the listing has printed all of the spec's output
             result, report = self._search(model)
         if not has_all:
             self.writer.write(Code.GENERAL, NOT_ALL_SHOWN)
@@ -185,8 +186,7 @@ class Search:
         return stopped_by in (None, StopCause.EXIT)
 
     def _list_violations(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
-        """Returns the violations for `-continue`, and the limit that stopped the search for
-        them."""
+        """Returns the violations for `-continue`, and the limit that has ended their search."""
         inspector = Inspector(evaluator.model, evaluator)
         if inspector.is_repeatable() and not self._ends_soon(evaluator.copy(quiet=True)):
             from spectrace.tlc_cli.violations import NotCompilable, list_violations
@@ -200,8 +200,7 @@ class Search:
             return self._list_with_reference(evaluator)
 
     def _ends_soon(self, evaluator: Evaluator) -> bool:
-        """Does the interpreter finish the pass in a short trial? Then nothing needs to be
-        compiled."""
+        """Does the interpreter finish the pass in a short trial, which saves compiling?"""
         with CpuMeter(TRIAL_SECONDS, evaluator.statistics).running():
             stopped_by = self._list_with_reference(evaluator)[1]
         if stopped_by == StopCause.INTERRUPT:
@@ -259,6 +258,8 @@ class Search:
                 self.session.release_output()
         if self._has_counted_initial and self.session.is_progress_due():
             generated = statistics.initial + progress.transitions
+            # `progress.depth` is the level being expanded, counted from 0. TLC counts from 1, and
+            # names the level of the new states.
             self._write_progress(progress.depth + 2, generated, progress.distinct)
 
     def _write_progress(
@@ -274,13 +275,13 @@ class Search:
         self.writer.write(Code.PROGRESS, text)
 
     def _conclude(self, result: Result, report: TlaReport) -> int:
-        """Writes all that follows a search, from its verdict to its counts, and returns the exit
-        code."""
+        """Writes all that follows a search, from verdict to counts. Returns the exit code."""
         self.session.release_output()
         writer = self.writer
         failure = report.failure
         has_temporal = bool(report.model.temporal_properties) and result.stopped_by is None
-        if failure and failure.bad_prefix:  # TLC finds it during its search
+        # A finite prefix already violates the temporal property, so TLC finds it during its search.
+        if failure and failure.bad_prefix:
             failure = replace(failure, behaviour=failure.bad_prefix)
             has_temporal = False
         generated = result.generated_states or 0
@@ -357,6 +358,8 @@ class Search:
 
     def _write_stop(self, result: Result) -> int:
         assert result.stopped_by
+        # A search that was saved says "--resume FOLDER continues the search". TLC's flag is
+        # -recover.
         flag, _, rest = result.message.partition(" ")
         if flag != "--resume":
             return self.session.write_stop(result.stopped_by, result.message)

@@ -83,6 +83,7 @@ class Session(TlaLoader):
         self._printed = 0  # lines
         self._batch: list[str] = []
         self._flushing = threading.Lock()
+        # Each message first flushes the spec's output, which keeps the two in order.
         self._emit = writer.emit
         writer.emit = self._emit_message
         self._next_progress = time.monotonic() + FIRST_PROGRESS_SECONDS

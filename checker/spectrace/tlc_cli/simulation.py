@@ -40,7 +40,7 @@ class Walks:
         self.writer = session.writer
         self.seed = session.seed
         self.workers = settings.workers or count_cores()
-        # Each of TLC's workers counts its walks only after the first.
+        # `num=` is for each of TLC's workers, and each makes at least one walk.
         traces = None if settings.traces is None else max(settings.traces, 1) * self.workers
         self.options = WalkOptions(
             self.seed % 2**64,
@@ -57,8 +57,7 @@ class Walks:
         )
 
     def run(self) -> int:
-        """Loads the model, walks and reports. Returns the exit code, and raises what `simulate`
-        does."""
+        """Loads, walks and reports. Returns the exit code, and raises as `simulate` does."""
         session = self.session
         workers = format_count(self.workers, "worker")
         text = f"Running Random Simulation with seed {self.seed} with {workers}."
@@ -88,8 +87,7 @@ class Walks:
         }
 
     def _write_initial(self) -> None:
-        """Writes the count of initial states once, and then the spec's output that has waited for
-        it."""
+        """Writes the count of initial states once, and then the spec's output held for it."""
         if self.session.held is not None:
             count = self.session.evaluator.statistics.distinct_initial
             self.session.write_initial(count, count)

@@ -1,8 +1,9 @@
 """`spectrace tlc -dumpTrace`: writes a counterexample to a file, in one of TLC's formats.
 
-Most of them write one value of TLA+, a graph: `state` is a set of numbered states, and `action` a
-set of triples of a state, an action and the next state. Postconditions can read the same value. In
-Python, a record of TLA+ is a `Function`, a set a `frozenset`, and a sequence a `tuple`.
+The formats `tla`, `json` and `tlc` contain one value of TLA+, a graph: `state` is a set of numbered
+states, and `action` a set of triples of a state, an action and the next state. Postconditions can
+read the same value. The other formats show parts of it. In Python, a record of TLA+ is a
+`Function`, a set a `frozenset`, and a sequence a `tuple`.
 """
 
 from __future__ import annotations
@@ -54,6 +55,7 @@ class Counterexample:
             records.pop()
         self.records = tuple(records)
         self.nodes = list(enumerate(records, 1))
+        # The extra target closes a cycle. Without one there is no step for it, and `zip` drops it.
         targets = [*self.nodes[1:], self.nodes[behaviour.loop or 0]]
         self.edges = list(zip(self.nodes, map(self._describe, steps), targets, strict=False))
         self.graph = Function(action=frozenset(self.edges), state=frozenset(self.nodes))

@@ -63,6 +63,8 @@ class TracePrinter:
     def list_messages(self, behaviour: Behaviour) -> Iterator[Message]:
         states = behaviour.states
         labels = self.list_labels(behaviour)
+        # The index of the state to which the behaviour returns: the last one if it ends by
+        # stuttering, and None if it is finite.
         loop = behaviour.loop
         is_cycle = loop is not None and loop < len(behaviour.steps)
         count = len(states) - is_cycle  # a cycle ends in a state that is shown already
@@ -95,8 +97,7 @@ class TracePrinter:
         return {variables[index].name: state[index] for index in self.model.comparison_order}
 
     def format_state(self, state: State) -> str:
-        """Formats a state's variables, each with a line break at its end. A missing value is
-        `null`."""
+        """Formats a state's variables, each with a line break. A missing value is `null`."""
         return self.format_values(self.name_values(state), {})
 
     def format_values(self, values: Values, before: Values) -> str:

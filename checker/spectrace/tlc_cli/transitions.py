@@ -90,6 +90,7 @@ class Repetition:
                 yield source, level, node, self._insert(self._expand(node, level), level + 1)
 
     def _insert(self, successors: Iterator[Successor], level: int) -> list[Transition]:
+        """Numbers and queues the new states among the successors, and returns the transitions."""
         numbers = self.numbers
         transitions: list[Transition] = []
         self._update_statistics(level - 1)
@@ -198,6 +199,7 @@ class NativeRepetition(Repetition):
 
         super().__init__(report)
         model = self.model
+        # No violation has ended the search early, so nothing needs to be checked again.
         if report.failure is None or report.failure.kind in ("temporal_property", "postcondition"):
             model = replace(model, invariants=(), action_properties=(), check_deadlock=False)
         self._labelled = LabelledSearch(model, self.evaluator, self._max_states)
@@ -207,8 +209,9 @@ class NativeRepetition(Repetition):
         import numpy as np
 
         labelled = self._labelled
+        # Record each edge with its whole target state, since that has the label.
         labelled.search.edge_words = 1 + labelled.machine.state_words
-        levels: list[int] = []
+        levels: list[int] = []  # by the engine's numbers of states, which begin at 0
         for found in labelled.run_slices():
             new = dict(enumerate(labelled.read_ids(found)[:, :-1].tolist(), found.start + 1))
             if not levels:
@@ -216,6 +219,7 @@ class NativeRepetition(Repetition):
                 yield 0, 0, None, [(number, node, None) for number, node in new.items()]
             sources, targets, labels = labelled.take_edges()
             numbers = (targets + 1).tolist()
+            # `pop` gives a new state only to the first edge that reaches it.
             steps = list(zip(numbers, map(new.pop, numbers, repeat(None)), labels.tolist()))
             for parent in labelled.search.partition.parent_ids()[len(levels) :].tolist():
                 levels.append(levels[parent] + 1)

@@ -37,6 +37,7 @@ HELP = """usage: spectrace tlc --translate [FLAG]... FILE
   -nocfg, -noold            write no .cfg, and no copy of the old file
   -unixEOL                  end all lines with LF"""
 _LINE = re.compile(r"[^\r\n]*(?:\r\n|\r|\n)|[^\r\n]+")
+# The checksums in a line BEGIN or END TRANSLATION, in the forms that translators have written.
 _CHECKSUMS = re.compile(
     r' *(?:\( *ch(?:ec)?ksum(?=.*").*(?:"|STRING) *\)|- the hash of the .*-\w+)', re.I
 )
@@ -115,6 +116,7 @@ def _insert(module: _TextFile, gap: markers.Gap, lines: list[str]) -> None:
     """Puts the translation into the module, with a checksum by which later edits are noticed."""
     # The sum of the algorithm depends on the official translator's syntax tree, so it is left open.
     sums = f' (chksum(pcal) \\in STRING /\\ chksum(tla) = "{markers.sum_translation(lines)}")'
+    # `gap` has the lines between the two markers, or else the place for new ones.
     if gap.has_markers:
         for index in (gap.start - 1, gap.end):
             new = sums if markers.TRANSLATION_SUM.search(module.lines[index]) else ""

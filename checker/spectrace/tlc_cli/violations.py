@@ -32,8 +32,7 @@ from spectrace.core.tla.semantics.values import State
 def list_violations(
     evaluator: Evaluator, limits: Limits, depth_first: bool = False
 ) -> tuple[list[Failure], str | None]:
-    """Returns the violations up to a deadlock or an error, and the limit that has stopped the
-    search.
+    """Returns the violations up to a deadlock or an error, and the limit that was reached.
 
     The steps of the model must be repeatable. Raises NotCompilable.
     """
@@ -66,6 +65,7 @@ def _replay(exploration: TlaExploration) -> Iterator[Failure]:
 
     for source, position, field in search.violations:
         path = Behaviour(initial[position]) if source < 0 else retrace(source, position)
+        # For `TLCGet("level")`, an action property is evaluated at the level of its step's source.
         evaluator.level = path.level - (field != INVARIANT)
         if field == INVARIANT:
             failure = inspector.check("invariant", model.invariants, path.last)

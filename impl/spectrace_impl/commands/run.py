@@ -123,6 +123,7 @@ def command(
         keywords["faults"] = parse_rates(keywords["faults"])
         keywords["timers"] = parse_timers(keywords["timers"])
         result = run(**keywords, sizes=definitions)
+        # A flag that has no effect in this kind of run is listed as not checked.
         idle = list_idle([("--record-size", record_size != RECORD_SIZE, "real nodes")])
         result.omissions += mark_intended(idle, keywords.get("not_checked", ()), DeclaredIn.FLAG)
         return printer.print(result, aside)
@@ -162,6 +163,7 @@ def command(
     defaults = {"seed": 0, "workload": "store"}
     idle = list_idle((f"--{n}", keywords.get(n, x) != x, "--simulate") for n, x in defaults.items())
     entries = [] if summary.exit else summary.check.not_checked + idle
+    # With --no-check, all that was not checked counts as intended.
     declared = keywords.get("not_checked", ()) if options.check else [x.title for x in entries]
     entries = mark_intended(entries, declared, DeclaredIn.FLAG)
     fails_strictly = keywords["strict"] and not all(entry.intended for entry in entries)

@@ -109,6 +109,8 @@ def load_candidate(given: str, instance: str | None, sizes: Mapping[str, Size]) 
         spec = given
         name = ""
     model = model_of(spec)
+    # The settings may name another spec that stands in for this one. It is looked for beside the
+    # user's spec first.
     other = protocol_for(model, read_run_file(model)).compared_as
     if other and not (name or instance):
         given = f"{spec} (as {other})"

@@ -62,6 +62,7 @@ class MeasuredCluster(Simulator):
             FaultRates(loss=LOSS if condition == "loss" else 0.0, delay=DELAY),
         )
         self.condition = condition
+        # Each message then takes exactly one delay and a sync none, so latencies count rounds.
         self.equal_delays = condition == "one_client"
         self.machines: dict[str, list[SimulatedNode]] = {}
         for node in self.nodes.values():
@@ -126,7 +127,8 @@ class MeasuredCluster(Simulator):
         elif ready.request or ready.name in self.begins:
             for_request = True
         else:
-            # A timer's step is overhead; an eager step counts like the step before it
+            # A timer's step is overhead. One that follows at once (`Simulator.work` passes
+            # work=False) counts like the step before it.
             for_request = not work and name in self.for_request
         if for_request:
             self.for_request.add(name)
@@ -174,7 +176,7 @@ class MeasuredCluster(Simulator):
         return self.rng.choice(reporting or followers)
 
     def _reports_failure(self, node: SimulatedNode) -> bool:
-        """Is the action by which the spec reports a failure enabled at this node?"""
+        """Is the action enabled that the settings name as `fails`, the last step of a node?"""
         if not node.core:
             return False
         action = node.core.process.spontaneous.get(str(self.plan.protocol.fails))

@@ -35,6 +35,7 @@ class ProtocolFamily:
 
 REQUESTS = ProtocolFamily("requests")
 FAMILIES = {  # names of operations → the family of the protocols that have them
+    # Registers have the name of `REQUESTS`, so that they share its tables.
     ("read", "write"): ProtocolFamily("requests", ("full_load", "stops")),
     ("acquire",): ProtocolFamily("locks", ("stops",)),
     ("commit",): ProtocolFamily("transactions", ("full_load", "stops"), False),

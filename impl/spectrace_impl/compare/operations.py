@@ -69,6 +69,7 @@ class OperationCluster(MeasuredCluster):
         self.begins = frozenset(
             name for operation in self.operations.values() for name in operation.begins
         )
+        # The actions whose timers end with the measurement. Locks must still be released then.
         self.request_actions = {
             operation.begins[0] for name, operation in self.operations.items() if name != "release"
         }
@@ -105,6 +106,7 @@ class OperationCluster(MeasuredCluster):
                 self._record_finish(name, self.pending.pop(key), result)
 
     def _record_finish(self, name: str, began: float, result: Any) -> None:
+        """Records the latency of an operation that has ended, and the silence before that."""
         if self.begun is not None and began >= self.begun and name != "release":
             others = [start for (_, kind), start in self.pending.items() if kind != "release"]
             since = max(self.last_end, min([began, *others]))
@@ -119,6 +121,7 @@ class OperationCluster(MeasuredCluster):
             super()._expire(node, name, number, *arguments)
 
     def inject_fault(self) -> None:
+        # The fault is meant for the lock's holder, so wait until there is one.
         if self.condition == "node_stops" and "acquire" in self.operations and self.holder is None:
             self.after(DELAY, self.inject_fault)
         else:

@@ -136,17 +136,18 @@ class StoreCluster(MeasuredCluster):
         # For each role, its machines: those that accept commands, and those that execute them if
         # they are others.
         self.roles = [accept] if set(execute) <= set(accept) else [accept, execute]
+        # For each node, the commands that have arrived while it was writing to its disk.
         self.queues: dict[str, deque[Callable[[], None]]] = {name: deque() for name in self.nodes}
         self.closed_loop = condition in CLIENTS
         self.length = ARRIVAL_TIMES.get(condition, ARRIVAL_TIME) * DELAY
         self.idle: deque[LoadClient] = deque()
         # arrival times of the requests that wait for a free client
         self.arrived: deque[float] = deque()
-        self.warm = False
+        self.warm = False  # is the warm-up over?
         self.survived = -1  # machines stopped so far, not counting the latest
         self.stopped = 0.0  # the time of the latest stop
         self.served_since = True  # whether a request that arrived after it was answered
-        self.written = 0
+        self.written = 0  # counts the requests, to make each written value unique
         self.latencies: dict[str, list[float]] = defaultdict(list)
         self.answers = 0
         self.last_answer = 0.0
@@ -272,7 +273,7 @@ class StoreCluster(MeasuredCluster):
 
     def record_answer(self, client: LoadClient, operation: ClientOperation, machine: str) -> None:
         """Records the answer that a client got, and gives it its next request."""
-        if self.last_server is None:
+        if self.last_server is None:  # the first answer of the run
             self.after(WARM_UP * DELAY, self._end_warm_up)
         self.last_server = machine
         if client.arrived >= self.stopped:
@@ -296,7 +297,11 @@ class StoreCluster(MeasuredCluster):
         answer: Callable[[Any], None],
         refuse: Callable[[], None],
     ) -> None:
-        """A command arrives at a machine."""
+        """Gives a command that has arrived at a machine to the nodes there.
+
+        Nodes that accept commands queue it. Those that only execute commands get it at once, so
+        that they can answer.
+        """
         nodes = [n for n in self.machines[machine] if n.core and n.replica]
         accepting = [n for n in nodes if n.replica and n.replica.accepts]
         for node in nodes:

@@ -193,6 +193,7 @@ def _format_table(cells: list[list[str]]) -> list[str]:
     if cells[0][-1] != DIFFERENCES:
         return lines
     claims = [f"    {row[0]}: {row[-1]}" for row in cells[1:] if row[-1]]
+    # A table that fits has one line for each row. Without any claim, the column is dropped.
     if claims and len(lines) == len(cells):
         return lines
     return [*fit_table([row[:-1] for row in cells], keys=1), *claims]

@@ -3,9 +3,9 @@
 The metrics are its length, its states, the faults that its properties tolerate, and whether it is
 proved for any size.
 
-The tolerated faults are found by model checking an instance in which all processes may stop, or
-crash and restart. A property that breaks there is checked again with 1, 2, … faults of a single
-kind of process.
+The tolerated faults are found by model checking an instance in which all processes may stop, and
+one in which each kind of process may crash and restart `CRASHES` times. A property that breaks
+there is checked again with 1, 2, … faults of a single kind of process.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from spectrace.experiments.sweeps.kind import format_value
 EXPLORE_SECONDS = 30.0  # seconds for one exploration
 TOTAL_SECONDS = 120.0  # seconds for all of them
 PROOF_SECONDS = 20.0  # seconds for the proof
-CRASHES = 2  # crashes tried for each kind of process; a process can crash any number of times
+CRASHES = 2  # tried for each kind of process. Unlike stops, crashes have no natural maximum
 
 
 class Tolerance(msgspec.Struct):
@@ -92,6 +92,8 @@ class ToleranceSearch:
 
     def run(self) -> Iterator[Tolerance]:
         model = self.model
+        # A temporal property that an instance asks for by name is checked in such an instance, and
+        # only with stops. All other properties share one instance.
         on_request = {name for d in model.instances.values() for name in d.asks}
         instance_for = {
             t.name: find_holding_instance(model, t.name, self.preferred)
@@ -127,6 +129,7 @@ class ToleranceSearch:
         )
         while unchecked:
             result = self._explore(name, fault, most, unchecked)
+            # The search was too large, so try it with a single crash of each kind.
             if result is None and fault == "crash" and max(most.values()) > 1:
                 most = dict.fromkeys(most, 1)
                 continue

@@ -22,7 +22,8 @@ def find_blocked(state: dict[str, Any]) -> list[int]:
     done = state["done"]
     known = state["known"]
     votes = state["votes"]
-    # Replica r owns the instances r, r + n, r + 2n, …, where n is the number of replicas.
+    # Replica r owns the instances r, r + n, r + 2n, …, where n is the number of replicas. Of these,
+    # `done[r]` are executed here, and `known[r]` known. The first field of a vote is its status.
     upcoming = sorted(
         replica + len(done) * row
         for replica in done

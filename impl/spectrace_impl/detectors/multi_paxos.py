@@ -20,7 +20,7 @@ from spectrace_impl.runtime.detector import Detector
 from spectrace_impl.runtime.protocol import Snapshot
 
 MAX_RESENT = 64  # open proposals that a leader repeats at once
-TOLD = 512  # decisions in a reply to `Ask`
+TOLD = 512  # decisions in a reply to `Ask`, as `told` in the settings
 
 
 def pulse(state: dict[str, Any]) -> Any:
@@ -42,6 +42,7 @@ def pulses_of(process: str, pulses: dict[Any, Any]) -> list[Any]:
 
 def open_slots(state: dict[str, Any]) -> Any:
     """The slots whose proposals are not known to be chosen, in order."""
+    # `other` gives the keys in this range whose value is not None.
     return state["entries"].other(None, 0, state["next"] - 1)
 
 
@@ -110,7 +111,10 @@ def is_superseded(now: Snapshot) -> bool:
 
 
 def outbid(now: Snapshot, me: Any, proposers: tuple[Any, ...]) -> list[dict[str, Any]]:
-    """Enough attempts of `Begin` to pass the acceptors' promises, as they ignore lower ballots."""
+    """Returns enough attempts of `Begin` to pass the ballots that the acceptors have promised.
+
+    The first ballot of a proposer is its own number, and each `Begin` adds the number of proposers.
+    """
     promised: int = max(pulses_of("Acceptor", now.pulses), default=-1)
     ballot: int = me - len(proposers) if now.state["ballot"] is None else now.state["ballot"]
     return [{}] * max(1, (promised - ballot) // len(proposers) + 1)

@@ -25,6 +25,8 @@ class Status(NamedTuple):
 
 
 def pulse(state: dict[str, Any]) -> Status:
+    # The first field of a transaction is its *zxid*, a pair of an epoch and a counter. A leader's
+    # `stage` says how far each server has got in joining it, from "absent" to "active".
     zxid = state["history"][-1].values[0].values if state["history"] else (0, 0)
     return Status(
         [state["current_epoch"], "active" in state["stage"].values(), *zxid],
@@ -63,6 +65,7 @@ DETECTOR = Detector(
     pulse=pulse,
     unless={"Elect": has_leader},
     choose={"Elect": lambda now, me, servers: [{"l": find_best(now, me)}]},
+    # A server that does not lead ignores FOLLOWERINFO, so that must not put off its own election.
     resets_if={
         "Elect": lambda name, state: name != "on FOLLOWERINFO" or bool(pulse(state).followers)
     },

@@ -93,6 +93,7 @@ class Library(ABC):
         self.module = module
         self.victims: WeakSet[Any] = WeakSet()
         """The connections whose statement was cancelled to end a deadlock."""
+        # For each connection, the number of the thread that has to roll it back, if any.
         self._users: WeakKeyDictionary[Any, int | None] = WeakKeyDictionary()
         self._servers: dict[tuple[str, int], Server] = {}
 
@@ -117,8 +118,7 @@ class Library(ABC):
             server.close()
 
     def note_user(self, connection: Any, task: Task) -> None:
-        """Notes which thread uses a connection, to roll back what it leaves open after the
-        schedule."""
+        """Notes which thread uses a connection, to roll back later what that leaves open."""
         self.victims.discard(connection)
         if not connection.closed:
             task.scheduler.findings.backends.add(connection.info.backend_pid)
@@ -222,8 +222,7 @@ class Server(ABC):
         return pid in self._find_victims(self._settle())
 
     def _settle(self) -> Waits:
-        """Polls until each pending statement is answered or blocked by the code. Returns the
-        waits."""
+        """Polls until each pending statement is answered or blocked, and returns the waits."""
         previous = None
         while True:
             with deferring_interrupt():  # asyncpg can crash if it is interrupted while it reads
@@ -255,7 +254,11 @@ class Server(ABC):
         return waits
 
     def _find_victims(self, waits: Waits) -> set[int]:
-        """Returns the backends in cycles that no other order of the queue for a lock can end."""
+        """Returns the backends in cycles that no other order of the queue for a lock can end.
+
+        A backend also counts as blocked by those that are ahead of it in the queue for the same
+        lock. The server can reorder them, so those edges are left out.
+        """
         if not _find_cycles(waits):
             return set()
         wanted = self._ask(ASK_WANTED_LOCKS)

@@ -76,10 +76,9 @@ class _Backend:
 
 
 class _AsyncServer(Server):
-    """The `Server` for async libraries. `pending` has jobs, each with the `RoundTrips` of its
-    loop."""
+    """The `Server` for async libraries. `pending` has pairs of `RoundTrips` and a job."""
 
-    _model: _Backend
+    _model: _Backend  # the monitor connects to the same server, with the same credentials
 
     def _open_monitor(self, opened: ExitStack) -> Callable[[str], Any]:
         return self._model.open_monitor(opened)
@@ -224,6 +223,7 @@ class _Asyncpg(_Client):
 
         deadlock = partial(self._module.DeadlockDetectedError, DEADLOCK_TEXT)
         monitor, pid = partial(self._open_monitor, connection), protocol.get_server_pid()
+        # The timeout is the last parameter of these methods of the protocol.
         given = kwargs["timeout"] if "timeout" in kwargs else args[-1]
         timeout = (
             None if given is self._module.protocol.NO_TIMEOUT else protocol._get_timeout(given)

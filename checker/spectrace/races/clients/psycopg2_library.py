@@ -83,8 +83,7 @@ class _Psycopg2(Library):
         return self._run(task, connection, text, run)
 
     def _commit_later(self, connection: Any, statement: Callable[[], Any]) -> Any:
-        """Runs an autocommit write between BEGIN and COMMIT, so that threads can switch before
-        COMMIT."""
+        """Runs an autocommit write between BEGIN and COMMIT, with a switch before COMMIT."""
         if connection.info.transaction_status != IDLE:
             return statement()
         send = partial(self._execute, self.module.extensions.cursor(connection))
@@ -135,6 +134,10 @@ class _Psycopg2(Library):
     def _run(
         self, task: Task, connection: Any, text: str | None, statement: Callable[[], Any]
     ) -> Any:
+        """Runs a statement between two switches. text: None if it has made its own before it.
+
+        The victim of a deadlock was cancelled, and gets the error that the server would have sent.
+        """
         self.note_user(connection, task)
         if text is not None:
             note_statement(connection, text)

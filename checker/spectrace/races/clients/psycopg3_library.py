@@ -87,7 +87,8 @@ class Psycopg(Library):
         if task is None or connection.closed:
             return original(connection, steps, *args, **kwargs)
         self.note_user(connection, task)
-        # Further switches inside the lock of the connection would only dilute the search.
+        # psycopg has just taken the connection's lock, which was a switch. If there was no point
+        # since, another one before the statement would only dilute the search.
         has_switched, task.acquired_at = task.acquired_at == task.points, -1
         if text := describe_steps(connection, steps):
             note_statement(connection, text)
@@ -125,6 +126,7 @@ class Psycopg(Library):
             raise
 
     def _supervise(self, connection: Any, steps: Any) -> Generator[Any, Any, Any]:
+        """Passes on all that `steps` yields, but awaits each answer in the scheduler first."""
         try:
             wanted = next(steps)
             while True:
@@ -143,8 +145,7 @@ def is_autocommit_write(connection: Any, steps: Any) -> bool:
 
 
 def describe_steps(connection: Any, steps: Any) -> str | None:
-    """Returns the statement that a generator will send, or None if other sessions cannot
-    notice it."""
+    """Returns the statement that a generator will send; None if no other session can notice."""
     frame = getattr(steps, "gi_frame", None)
     if frame is None or frame.f_code.co_name == "_executemany_gen_no_pipeline":
         return None

@@ -92,8 +92,7 @@ async def _switch_after_reply(trips: RoundTrips, connection: Any) -> None:
 
 
 async def _wait(trips: RoundTrips, connection: Any, job: Job, client: int, timeout: float) -> None:
-    """Lets other calls run while the server blocks the command of the connection with id
-    `client`."""
+    """Lets other calls run while the server blocks a command. client: its connection's id."""
     monitor = copy.copy(connection)  # with its address and credentials, but not its socket
     monitor._reader = monitor._writer = None
     monitor.set_parser(type(connection._parser))

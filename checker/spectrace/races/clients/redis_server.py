@@ -127,8 +127,7 @@ def unpack(packed: Any) -> list[Command]:
 
 
 def describe_commands(commands: list[Command]) -> str:
-    """Returns the commands as text for the report. It is empty if other clients cannot notice
-    them."""
+    """Returns the commands as text for the report; empty if no other client can notice them."""
     return "; ".join(_describe(each) for each in commands if each[0].upper() not in HANDSHAKE)
 
 

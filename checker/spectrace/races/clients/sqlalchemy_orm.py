@@ -51,7 +51,7 @@ def _use_session(original: Any, session: Any, bind: Any, *args: Any, **kwargs: A
             text = "the requests share the one connection of a `StaticPool`"
             note_sharing(text, "give the engine a file or a server, and no `poolclass`")
         for name, used in (("Connection", bind), ("Session", session)):
-            if used is bind.engine:
+            if used is bind.engine:  # an engine is meant to be shared
                 continue
             if transactions.users.get(used, call) is not call and used.in_transaction():
                 text = f"overlapping requests share one `{name}` of SQLAlchemy"

@@ -12,5 +12,6 @@ and one is a write.
     causes.py      picks the conflict that explains a failure
 
 Steps that do not conflict give the same result in either order. So a switch anywhere else can be
-moved forward to the next conflicting access, lock or I/O, and no outcome is lost.
+moved forward to the next conflicting access, lock or I/O, and no outcome is lost. That relies on
+accesses.py to name all that native code touches, which it can only estimate.
 """

@@ -13,8 +13,10 @@ An *access* is an object, a key within it, and whether it is written:
 
 An attribute counts as an item of `__dict__`, since code can reach it in both ways. A call of a
 Python function has no access, as its own instructions are traced. Native code cannot be traced, so
-it is taken to write its object, its arguments and the state of its module. The tables below list
-the exceptions. A name that they lack costs schedules, but hides no race.
+by default it is taken to write its object, its arguments and the state of its module. Most tables
+below list what is known to do less, and a name that they lack only costs schedules. But
+`DEEP_METHODS`, `SEARCHING_METHODS`, `PROCESS_WRITERS`, `UNTRACED` and `SYNCHRONISED` add accesses,
+so a gap in those can hide a race.
 
 Native code also reaches things that no operand names. It may call a native method that it was
 given, as in `map(cache.pop, keys)`, or that it keeps, as a `csv.writer` does. And it reads the
@@ -99,6 +101,7 @@ VIEWS: tuple[type, ...] = (
     types.MappingProxyType,
 )
 DESCRIPTORS = (types.GetSetDescriptorType, types.MemberDescriptorType)
+# The classes of native callables: UNBOUND as `list.append`, BOUND as `rows.append` or `len`.
 UNBOUND = (types.MethodDescriptorType, types.WrapperDescriptorType)
 BOUND = (types.BuiltinFunctionType, types.MethodWrapperType)
 READING_METHODS = {
@@ -138,13 +141,17 @@ class Nature(Enum):
     """What native code can do with the instances of a class."""
 
     CONSTANT = auto()
+    """One of `CONSTANTS`, whose contents cannot be raced for."""
     INSTANCE = auto()
     """The class is written in Python, so all its state is in attributes."""
     TUPLE = auto()
     CONTAINER = auto()
     VIEW = auto()
+    """It shows a dict, so to use it reads that."""
     ITERATOR = auto()
+    """A native iterator. To use it changes it, and reads its sources."""
     NATIVE = auto()
+    """Any other class with native methods or of an extension. Its state counts as one thing."""
 
 
 CONSTANT, INSTANCE, TUPLE, CONTAINER, VIEW, ITERATOR, NATIVE = Nature  # globals are faster
@@ -220,8 +227,7 @@ def sketch_value(access: Access) -> object:
 
 
 def touch_attribute(owner: Any, name: str, writes: bool) -> list[Access]:
-    """Returns the accesses of reading or writing `owner.name`. A read may fall back on the
-    class."""
+    """Returns the accesses of reading or writing `owner.name`, which may be the class's."""
     kind = type(owner)
     nature = _find_nature(owner)
     if nature is not INSTANCE:
@@ -276,8 +282,11 @@ def _has_identity(value: object) -> bool:
 
 
 def touch_by_search(container: Any, wanted: Any) -> list[Access]:
-    """Returns what `wanted in container` reads of the elements. A constant is not compared in
-    depth."""
+    """Returns what `wanted in container` reads of the elements in order to compare them.
+
+    That is nothing if `wanted` is a constant or an instance of a Python class, or is found by its
+    hash.
+    """
     if _find_nature(wanted) in (CONSTANT, INSTANCE) or issubclass(type(container), dict | set):
         return []
     own = touch_contents([wanted], deep=True)
@@ -289,13 +298,14 @@ def touch_contents(
 ) -> list[Access]:
     """The accesses of native code that uses these values.
 
+    writes: it changes the values themselves, but not what they contain.
     deep: it also reads their elements, at any depth, and the attributes of the objects among them.
     fields: it goes on into the values of those attributes.
     """
     accesses: list[Access] = []
     todo = list(values)
     seen: set[int] = set()
-    writes_nested = False
+    writes_nested = False  # true once an iterator applies a function that changes its elements
     for position, value in enumerate(todo):
         nature = _find_nature(value)
         if nature is CONSTANT:
@@ -324,6 +334,7 @@ def touch_contents(
             accesses.append((_find_library(kind.__module__) or value, WHOLE, is_written))
             if is_written or kind is partial:
                 todo += [part for part in gc.get_referents(value) if type(part) in BOUND]
+        # The value's own access is noted. Now queue what native code reaches through it.
         if deep and (nature is INSTANCE or nature is NATIVE):
             accesses.append((_find_attributes(value), WHOLE, False))
             if kind is types.SimpleNamespace or (fields and _is_data(value)):
@@ -340,8 +351,7 @@ def touch_contents(
 
 
 def _is_data(value: object) -> bool:
-    """Are this object's attributes followed? A session's or a logger's lead to most of the
-    process."""
+    """Are this object's attributes followed? A session's or a logger's lead almost anywhere."""
     package = str(type(value).__module__).partition(".")[0]
     is_infrastructure = package in FRAMEWORKS or package in sys.stdlib_module_names
     return _find_nature(value) is INSTANCE and not is_infrastructure and package != "spectrace"
@@ -401,6 +411,7 @@ def touch_by_call(function: Any, arguments: Sequence[Any]) -> list[Access]:
     if kind is partial:
         accesses = touch_by_call(function.func, [*function.args, *arguments])
         return [*accesses, (function.keywords, WHOLE, False)]
+    # A `Replacement` is a built-in function that the test has patched (../patching.py).
     if kind is Replacement and function.__name__ in ("read", "readv") and arguments:
         return [(STREAMS, arguments[0], True), (PROCESS, WHOLE, False)]
     if kind is Replacement:  # other I/O is a switch already
@@ -456,7 +467,8 @@ def _touch_by_function(function: Any, arguments: Sequence[Any]) -> list[Access]:
     """The accesses of a native function, or of a class that makes an instance."""
     is_class = issubclass(type(function), type)
     has_init = is_class and type(function.__init__) is types.FunctionType
-    if has_init and not issubclass(function, (tuple, frozenset, bytes)):  # `__new__` fills these
+    # An `__init__` in Python is traced. But these classes are filled by their native `__new__`.
+    if has_init and not issubclass(function, (tuple, frozenset, bytes)):
         return []
     module, name = function.__module__, function.__name__
     if type(function) in (type, *BOUND) and function in INERT_FUNCTIONS:

@@ -80,6 +80,7 @@ def _list_pairs(touches: Sequence[Touch]) -> Iterator[tuple[tuple[bool, ...], To
                 is_vague = own.kind is ModuleType and own.key is WHOLE
                 is_lock = own.kind is asyncio.Lock  # it orders the calls, but holds no data
                 is_one_sided = own.owner not in on_both_sides
+                # False sorts first, so each of these is a flaw, and the worst comes first.
                 rank = (is_lock, bool(is_routine), is_vague, is_one_sided, not after)
                 yield (rank, other, own) if distance < len(after) else (rank, own, other)
 
@@ -110,9 +111,8 @@ def _name_subject(touch: Touch) -> str:
 
 
 def _describe(touch: Touch) -> str:
-    verb = (
-        "writes" if touch.site else "uses"
-    )  # the text of a statement, such as `open`, may not tell
+    # The text of a statement, such as `open`, may not tell whether it writes.
+    verb = "writes" if touch.site else "uses"
     text = f"{name_lane(touch.lane)} {verb if touch.writes else 'reads'} it"
     file, line = find_source(touch.place.file), touch.place.line
     if file.startswith(OWN_PACKAGE):

@@ -1,5 +1,4 @@
-"""Records the accesses to memory in one schedule of `spectrace.race`, and finds those that
-conflict.
+"""Records the accesses to memory in one schedule of `spectrace.race`, and finds their conflicts.
 
 tracer.py reports each access as an object, a key within it (an attribute, an item, or `WHOLE` for
 all), and its *site*, the instruction that makes it. Later schedules switch threads before the sites
@@ -57,6 +56,7 @@ class Segment:
             return False
         if self.call and earlier.call and self.call is not earlier.call:
             return True
+        # A handover after `earlier` would have brought this thread a higher count of that task.
         return self.clock[earlier.task] <= earlier.clock[earlier.task]
 
 
@@ -79,6 +79,8 @@ Uses = dict[object, dict[tuple[Site, Task, frozenset[object]], Segment]]
 
 
 class Recording:
+    """The accesses of one schedule. Its result is `conflicting`, the sites to switch before."""
+
     def __init__(self) -> None:
         self.conflicting: set[Site] = set()
         self.writers: set[Site] = set()
@@ -86,9 +88,10 @@ class Recording:
         self.touches: list[Touch] = []
         self._objects: dict[int, object] = {}
         self._uses: dict[int, tuple[Uses, Uses, int]] = {}  # reads, writes, and a unique number
+        # The vector clock of each task, lock and queue: the handovers that it has seen, by task.
         self._clocks: dict[object, Counter[Task]] = defaultdict(Counter)
         self._segment: Segment | None = None
-        self._credit = 0
+        self._credit = 0  # how many reference counts the accesses since the last pass have earned
 
     def order(self, source: object, target: object) -> None:
         """Notes that all that `source` has seen precedes what `target` does next.

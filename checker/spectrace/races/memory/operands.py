@@ -87,6 +87,7 @@ def find_depths(code: CodeType, steps: list[dis.Instruction]) -> dict[int, int] 
     """The depth of the stack before each reachable offset; None if the bytecode is inconsistent."""
     positions = {step.offset: position for position, step in enumerate(steps)}
     handlers = vars(dis)["_parse_exception_table"](code)
+    # A handler starts with the exception on the stack, and with `lasti` also the failed offset.
     todo = [(0, 0), *((each.target, each.depth + each.lasti + 1) for each in handlers)]
     depths: dict[int, int] = {}
     while todo:

@@ -49,6 +49,7 @@ class Site:
     """That of the attribute or variable."""
     writes: bool
     is_loop: bool
+    """Is it the head of a `for` loop? Then a thread that passes it is not spinning."""
 
     def list_accesses(self, frame: FrameType, operands: list[Any]) -> list[Access]:
         try:
@@ -173,6 +174,7 @@ def find_sites(code: CodeType, file: str, module: str) -> dict[int, Site]:
         if depths is None or offset not in depths:
             rule, slots = use_unknown, range(0)
         else:
+            # A closure's cell is among the variables. All other operands are on top of the stack.
             end = (step.arg or 0) + 1 if rule is use_cell else variables + depths[offset]
             slots = range(end - count, end)
         is_in_place = step.opname == "BINARY_OP" and step.argrepr.endswith("=")

@@ -46,7 +46,7 @@ from spectrace.races.tasks import FIRST_BACKGROUND, Task, local
 from spectrace.races.tracing import DISABLE, MONITORING, Tracer, invoke
 
 RECORDED_ACCESSES = 50_000
-FEW_ACCESSES = 500  # a schedule with so many is always recorded
+FEW_ACCESSES = 500  # a schedule with at most so many does not count towards that budget
 MAX_ACCESSES = 2_000_000  # of one schedule, up to which tracing does not count as a hang
 SPIN_PERIOD, SPIN_WINDOW = 32, 12  # of so many points in a row, the last ones are compared
 LONG_STRETCH, STRETCH_WINDOW = 2_000, 40  # the same for accesses that are no points
@@ -82,9 +82,11 @@ class AccessTracer(Tracer):
         self._sites: dict[int, dict[int, Site]] = {}  # by the id of the code
         self._has_switch: dict[int, bool] = {}  # the same
         self._unattributed: set[int] = set()  # sites with unknown accesses, which always switch
-        self._native_calls: set[Site] = set()
+        self._native_calls: set[Site] = set()  # the sites that have called a native function
         self._paths: set[object] = set()  # of all schedules so far
         self._path: dict[int, set[object]] = {}  # of each thread in this schedule
+        # The accesses that count towards RECORDED_ACCESSES, those of this schedule, and the points
+        # that the thread `_last` has passed in a row.
         self._recorded = self._accesses = self._streak = 0
         self._overhead = 0  # the accesses of this schedule that only serve the scheduler
         self._last: Task | None = None
@@ -105,6 +107,7 @@ class AccessTracer(Tracer):
         try:
             yield recording
         finally:
+            # The threads that the code has started are interchangeable, so they share one number.
             paths = {(min(x, FIRST_BACKGROUND), frozenset(path)) for x, path in self._path.items()}
             if recording:
                 recording.release_all()
@@ -236,18 +239,22 @@ class AccessTracer(Tracer):
             self._native_calls.add(site)
         elif site.is_loop:
             self._states.clear()
+        # From here on, `is_unknown` says that the site needs a switch although no conflict shows.
         if site.rule is sites.leave:
             is_unknown = self._returns_to_conflict(frame)
         elif not self.sees_all:
             is_unknown |= site.rule in (sites.call, sites.call_unpacked)
         if not (accesses or is_unknown):
             return True
+        # What the standard library does for the scheduler is no part of the code. That takes a look
+        # at the stack, so plain reads are not asked.
         if (writes or is_switch or is_unknown) and _serves_machinery(frame):
             return True
         if is_unknown and self.sees_all:
             self._unattributed.add(site.number)
             if any(access is TOO_LARGE for access in accesses):
                 self.large_value = site.place
+        # `is_spinning` is asked only at points, and a loop may have none yet.
         if self._accesses % LONG_STRETCH >= LONG_STRETCH - STRETCH_WINDOW and not is_switch:
             self._look_for_spin(site, frame)
         if is_switch:
@@ -290,14 +297,13 @@ class AccessTracer(Tracer):
         if not task.visit and self._streak < MAX_STREAK:  # I/O or a queue may have made progress
             self._states.clear()
             return False
-        self._is_spinning &= bool(self._states)
+        self._is_spinning &= bool(self._states)  # any progress has emptied them
         if not self._is_spinning and self._streak % SPIN_PERIOD >= SPIN_PERIOD - SPIN_WINDOW:
             self._is_spinning = self._repeats_state(sys._getframe(1))
         return self._is_spinning
 
     def _repeats_state(self, frame: FrameType) -> bool:
-        """Notes the thread's local variables. Has it had the same before, and is it in a `while`
-        loop?"""
+        """Notes the thread's local variables. Has it had them before, in a `while` loop?"""
         known = len(self._states)
         self._states.add((local.task, *self._list_variables(frame)))
         return len(self._states) == known and self._is_in_while_loop(frame)

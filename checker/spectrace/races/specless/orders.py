@@ -92,7 +92,7 @@ class OrderSearcher(Searcher):
         self.outcomes: dict[Order, dict[Order, Outcome]] = {}
         """For a set of calls, the outcome of each order in which none stays waiting."""
         self._paused_outcomes: dict[Order, list[Outcome]] = {}
-        self._is_confirmed = False
+        self._is_confirmed = False  # were the orders played again, before the first mismatch?
         counts = map(math.factorial, Counter(self._kinds).values())
         orders = math.factorial(len(self._kinds)) // math.prod(counts)
         if orders > MAX_ORDERS and not subject.invariant:
@@ -133,11 +133,13 @@ class OrderSearcher(Searcher):
         if run.is_hanging and self.tracer.is_needed and not run.recording:
             with self.tracer.recording_all():  # it may spin at a site that is no switch yet
                 return self._play_traced(scenario, Schedule(schedule.taken), *options)
+        # So far the calls were tasks of one loop, which need no tracing. This run has had a thread.
         if run.has_threads and not self.tracer.is_needed:
             self.tracer.is_needed = self.tracer.has_new_path = True
         return run
 
     def play(self, scenario: Scenario, schedule: Schedule) -> Run:
+        """Plays a schedule, and again with its accesses recorded if it did anything new."""
         run = super().play(scenario, schedule)
         if run.order and not run.error and self.tracer.has_new_path:
             again = self.repeat_recorded(run)
@@ -184,6 +186,7 @@ class OrderSearcher(Searcher):
     # one call at a time
 
     def _list_orders(self, positions: Order) -> Iterator[Order]:
+        """Yields the permutations in which the calls of each function keep their order."""
         if not positions:
             yield ()
         for first in {self._kinds[i]: i for i in reversed(positions)}.values():
@@ -201,8 +204,7 @@ class OrderSearcher(Searcher):
         return self.subject.outcome
 
     def _list_outcomes(self, positions: Iterable[int]) -> list[Outcome]:
-        """Returns the outcomes of all orders of the calls at `positions`, which leave out aborted
-        calls."""
+        """Returns the outcomes of all orders of these calls, which omit the aborted ones."""
         key = tuple(sorted(positions))
         if key not in self.outcomes:
             found = {x: self._find_outcome(x, SEEDS[0]) for x in sorted(self._list_orders(key))}
@@ -235,8 +237,7 @@ class OrderSearcher(Searcher):
         return [x for y in outcomes for i, x in y.results.items() if self._kinds[i] == kind]
 
     def has_varying_results(self) -> bool:
-        """Does any function give different results? A constant status 200 says little about the
-        state."""
+        """Does any function give different results? A constant status 200 says little."""
         return any(x != own[0] for own in map(self._list_results, self._kinds) for x in own)
 
     def has_constant_state(self) -> bool:
@@ -298,6 +299,7 @@ class OrderSearcher(Searcher):
     # the comparison
 
     def _compare(self, actual: Outcome, run: Run) -> Mismatch | None:
+        """Returns the failure of a schedule whose outcome no order has, or None."""
         outcomes = self._list_outcomes(actual.results)
         if run.schedule.has_delay and not self._is_among(actual, outcomes):
             outcomes += self._list_paused_outcomes(tuple(sorted(actual.results)), run.scenario.seed)
@@ -324,6 +326,7 @@ class OrderSearcher(Searcher):
         return any(self._has_same_results(x, actual) and x.state == actual.state for x in outcomes)
 
     def _has_same_results(self, one: Outcome, other: Outcome) -> bool:
+        """Are the results equal, if calls of the same function may swap theirs?"""
         left = [(self._kinds[i], result) for i, result in one.results.items()]
         for i, result in other.results.items():
             if (self._kinds[i], result) not in left:

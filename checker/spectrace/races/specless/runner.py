@@ -1,5 +1,4 @@
-"""The main loop of `spectrace.race`: it searches systematically first, and says what a pass left
-out.
+"""The main loop of `spectrace.race`: searches systematically, and says what a pass left out.
 
 Most races need only one or two preemptions (switches away from a thread that could go on). So the
 schedules are played by *levels*, with one more preemption in each, and the rest of the budget goes
@@ -60,6 +59,7 @@ class RaceRunner(ConcurrentRunner):
         result, remaining = self.result, self._schedules
         result.saved_schedules = result.behaviours
         scenario = self.searcher.scenarios.draw(self._rng, 0)
+        # Async calls begin on their loop. The search adds the variant with threads if they block.
         scenario = replace(scenario, seed=scenario.seed & ~IN_THREADS)
         search = SystematicSearch(self.searcher, scenario, remaining)
         is_finished = False
@@ -72,6 +72,7 @@ class RaceRunner(ConcurrentRunner):
             uses_random = uses_random or has_drawn(run.scenario.seed)
             result.levels = search.levels
             unfinished = search.find_unfinished()
+            # The bound is the last complete level; None until level 1 is.
             result.preemption_bound = (unfinished or len(search.levels)) - 1 or None
             is_finished = not (unfinished or uses_random or run.error)
             if self._lacks_recording():

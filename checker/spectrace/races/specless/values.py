@@ -38,6 +38,8 @@ class Response(NamedTuple):
 
 @dataclass(frozen=True)
 class Raised:
+    """The exception of a call, as its result. Two are equal if their texts are."""
+
     text: str
     error: Exception = field(compare=False)
 
@@ -75,7 +77,10 @@ class WithFields:
 
 
 def _list_fields(value: Any, path: Path, outer: set[int]) -> Iterator[tuple[Path, Any]]:
-    """The comparable fields of all objects in `value` that the `==` of their object ignores."""
+    """Yields the comparable fields of all objects in `value` that their object's `==` ignores.
+
+    outer: the ids of the objects that contain `value`, which ends a cycle.
+    """
     if id(value) in outer:
         return
     parts: list[tuple[object, Any]] = []
@@ -152,6 +157,8 @@ def name_function(function: Callable[..., Any]) -> str | None:
     if name != "<lambda>":
         return name
     code = function.__code__
+    # The body is the source from the first to the last position of any instruction. A position is a
+    # first line, a last line, a first column and a last column.
     spans: list[Any] = [x for x in code.co_positions() if x[3]]
     if not spans:
         return None
