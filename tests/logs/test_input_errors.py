@@ -75,6 +75,10 @@ BINDINGS = {
         GOOD.replace('["a", "b", "c"]', '{ max = "n", plus = "one" }'),
         "binding.toml:3: for `RM`, `plus` is a number",
     ),
+    "an infinite number to add": (
+        GOOD.replace('["a", "b", "c"]', '{ max = "n", plus = inf }'),
+        "binding.toml:3: for `RM`, `plus` is a number",
+    ),
     "a name twice": (GOOD.replace('"b"', '"a"'), "binding.toml:3: `RM` has the name `a` twice"),
     "unknown message": (GOOD + "[message.Prepaired]", "has no message `Prepaired`"),
     "unknown order": (GOOD + "[order]\nby = 'luck'", "not by `luck`"),
@@ -151,3 +155,20 @@ def test_a_size_may_have_one_more_name_or_a_quoted_number(tmp_path: Path) -> Non
     for text in (by_name, by_number):
         answer = validate("two_phase_commit", log, parse_binding(text))
         assert answer.verdict == "accept" and answer.result.instance.sizes["RM"] == 2
+
+
+@pytest.mark.parametrize("text", ["(", "]", ";", "{|"])
+def test_a_string_in_a_plan_may_have_brackets_and_separators(text: str, tmp_path: Path) -> None:
+    module = f"""---- MODULE Box ----
+VARIABLE x
+Put(v) == x = "" /\\ x' = v
+Clear == x # "" /\\ x' = ""
+Init == x = ""
+Next == Clear \\/ \\E v \\in {{"{text}"}} : Put(v)
+====
+"""
+    (tmp_path / "Box.tla").write_text(module)
+    (tmp_path / "Box.cfg").write_text("INIT Init NEXT Next")
+    (tmp_path / "log.ndjson").write_text(LINE)
+    binding = parse_binding(f"[[event]]\ndo = \"Put(v = '{text}'); Clear\"")
+    assert validate(tmp_path / "Box.tla", tmp_path / "log.ndjson", binding).verdict == "accept"

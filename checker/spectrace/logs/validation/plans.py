@@ -219,7 +219,8 @@ def _split(text: str, at: str) -> list[str]:
             quote = "" if c == quote else quote
         elif c in "\"'":
             quote = c
-        depth += (c in "([{") - (c in ")]}")
+        else:
+            depth += (c in "([{") - (c in ")]}")
         if c == at and not depth and not quote:
             parts.append("")
         else:

@@ -10,6 +10,7 @@ file, can say where to find them:
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator
 from itertools import chain
 from typing import Any
@@ -30,7 +31,9 @@ def find_sizes(binding: Binding, logs: list[Log], reader: FieldCompiler) -> dict
         if isinstance(v, dict):
             how = next((k for k in ("from", "max") if k in v), None)
             plus, also = v.get("plus", 0), v.get("also", [])
-            is_number = isinstance(plus, int | float) or str(plus).isdecimal()
+            is_number = (isinstance(plus, int | float) and abs(plus) < math.inf) or str(
+                plus
+            ).isdecimal()
             if not is_number or not isinstance(also, list | str):
                 raise binding.error(f"for `{key}`, `plus` is a number and `also` a list", key)
             if how is None or set(v) - {how, "plus", "also"}:
