@@ -269,3 +269,23 @@ def test_a_register_that_collects_values(start: int, has_archive: bool) -> None:
         assert bool(searched.machine.archive) == has_archive
     expected = tuple(frozenset(range(n)) for n in range(start + 1, 150))
     assert evaluator.context.registers[1] == expected
+
+
+def test_the_fingerprint_of_a_set_is_not_confused_with_its_part() -> None:
+    """Both are cached, and with these pivots under the same two operands."""
+
+    class AtEmptySet(TlaExploration):
+        def _make_machine(self, threads, _partitions):
+            return super()._make_machine(threads, [Partition(0, frozenset({frozenset()}), False)])
+
+    text = r"""VARIABLES x, y
+Init == x = {} /\ y = 0
+Next == \/ x = {} /\ x' = {{{}}} /\ y' = 0
+        \/ \E e \in x : x' = x /\ y' = TLCFP(e)"""
+    found = []
+    for kind in (TlaExploration, AtEmptySet):
+        evaluator = evaluator_for(module_text(text, "TLCExt"), "INIT Init NEXT Next")
+        with closing(kind(evaluator.model, evaluator, False)) as exploration:
+            exploration.run(None, 1)
+            found.append(list(exploration.states()))
+    assert len(found[0]) == 3 and found[0] == found[1]

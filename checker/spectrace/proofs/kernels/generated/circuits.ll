@@ -1,4 +1,4 @@
-; made from d60c4c553872074112ff41050c23ad3167d819b325ed848fe53e0648a6052917
+; made from 50ea4c77f35c55e44cdb8e554389e7636a7ed5d9211050de04b6f50f824c3a34
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @evaluate_gates(ptr readonly %0, i64 %1, ptr %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = ptrtoint ptr %2 to i64

@@ -1,4 +1,4 @@
-; made from c5afe054d3eeb6bd107e87fcbfcbf7cfb4aabfdcd6bd46ee2ca7dd8fabc59d06
+; made from c0ebb02799f907facc3a46d7f6084a6222cc3a5b3f9526c34eb593744fd0380f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %2, -65536

@@ -1,4 +1,4 @@
-; made from 454d0d17eb92a63cec9122f13acd91da8638031e2ea6df276a276fc6fd283b11
+; made from 5c2659675e1f846fee22934f8f24fac92ae42eac03c31849e4b644b91785ad39
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @split_groups(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {

@@ -41,7 +41,7 @@ from .values import (
     skip_ids,
 )
 
-TAG = np.int64(fields.ABSENT + 4)  # in the cache of operators
+TAG = np.int64(fields.ALPHABETICAL)
 
 
 @inlined

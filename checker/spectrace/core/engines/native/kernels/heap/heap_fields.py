@@ -241,6 +241,7 @@ QUICK_CACHE_BYTES = 1 << 15
 ABSENT = 70  # its tag for a value that can be compared with a set; operators.py has the lower ones
 PART = 74  # with 78, tags in the other cache for the part of an element
 ORDER = 82  # and for the order of two objects
+ALPHABETICAL = 90  # and for the copy of an object that `TLCFP` hashes
 IN_FAMILY = 86  # a tag in the quick cache for a set whose elements are in a family
 RENAME_CACHE = QUICK_CACHE + QUICK_CACHE_BYTES  # of the cache of permuted values
 RENAME_CACHE_BYTES = 1 << 18

@@ -1,4 +1,4 @@
-; made from 9a4f2970d5ea8ef13a9db001369503340b7ab7767fd7135cbbd9e5f6cc1d86dc
+; made from b25ac7b59dcbd0cfba6768a91b5fe18a5a551a8511c2d8eee5881d8634b8dcec
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257

@@ -1,4 +1,4 @@
-; made from f9803fb4c86c9578d98a2eafcaea37d5626116e7a87179f5c442e5da969b69d2
+; made from b63bd9cc6b4f5f1940afb602017d8c1370a979990dbb9d5d183af787de1e3290
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = inttoptr i64 %2 to ptr

@@ -1,4 +1,4 @@
-; made from 90011523938d3a88b26a6bdf39031e743810647dcc01b728ca303635edfb5b69
+; made from 990764153d38cebf8b6965d4e591c20eafec1e0502552b9ba0fac2f3a7d36978
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1

@@ -1,4 +1,4 @@
-; made from 3da58a86cfdb549c9b2cde136d0d27cd583e6163607e62a00a8d6f53aeade4e8
+; made from 9124f441e1d094d1c50b6cd795890689b4c2019fba933aa29dbac92674a6ea21
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [4 x i64] [i64 297750249798, i64 1163219540, i64 435728179558, i64 1702195828], align 8
 @1 = private constant [6 x i64] [i64 34, i64 92, i64 110, i64 116, i64 114, i64 102], align 8
@@ -1195,7 +1195,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %20 = add nsw i64 %1, 35652096
   %21 = xor i64 %19, -7046029254386353131
   %22 = zext i64 %21 to i128
-  %23 = mul nuw i128 %22, 15485907386658061785
+  %23 = mul nuw i128 %22, 15485907386658061769
   %24 = lshr i128 %23, 64
   %25 = xor i128 %24, %23
   %26 = trunc i128 %25 to i64
@@ -1208,7 +1208,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %33 = load i64, ptr %32, align 8
   %34 = and i64 %31, 4294967295
   %35 = icmp ne i64 %33, %19
-  %36 = icmp ne i64 %34, 74
+  %36 = icmp ne i64 %34, 90
   %37 = or i1 %35, %36
   %38 = lshr i64 %31, 32
   %39 = add i64 %1, 48
@@ -1968,7 +1968,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 660:
   store i64 %19, ptr %32, align 8
   %661 = shl i64 %599, 32
-  %662 = or disjoint i64 %661, 74
+  %662 = or disjoint i64 %661, 90
   store i64 %662, ptr %30, align 8
   br label %15
 }

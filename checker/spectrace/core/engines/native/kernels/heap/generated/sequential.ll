@@ -1,4 +1,4 @@
-; made from f500da392b8ce75d9e461093d0cc008b0ae556b0d3b9273502148ec07ee9d0e7
+; made from b1146900c946130561c6236ae1a83eb6b10c78ee408918a45a7d93be72c88d7a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %3 = add i64 %1, 64

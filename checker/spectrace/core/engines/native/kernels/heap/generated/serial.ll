@@ -1,4 +1,4 @@
-; made from 92d7dbfbb06bffdbd79a101e01420e31d9c46f966e825e27d62f9749395cd8eb
+; made from 4cc1cc238619ddd3201a2d2ec5c80cebc574a17432d69e3b45760d662a7567ec
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64

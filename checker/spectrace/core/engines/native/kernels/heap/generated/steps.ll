@@ -1,4 +1,4 @@
-; made from c72a584704889e24c251fe01fffb210c5930e9f23d57b6d01c3102da140d1645
+; made from 83271735732772fa980ddcf51460f9284debcd1f2895dd654171695a54200f1a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {

@@ -1,4 +1,4 @@
-; made from e0d2d81986e0d2b12e9aacf71ca79178f60a375ec46c1169ad633bc7c24c851c
+; made from 2888475725be765f16f118a05de6cadc9770dad72716f11b2bd577fe2452d45b
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4

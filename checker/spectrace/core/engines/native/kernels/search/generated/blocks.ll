@@ -1,4 +1,4 @@
-; made from 5ce51c19a98ff3686d69c90b821dbb7e6ea63c378405d216546a1524b0242dc9
+; made from e8e74ba8f09d13cfd39152b673465747cf18e9ed2b212c0e7fedfc9334c9571c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3

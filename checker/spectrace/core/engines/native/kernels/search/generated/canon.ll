@@ -1,4 +1,4 @@
-; made from 67dcce14dddf02b8d746399e1877106859c970a1cf67308cc636c093f73ded00
+; made from ba016435f90f218cc814d54500cfaa8136d19e3550e127df98f1e30a004b0a2d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

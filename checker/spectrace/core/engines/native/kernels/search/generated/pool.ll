@@ -1,4 +1,4 @@
-; made from a4ebc3846531811d684d64cfcbcaffad6e8090225f8bf20656d3e8977ed454f6
+; made from 0a24b637c1f4cc6e202ed52c76122509492b448a42ffeb29d97109c8b6e1e450
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @serve(i64 %0, i64 %1) nounwind {
   %3 = inttoptr i64 %0 to ptr

@@ -1,4 +1,4 @@
-; made from 6d9fb148f9ac3c9f9cc85b1383c13cd5b6f2879019b7090340978f67ae634e5f
+; made from bbd65397059ebc8c330fea01a282f10318cb5a2a5d809a4430b391ce26c9b97f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from dab1e98e25a7bba1d690e2e411b5e7d0a0acae1a08fd99921fa629a145b535da
+; made from 96a8edcd5018a89c5d7e9176487cf10d39b0334760bb67b015c1530210c82bdf
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from 132df8839bd6949f6366ad1ced0fe0549dadad204950ddbaf1dae6673ac82113
+; made from d2de4086970548b7cb99f700d78d22434b67c121710b17ac3ce7c34c8fbcfd20
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192

@@ -1,4 +1,4 @@
-; made from e97de779209d4c42a300d71c9bbfb02447abf5a03a02e813bc47af3de80df425
+; made from 7460311651f397235d6bc437424699099a9c67f21d71d053c8e5986d49a4a895
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [8 x i64] [i64 1, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 4611686018427387904], align 8
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {

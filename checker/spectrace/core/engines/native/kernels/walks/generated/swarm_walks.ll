@@ -1,4 +1,4 @@
-; made from 5c732af71b88eab67e8d254e52e7b68bf494cca23b15b42f15b6a292dcff53d3
+; made from 196fd2cc556307df48915f4cddb52f16ecd651830ccc8d9f5c131c0a3d7222bc
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @begin_run(ptr initializes((344, 352), (424, 432), (440, 448), (496, 504)) %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 344

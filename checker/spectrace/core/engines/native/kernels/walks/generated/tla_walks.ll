@@ -1,4 +1,4 @@
-; made from 4ebc9c8abd48c2df78b74a31ea0b75062ec697866b943aff00a61e58c887760e
+; made from 16140ce491c75c2a924134b03e89b2e0cf6c1756dc0fd764d179ac1ea58bee6d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
