@@ -313,3 +313,16 @@ def test_a_native_constructor_reads_although_init_is_python():
         rows.append(2)
 
     assert_race(list, add_pair, Snapshot)
+
+
+@pytest.mark.parametrize("separator", [bytes, bytearray])
+def test_join_reads_the_buffers_in_a_list(separator):
+    def write(parts):
+        head, body = parts
+        head.append(1)
+        body.append(2)
+
+    def read(parts):
+        return bytes(separator().join(parts))
+
+    assert_race(lambda: [bytearray(), bytearray()], write, read)

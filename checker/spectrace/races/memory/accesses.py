@@ -111,8 +111,8 @@ READING_METHODS = {
 }
 KEYED_METHODS = {"get", "pop", "setdefault", "__getitem__", "__setitem__"}
 SEARCHING_METHODS = {"index", "count", "remove", "__contains__"}
-# The methods of constants that look into the elements of their arguments.
-DEEP_METHODS = {"format", "format_map", "from_iterable"}
+# The methods of constants and containers that look into the elements of their arguments.
+DEEP_METHODS = {"format", "format_map", "from_iterable", "join"}
 ATTRIBUTE_READERS = {"getattr", "hasattr", "__getattribute__"}
 ATTRIBUTE_WRITERS = {"setattr", "delattr", "__setattr__", "__delattr__"}
 # They look into no argument, and depend on nothing that another thread can change.
@@ -451,7 +451,8 @@ def _touch_by_method(owner: Any, name: str, arguments: Sequence[Any]) -> list[Ac
         if arguments and name in KEYED_METHODS:
             return touch_item(owner, arguments[0], writes)
         pairs = _touch_pairs(type(owner), arguments)
-        return [(owner, WHOLE, writes), *touch_contents(arguments), *pairs]
+        read = touch_contents(arguments, deep=name in DEEP_METHODS)
+        return [(owner, WHOLE, writes), *read, *pairs]
     own = touch_contents([owner], writes=True, deep=nature is INSTANCE)
     if issubclass(owner if type(owner) is type else type(owner), datetime.date):
         own.append((PROCESS, WHOLE, False))  # the time zone and the locale
