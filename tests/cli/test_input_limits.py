@@ -213,6 +213,7 @@ def test_an_error_on_a_long_line_has_an_excerpt(cli: Command, token: str) -> Non
         assert quoted[carets.index("^")] in "7a?1n"
 
 
+@pytest.mark.slow
 def test_a_time_limit_stops_the_parser_of_tla(cli: Command) -> None:
     write_module("Safe == n" + "+1" * 200_000 + " > 0")  # the parser would need many minutes
     assert cli("check", "Test.tla", "--time-limit", "500ms").code == 20

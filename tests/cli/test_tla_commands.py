@@ -53,6 +53,7 @@ def write_counter(definitions: str, config: str, extends: str = "") -> str:
 # ── check ──
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("engine", ENGINES)
 def test_a_counterexample_is_in_the_users_terms(cli: Command, engine: str) -> None:
     outcome = cli("check", "Lock.tla", "--config", "LockCareless.cfg", "--engine", engine)

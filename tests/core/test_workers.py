@@ -35,6 +35,7 @@ def test_only_threads_of_the_program_prevent_a_fork():
     assert beside_own != beside_other == [os.getpid()]
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     "fail", [lambda: 1 / 0, lambda: signal.raise_signal(signal.SIGKILL), lambda: time.sleep(600)]
 )

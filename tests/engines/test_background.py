@@ -133,6 +133,7 @@ def test_without_subprocesses_the_code_is_optimised_in_place(explore_again, monk
     assert code.efforts == [Effort.FULL]
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_default_threads_are_used_only_for_wide_levels(monkeypatch):
     monkeypatch.setattr(cores, "count_cores", lambda: 3)
     task = {

@@ -158,6 +158,7 @@ def test_damaged_folders(tmp_path: Path) -> None:
         spectrace.check("two_phase_commit", resume=tmp_path)
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.usefixtures("eager")
 @pytest.mark.parametrize("most", [100, 700, 3000])
 def test_a_full_disk_keeps_what_was_saved(
@@ -228,6 +229,7 @@ def test_kill_at_any_moment(tmp_path: Path, memory: str) -> None:
     assert result["fired"] == whole["fired"] and result["witnesses"] == whole["witnesses"]
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.usefixtures("eager")
 @pytest.mark.parametrize("before, after", [("disk", 1), ("save", 2)])
 def test_resuming_a_search_that_spilled_to_disk(

@@ -71,6 +71,7 @@ def test_guards_and_properties(eager, extracts):
     assert agree(VOTES).result.property == "Low"
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     "caller, name", [(actions, "memoise_guard"), (compile, "group_by_footprint")]
 )

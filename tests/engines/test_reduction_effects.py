@@ -170,6 +170,7 @@ instance i: Node = 2
 }
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", SPECS)
 def test_the_violation_is_found_with_reduce(name, tmp_path):
     path = tmp_path / "effects.spec"

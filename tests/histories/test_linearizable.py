@@ -131,6 +131,7 @@ def histories(draw: Any) -> list[ClientOperation]:
     return sorted(ops, key=lambda operation: operation.call)
 
 
+@pytest.mark.slow
 @tried(150, 1500, histories())
 def test_the_search_finds_an_order_if_there_is_one(ops: list[ClientOperation]) -> None:
     result = Subhistory(TypedObject(REGISTER, ops), ops).search(10**6)

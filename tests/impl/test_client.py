@@ -135,6 +135,7 @@ def test_a_refusal_is_final_if_no_node_has_accepted_the_request(
     assert nodes.asked == ["follower", "leader"]
 
 
+@pytest.mark.slow
 def test_a_refusal_is_not_final_if_a_node_has_accepted_the_request(
     nodes: Nodes, tmp_path: Path
 ) -> None:

@@ -284,6 +284,7 @@ def test_a_receiver_waits_for_a_sender_whose_clock_is_ahead() -> None:
     assert [line.data.get("node") for line in merge_lines(logs)] == [None, None, "a", "b"]
 
 
+@pytest.mark.slow
 @given(st.lists(st.lists(st.integers(0, 2), max_size=6), max_size=5))
 @settings(deadline=None, max_examples=40)
 def test_a_sequence_on_disk_is_what_was_written_last(

@@ -74,6 +74,7 @@ CASES = {
 }
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("case", CASES)
 def test_in_flight_means_the_same_in_a_run_and_in_an_instance(
     case: str, simulate: Any, tmp_path: Path

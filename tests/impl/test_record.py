@@ -323,6 +323,7 @@ def late_index(lines: list[dict[str, Any]], **wanted: Any) -> int:
     return len(lines) // 2 + first_index(lines[len(lines) // 2 :], **wanted)
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("wanted", "change", "message"),
     [

@@ -98,6 +98,7 @@ def draw_mirror(rng, folder):
     return folder / "mirror.spec"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", list_seeds(1, 8, 60))
 def test_a_service_with_requests(seed, tmp_path):
     class Forgetful(Passive):

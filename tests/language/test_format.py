@@ -65,6 +65,7 @@ def commented_texts(draw: st.DrawFn) -> str:
     return "\n".join(out) + "\n" if out else ""
 
 
+@pytest.mark.slow
 @tried(8, 250, commented_texts())
 def test_comments_stay_where_they_are(text: str) -> None:
     assert reformat(text) == text

@@ -42,6 +42,7 @@ def machine(types: str, t: str, value: str, first: str, then: str) -> str:
     return f"{types}var x: {t} = {start}\naction Go\n    x := {value.format(c=then)}\n"
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("t", "value"), SHAPES)
 def test_reordered_declarations_are_matched_by_name(tmp_path: Path, t: str, value: str) -> None:
     write(tmp_path, machine(ABSTRACT_TYPES, t, value, "red", "amber"), "upper")

@@ -390,6 +390,7 @@ def test_the_arguments_of_a_step_with_a_negative_count_are_unread(spec):
     assert list_open(result) == ["field who"]
 
 
+@pytest.mark.mostly_slow(every=3)
 @both_languages
 @pytest.mark.parametrize("steps", ["Pay{n}(c = 'x')", "Pay(c = 'x')*"])
 def test_the_limit_of_states_holds_within_a_line(spec, steps):

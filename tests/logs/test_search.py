@@ -174,6 +174,7 @@ def test_the_same_states_explain_a_log(log: tuple[str, Lines]) -> None:
         assert {tuple(c.state[k] for k in key) for c in result.search.frontier} <= states
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("case", sorted(CASES))
 def test_unchanged_walks_are_accepted(case: str, tmp_path: Path) -> None:
     spec, name, sizes, _, _, _ = CASES[case]

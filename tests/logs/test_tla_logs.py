@@ -443,6 +443,7 @@ def add_clocks(lines):
     ]
 
 
+@pytest.mark.slow
 def test_a_chain_of_concurrent_events_is_decided():
     spec = module(r"VARIABLE x Init == x = 0 Next == \E v \in 0..1 : x' = (2 * x + v) % 8")
     binding = '[order]\nby = "clock"\nnode = "by"'

@@ -102,6 +102,7 @@ def test_a_pass_without_a_complete_bound_is_listed():
     assert "schedules" in list_subjects(result)
 
 
+@pytest.mark.slow
 def test_a_plain_call_beside_an_async_one_is_listed():
     async def add_later(counter):
         await asyncio.sleep(0)
@@ -120,6 +121,7 @@ def test_a_timer_that_outlasts_the_patience_is_listed():
     assert "delayed_work" in list_subjects(result)
 
 
+@pytest.mark.slow
 def test_a_callback_that_outlasts_the_patience_is_listed():
     async def add_much_later(counter):
         await asyncio.sleep(0)

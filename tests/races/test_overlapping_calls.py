@@ -114,6 +114,7 @@ class Tickets(Driver):
         return {"sold": self.sold}
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("spec", ["tickets", "tla"])
 def test_a_lost_update_is_shrunk_and_shown(drive, spec):
     result = drive(Tickets, spec=spec)
@@ -296,6 +297,7 @@ def test_polling_lets_other_threads_run(drive, is_busy):
     assert drive(Tickets, members, schedules=6).verdict == "accept"
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("source", ["sqlite", "client"])
 def test_an_answer_is_stale_when_the_code_uses_it(drive, source):
     class Stale(Tickets):
@@ -338,6 +340,7 @@ def test_a_refusal_is_stale_when_the_code_uses_it(drive, source):
     assert "lost wake-up" in str(drive(Tickets, members, shrink=False))
 
 
+@pytest.mark.slow
 def test_an_async_error_is_stale_when_the_code_uses_it(drive):
     class Refused(Tickets):
         clients = (lambda: switch_at(Refused, "read"),)

@@ -481,6 +481,7 @@ def test_a_field_that_equality_uses_is_left_to_it():
     assert race(Bag, fill, fill, observe=lambda bag: bag).exit == 0
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("invariant", [None, lambda busy: not busy])
 def test_a_state_that_never_changes_is_listed(invariant):
     result = race(Box, Box.add, Box.add, observe=lambda box: box.is_busy, invariant=invariant)

@@ -308,6 +308,7 @@ def test_a_call_that_goes_on_after_late_work_lists_it(drive):
 # failures
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("statement", ["sleep", "SETEX key 1"])
 def test_a_failure_that_does_not_repeat_is_kept(drive, statement):
     calls = itertools.count()
@@ -348,6 +349,7 @@ def test_the_date_stays_ahead_for_code_that_remembers_it(drive):
     assert result.verdict == "accept" and list_entries(result) == {"clock:date"}, result
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("method", ["setup", "work"])
 def test_random_keys_that_collide_are_an_error_of_the_driver(drive, method):
     keys = set()

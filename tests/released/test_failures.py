@@ -14,6 +14,7 @@ import spectrace
 DATA = Path(__file__).parent / "data" / "failures"
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("name", ["Typed", "Untyped"])
 def test_saved_failures_are_replayed_and_kept(name: str, tmp_path: Path) -> None:
     shutil.copytree(DATA, tmp_path, dirs_exist_ok=True)

@@ -125,6 +125,7 @@ def list_undecided(result: spectrace.Result) -> list[str]:
 # ── the rule ──
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("place", PLACES)
 def test_the_rule_sees_an_effect_in_every_place(place: str, tmp_path: Path) -> None:
     for effect in Random(place).sample(EXACT + NEWER_THAN_TLC, 3) + Random(place).sample(

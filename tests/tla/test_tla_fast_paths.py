@@ -185,6 +185,7 @@ View == {rng.choice("xy")}
         assert compare(module_text(module), config)
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("threads", [2, 9])
 def test_threads_that_miss_their_memos_agree(monkeypatch: pytest.MonkeyPatch, threads: int) -> None:
     """Many keys compete for a few shared entries. Two threads optimise in the background."""

@@ -115,6 +115,7 @@ def test_threads_share_the_heap(run: Run, more: str) -> None:
         assert shared.search.distinct == 2 * 2**12
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.usefixtures("early_threads")
 @pytest.mark.parametrize(("fault", "wrong"), [(0, 3001), (1200, 4199), (1200, 4210), (2900, 9999)])
 def test_the_counts_end_at_the_first_error(run: Run, fault: int, wrong: int) -> None:
@@ -217,6 +218,7 @@ def test_the_time_limit_ends_a_long_step(run: Run, step: str) -> None:
     assert (outcome.kind, outcome.search.stopped_by) == (None, "time")
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.usefixtures("early_threads")
 @pytest.mark.parametrize("threads", [1, 9])
 def test_the_graph_and_its_atoms(threads: int) -> None:

@@ -129,6 +129,7 @@ def test_machine_code_has_the_values_of_the_reference(module: str, draws: int) -
     assert list(compare_calls(module, draws, draws > 100)) or module == "Randomization"
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("module", ["Integers", "Sequences", "TLC", "Bitwise"])
 def test_numbers_and_strings(module: str) -> None:
     assert list(compare_calls(module, 20))

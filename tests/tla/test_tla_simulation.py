@@ -151,6 +151,7 @@ Noted == TLCSet(1, {x} \cup {y \in TLCGet(1) : y = <<>>}) /\ TLCGet(1) = {<<>>, 
 """
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("invariants", "status"), [("Lucky", 12), ("Defined", 75), ("Noted Lucky", 12)]
 )

@@ -138,6 +138,7 @@ def test_the_outline_has_the_declarations():
     assert {"Top = 8", "var x", "action Add(n)", "invariant NotFive"} <= set(lines)
 
 
+@pytest.mark.slow
 def test_a_sweep_varies_configurations_and_constants_and_notices_an_edit():
     plan = 'measure = ["states"]\n[[run]]\nspec = "Dial.tla"\ninstance = "*"\ndeadlock = false\n'
     Path("plan.toml").write_text(plan + "sizes = { Top = [3, 6] }\n")

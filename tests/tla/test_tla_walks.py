@@ -161,6 +161,7 @@ def run_tlc(folder: Path, step: str, invariant: str, flag: str) -> int:
     return spectrace.tlc([flag, "num=1", "-depth", "200", "-seed", "1", path]).exit
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("flag", ["-simulate", "-generate"])
 @pytest.mark.parametrize(
     ("step", "invariant", "status"),

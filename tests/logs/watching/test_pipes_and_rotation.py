@@ -42,6 +42,7 @@ def pipe(monkeypatch: pytest.MonkeyPatch) -> Iterator[BinaryIO]:
         yield writer
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("binding", "options"),
     [
