@@ -10,11 +10,21 @@ no timer depends on the speed of the machine.
 Terms:
 
     task       a `Task` is the scheduler's record of a thread. asyncio's tasks are among `futures`
+    driver     the user's class whose actions call the code. Async ones run on the `MAIN` thread
+    settling   the phase in which the calls run, as opposed to `setup`, `observe` and `teardown`
+    channel    a socket to a program outside the scheduler. It `is_asking` from a request until
+               the schedule delivers the *answer*, which is hidden from the loop until then
+    blocking   said of a statement, such as one of SQL, that a callback makes without `await`
     call       one use of the code under test. `CALL` is in the context of whatever it has started
     patience   the virtual seconds after which a wait counts as lasting for good
     delay      a timer after which work goes on, as that of `asyncio.sleep`
     timeout    a timer that gives up a wait. To fire a long one would hide a lost wake-up
     adapter    a module in clients/. It runs a library's round trips in an `Aside` of the loop
+
+This relies on private members of asyncio, which `_patch` checks. A loop has `_ready`, the queue of
+callbacks to run; `_scheduled`, the heap of timers; and `_ssock`, the socket through which other
+threads wake it (`_write_to_self` does, and `_read_from_self` empties it). A callback or timer has
+the context variables of its creator in `_context`.
 
 The wrappers at the end get the current `Task`, the original function, and then its arguments.
 """
@@ -78,8 +88,9 @@ class Timing(NamedTuple):
     due: float
     """In virtual time."""
     delay: float
+    """The seconds for which the timer was set, whether it is a delay or a timeout."""
     owner: Any = None
-    """The task that has set the timer."""
+    """The asyncio task that has set the timer."""
 
 
 class Loops:
@@ -87,11 +98,14 @@ class Loops:
 
     def __init__(self) -> None:
         self.epoch = monotonic() + SKIPPED.monotonic
-        """What `loop.time()` shows at virtual time 0. Each timer moves it by a `TICK`."""
+        """What `loop.time()` shows at virtual time 0. Each timer moves it by a `TICK`.
+
+        `SKIPPED.monotonic` is how far the virtual clock is already ahead of the real one.
+        """
         self.futures: dict[Any, bool] = {}
-        """Tasks and the jobs of executors, and whether a call has started them."""
+        """asyncio's tasks and the jobs of executors, and whether a call has started them."""
         self.callers: list[Any] = []
-        """The tasks that make the calls."""
+        """The asyncio tasks that make the calls."""
         self.timers: dict[int, Timing] = {}
         """When each timer is due, by the id of its handle."""
         self.asides: dict[Any, Aside] = {}
@@ -108,7 +122,10 @@ class Loops:
         """The actions that make several of them in one callback (see async_calls.py)."""
 
     def has_delayed_work(self, patience: float) -> bool:
-        """Is a timer of a call left, or one of `setup` that is too long to fire?"""
+        """Is a timer of a call left, or one of `setup` that is too long to fire?
+
+        `observe` misses the work of such a timer, so the report lists it as not checked.
+        """
         return any(CALL in x._context or self._is_late(x, patience) for x in self._list_timers())
 
     def list_dues(self) -> list[float]:
@@ -150,17 +167,22 @@ class Loops:
     def select(self, task: Task, loop: Any, poll: Callable[..., Any], timeout: float | None) -> Any:
         """Replaces a loop's `select`: lets other threads run until the loop has something to do.
 
-        That is a posted callback, a ready descriptor, or its first timer. poll: the real `select`.
+        That is a posted callback, a ready descriptor, or its first timer. The timer and the
+        expected answers become events, and the thread waits. The result is that of the real
+        `select`, which is `poll`: a list of (selector key, mask).
+
+        timeout: only whether it is 0 matters, since the timer's event replaces any other.
         """
         scheduler = task.scheduler
-        # A thread that is being stopped gets some turns of its loop, to cancel its tasks. They use
-        # up at most half of the stops after which it would be given up.
+        # At the end of a schedule, a thread is unwound by the exception `Stop`, which each wait
+        # raises again; after `MAX_STOPS` it is left asleep. Up to half of these are spent on turns
+        # of its loop instead, so that it can cancel its tasks.
         if task.is_stopped and timeout == 0 and task.stops < MAX_STOPS // 2:
             task.stops += 1
             return []
-        if "-portal-" in task.thread.name:  # of a test client
+        if "-portal-" in task.thread.name:  # anyio's thread for the loop of a test client
             self.shared.add(loop)
-        outside = None
+        outside = None  # what may wake the loop in real time; virtual time is not skipped past it
         if timeout != 0 or task.points % BUSY_TURNS == 0:
             outside = _expect_answers(task, loop)
         # A timeout of 0 means that callbacks are ready. The selector always has one descriptor,
@@ -177,28 +199,40 @@ class Loops:
             if is_due or (loop._ready and loop in task.scheduler.loops.shared):
                 return True
             events = _list_events(task.scheduler, loop, poll) if loop._ready or has_sockets else []
-            # Whether an old wake-up is still in the loop's pipe depends on timing.
+            # Whether an old wake-up is still in `_ssock` depends on timing. So that socket counts
+            # only if a callback is waiting, or if a signal may have written to it.
             is_woken = loop._ready or getattr(loop, "_signal_handlers", None)
             return any(is_woken or key.fd != loop._ssock.fileno() for key, _ in events)
 
         timer: Any = loop._scheduled[0] if loop._scheduled else None
         alarm = timer and self._add_alarm(task, loop, timer, ring)
         try:
+            # There is no timeout. If another thread hands work to a *relaying* one, going on with
+            # that one does not count as a switch.
             task.wait(is_ready, None, outside, is_relaying=True)
         finally:
             if alarm:
                 scheduler.remove_event(alarm)
+        # The main thread also gets the turn when nothing can run. Its loop would then wait for
+        # good.
         if task.number == MAIN and scheduler.is_at_rest:
             raise Stuck
         with uncontrolled():
             return _list_events(task.scheduler, loop, poll)
 
     def _add_alarm(self, task: Task, loop: Any, timer: Any, ring: Callable[[], None]) -> Any:
-        """Adds an event that calls `ring` when the loop's first timer is due.
+        """Adds an event that calls `ring` when the loop's first timer is due, and returns it.
 
-        Its flags, which `Task` explains, tell the scheduler when it may skip time for this timer.
+        Its flags tell the scheduler when it may skip time for this timer:
+
+            is_deadline     it is a call's long timeout, which must not hide a lost wake-up
+            is_sleeping     the loop has a delay, perhaps behind this timer, that has to end
+            is_call_asleep  it ends a sleep of a call itself, which may then be of any length
+            is_impatient    it may fire although other threads can still run
+            serves_call     a call has begun one of the loop's delays
         """
         scheduler = task.scheduler
+        # A timer that `_call_at` has not seen being set counts as long.
         unknown = Timing(timer.when() - self.epoch, scheduler.patience)
         due, delay, _ = self.timers.get(id(timer), unknown)
         sleeps = [each for each in loop._scheduled if _is_delay(each)]
@@ -236,7 +270,10 @@ def _is_delay(timer: Any) -> bool:
 
 
 def _expect_answers(task: Task, loop: Any) -> str | None:
-    """Makes an event of each answer that is due. Returns what else may wake the loop by itself."""
+    """Adds an event for the arrival of each answer that the loop's channels wait for.
+
+    Returns a description of what may wake the loop in real time, or None if nothing may.
+    """
     scheduler, keys = task.scheduler, loop._selector.get_map()
     if len(keys) == 1:  # the socket through which other threads wake it
         return None
@@ -244,6 +281,8 @@ def _expect_answers(task: Task, loop: Any) -> str | None:
     for channel in scheduler.sockets.list_channels(keys):
         outside = f"an answer from {channel.peer}"
         if channel.is_asking and not channel.event:
+            # `ready` is None if the answer is there, so that the event can be chosen at once.
+            # Otherwise it is the condition that the answer has come.
             ready = await_answer(task, channel, partial(is_readable, channel.socket))
             arrive = partial(scheduler.sockets.note_answer, channel)
             channel.event = scheduler.add_event(task, arrive, ready=ready, is_relaying=not ready)
@@ -269,7 +308,11 @@ def _list_events(scheduler: Scheduler, loop: Any, poll: Callable[..., Any]) -> l
 
 
 def _list_scheduled(scheduler: Scheduler, loop: Any) -> set[int]:
-    """Returns the descriptors that belong to no adapter."""
+    """Returns the descriptors that belong to no adapter, so that an `Aside` must ignore them.
+
+    These are the loop's `_ssock`, the sockets between scheduled threads (`inner`), and the
+    channels.
+    """
     sockets = [
         *scheduler.sockets.inner.values(),
         *(x.socket for x in scheduler.sockets.channels.values()),
@@ -287,12 +330,14 @@ class Aside:
         self.loop = loop
         self.scheduler = scheduler
         self.jobs: list[asyncio.Future[Any]] = []
+        # This set's values for the loop's attributes of these names, kept between two runs.
         self._members = {"_ready": deque(), "_scheduled": [], "_timer_cancelled_count": 0}
 
     @contextmanager
     def running(self) -> Iterator[deque[Any]]:
         """Swaps this set into the loop for the block, and yields the loop's usual queue."""
         loop, members = self.loop, vars(self.loop)
+        # These attributes let the current thread run the loop. They are set anew for each block.
         own = {
             "_thread_id": threading.get_ident(),
             "_stopping": False,
@@ -380,9 +425,11 @@ def find_await(owner: Any) -> Place | None:
 def _run_callback(task: Task, original: Callable[..., Any], handle: Any) -> None:
     """Runs a callback of a loop, and notes for the report at which `await` its task goes on.
 
-    The callbacks of a process that the driver has crashed with `self.kill` are skipped.
+    The callbacks of a process that the driver has crashed with `self.kill` are skipped. A
+    callback's `INCARNATION` is the life of its process between two crashes.
     """
     task.scheduler.loops.blocking_steps[task] = 0
+    # For the detection of conflicts: what preceded a `_post` to this loop precedes this callback.
     task.scheduler.order(id(handle._loop), task)
     if (incarnation := handle._context.get(INCARNATION)) and incarnation.killed:
         return
@@ -429,6 +476,7 @@ def _run_in_executor(
     task: Task, original: Any, loop: Any, executor: Any, func: Any, *args: Any
 ) -> Any:
     loops = task.scheduler.loops
+    # The jobs of executors are the plain Futures among `futures`; the rest are asyncio tasks.
     if getattr(executor, "_max_workers", None) != 1:
         loops.has_parallel_jobs |= any(
             type(x) is asyncio.Future and not x.done() for x in loops.futures

@@ -40,7 +40,8 @@ ENDINGS = (".spec", ".spectrace")
 TLA_ENDINGS = (".tla", ".cfg")
 TLA_COMMANDS = "`spectrace docs tla` lists the commands that do"
 EXPORT_MARK = b": written by spectrace"  # near the beginning of an exported module
-# The word `protocol`, after white space, invisible characters and comments.
+# This matches the word `protocol`, after white space, invisible characters and comments, but not in
+# Python code such as `protocol = 4`.
 SPEC_BEGINNING = compile_on_use(
     r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])"
 )
@@ -232,7 +233,7 @@ class SpecSelection:
     specs: list[str] = field(default_factory=list)
     others: list[str] = field(default_factory=list)
     unmatched: list[str] = field(default_factory=list)
-    """The configurations beside TLA+ modules whose names match none of these."""
+    """The `.cfg` files beside TLA+ modules whose names begin with that of no module."""
 
 
 def specs_to_test(specs: list[str]) -> SpecSelection:
@@ -375,7 +376,7 @@ def read_with_lemmas(spec: str) -> Source:
     stem = spec.removesuffix(LEMMAS_ENDING)
     name = next(filter(probe_input, (stem + ending for ending in ENDINGS)), None)
     if name is None and (os.path.lexists(spec) or stem not in shipped_specs()):
-        find(spec)
+        find(spec)  # raises a better error if the lemma file is missing too
         raise UsageError(f"{spec} has no spec beside it", f"it belongs to {stem}{ENDINGS[0]}")
     source = with_lemmas(read(name or str(shipped_specs()[stem])))
     if source.lemmas is None:

@@ -47,6 +47,7 @@ class Document:
 
     load: returns the model of a spec that this one refines.
     module: returns the text of an imported module.
+    encoding: the units in which the editor counts columns.
     """
 
     def __init__(
@@ -87,6 +88,7 @@ class Document:
 
     @cached_property
     def declared(self) -> list[Declared]:
+        """The top-level declarations, in the order of the text."""
         return [declaration for d in self.decls for declaration in declarations(d)]
 
     @cached_property
@@ -106,6 +108,8 @@ class Document:
         """The spans of all resolved names, by line."""
         by_line: dict[int, list[Span]] = defaultdict(list)
         if self.reading:
+            # `references` has the uses of names, `bound` the places where local names are bound,
+            # and `by_span` the declarations.
             uses = self.reading.names.uses
             for span in dict.fromkeys([*uses.references, *uses.bound, *self.by_span]):
                 by_line[span.line].append(span)
@@ -139,9 +143,10 @@ class Document:
         return [name for name in self.all_names() if self.declaration_of(name) == declared]
 
     def find_global(self, name: str) -> Span | None:
-        """The declaration of a name that another spec refers to.
+        """Returns the span that declares a name which another spec refers to, or None.
 
-        `R.f` is a field of a record, and "" the protocol.
+        The name is that of an `ExternalDecl`: a top-level name, a variable of a process, `R.f` for
+        a field of a record, or "" for the protocol itself.
         """
         if self.reading is None:
             return None
@@ -152,6 +157,7 @@ class Document:
         if name in names.symbols:
             declaration = self.declaration_of(names.symbols[name].span)
             return declaration if isinstance(declaration, Span) else None
+        # A variable's `key` is `Process.name` if its name alone is ambiguous.
         variable = next((v for v in names.all_vars() if name in (v.key, v.name)), None)
         if variable:
             return variable.decl.name.span
@@ -177,10 +183,11 @@ class Document:
         """The comment lines right above a line, and the comment at its end."""
         lines = self.source.lines
         comments = list[str]()
-        above = line - 2
+        above = line - 2  # the index of the line before, since lines are numbered from 1
         while above >= 0 and lines[above].strip().startswith("#"):
             comments.insert(0, lines[above].strip())
             above -= 1
+        # The comment begins at the first `#` outside a string.
         trailing = re.match(r'(?:"[^"]*"|[^"#])*(#.*)', lines[line - 1])
         if trailing:
             comments.append(trailing[1])

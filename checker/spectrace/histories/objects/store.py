@@ -20,7 +20,8 @@ What the whole history has *observed*, that is, read or expected in a condition,
   That order is refused at once, and not only at the read.
 
 A transaction (`Txn`) has conditions `expects`, as (key, value), and `steps`, as (kind, key, value)
-with the kind "r", "w" or "append". Here all keys and values in them are numbers.
+with the kind "r", "w" or "append". Here all keys and values in them are numbers. If a condition is
+false, the transaction has no effect; so a compare-and-set is one condition and one write.
 """
 
 from __future__ import annotations
@@ -51,7 +52,7 @@ NAME = "transactions"
 
 @dataclass(frozen=True)
 class StoreCall:
-    """An operation with interned keys and values."""
+    """An operation with interned keys and values. The "r" steps of `txn` have the value NIL."""
 
     txn: Txn
     done: bool | None  # did its conditions hold? None if unknown
@@ -97,6 +98,7 @@ class StoreObject:
         first = {k: self._value(None if x is MISSING else x) for k, x in enumerate(given)}
         self.written |= set(first.items())
         self.needed = self._find_needed(operations)
+        # By key: (the prefixes of the longest list that was read, that list).
         self.required_prefixes = self._longest_lists()
         self.class_of = {
             id(operation): self._class(self._simplify(operation)) for operation in operations
@@ -106,6 +108,7 @@ class StoreObject:
         # root's number.
         self.node_numbers: dict[tuple[int, ...], int] = {}
         self.nodes: list[tuple[int, ...]] = []
+        # A tree of depth d has room for CHILDREN ** (d + 1) keys.
         empty = self._node((NIL,) * CHILDREN)
         self.depth = 0
         while CHILDREN << BITS * self.depth < len(self.keys):
@@ -169,6 +172,8 @@ class StoreObject:
         if call.done is False and self._can_succeed(call):
             self.keys_of_failed_conditions.update(key for key, _ in call.txn.expects)
         observed = zip((k for _, k, _ in call.txn.steps), call.read_values, strict=True)
+        # From a list, walk back through its prefixes until one is already noted: [1, 2] gives the
+        # values [1, 2], [1] and NIL, and the items 2 and 1.
         for key, v in (*call.txn.expects, *((k, v) for k, v in observed if v is not None)):
             while (key, v) not in self.read:
                 self.read.add((key, v))
@@ -207,7 +212,8 @@ class StoreObject:
         if operation.known:
             return call
         unobserved = self._number(UNOBSERVED, msgspec.Raw(b"?"))
-        # Only plain writes are merged, and not to keys that are appended to.
+        # `seen` has the pairs that keep their values: the observed ones, and all but plain writes
+        # to keys that are never appended to.
         seen = self.read | {
             (k, v)
             for step_kind, k, v in call.txn.steps
@@ -249,6 +255,7 @@ class StoreObject:
         return self.classes[c]
 
     def _call(self, txn: Txn, done: bool | None) -> StoreCall:
+        """Interns a transaction. Its reads have values only if it is known to have been `done`."""
         key = self._key
         value = self._value
         read_values = tuple(value(v) if done and k == "r" else None for k, _, v in txn.steps)
@@ -274,15 +281,16 @@ class StoreObject:
         return self._number((before, item), (before, item))
 
     def _number(self, key: Any, shown: Any) -> int:
+        """Interns a value by its `key` in `values`. shown: the entry for it in `self.shown`."""
         if key not in self.values:
             self.values[key] = len(self.shown)
             self.shown.append(shown)
         return self.values[key]
 
     def hides(self, c: int, before: int) -> bool:
-        """Is `before` unobservable right before `c`?
+        """Does the class `c` erase every effect of the class `before`, if it directly follows?
 
-        Yes, if both only write, and `c` overwrites all keys of `before`.
+        It does if both only write, without conditions, and `c` overwrites all keys of `before`.
         """
         a = self.calls[c].txn
         b = self.calls[before].txn
@@ -292,7 +300,7 @@ class StoreObject:
     # ── states ──
 
     def after(self, s: int, c: int) -> tuple[int, ...]:
-        """The state after an operation; none if it does not fit."""
+        """Returns the state after class `c` in state `s`, in a tuple; () if it does not fit."""
         table = self.known[c]
         if s not in table:
             table[s] = self._outcome(s, self.calls[c], set())
@@ -301,7 +309,11 @@ class StoreObject:
     def find_contradicting_reads(
         self, states: Iterable[int], classes: Iterable[int], operations: list[ClientOperation]
     ) -> list[int]:
-        """The indices of the operations whose reads forbid these appends in these states."""
+        """Returns the indices of the operations whose reads forbid these classes in these states.
+
+        An append may be refused because of a list that is read much later (`required_prefixes`). To
+        explain that, the report needs an operation that has read the list: the first for each key.
+        """
         keys = set[int]()
         for state, c in product(states, classes):
             self._outcome(state, self.calls[c], keys)
@@ -349,10 +361,12 @@ class StoreObject:
     def value_of(self, s: int, key: int) -> int:
         """The value of a key in a state."""
         for level in range(self.depth, -1, -1):
-            s = self.nodes[s][key >> BITS * level & CHILDREN - 1]
+            s = self.nodes[s][key >> BITS * level & CHILDREN - 1]  # digit `level` of the key
         return s
 
     def _put(self, s: int, key: int, v: int, level: int) -> int:
+        """Returns the node `s` of this level with another value at a key. Only its path is
+        copied."""
         row = self.nodes[s]
         i = key >> BITS * level & CHILDREN - 1
         child = self._put(row[i], key, v, level - 1) if level else v

@@ -6,7 +6,12 @@ leaves out are not compared; then several states of the spec may match one of th
 
 ITF, the Informal Trace Format, is the JSON that Apalache, Quint and spectrace write. Such a file is
 checked by the search for logs: `ItfStates` presents each state as a line, and `ItfRules` replaces
-the user's binding by rules that take one step and then compare all variables.
+the user's *binding*, the file that says which steps explain a line, by rules that take one step and
+then compare all variables.
+
+A rule (`EventRule`) has *plans*, which are alternative sequences of steps. So `[[]]` takes no step,
+and `[[item]]` takes one, by any of the item's actions. Its further fields are the comparisons
+before the steps, those after them, and the settings of the initial state. Only `after` is used.
 """
 
 from __future__ import annotations
@@ -49,6 +54,7 @@ MAX_FIRST_LINE = 1 << 20  # bytes of the first line to inspect
 def is_itf(log: Log) -> bool:
     """Is the file one JSON object with a list of states, or a trace of TLC?"""
     with contextlib.suppress(*DAMAGED), log.open() as f:
+        # The first line is that of a log, and more follows it.
         if begins_log(f.readline(MAX_FIRST_LINE)) and f.read(64).strip():
             return False  # it is a log of lines; no need to read the rest
     name = log.path.name.removesuffix(".gz")
@@ -77,7 +83,7 @@ class ItfRules(SpecRules):
             EventSection("the initial state"), lambda _: True, [[]], [], after, []
         )
         self.any = self._step("a step", list(self.machine.actions), after)
-        self.step_or_stutter = replace(self.any, plans=[*self.any.plans, []])
+        self.step_or_stutter = replace(self.any, plans=[*self.any.plans, []])  # or no step
         actions = dict.fromkeys(a.name for a in self.machine.actions)
         self.named = {
             n: self._step(ir.base_name(n), [a for a in self.machine.actions if a.name == n], after)
@@ -86,6 +92,7 @@ class ItfRules(SpecRules):
         self.kinds = [self.first, self.any]
 
     def _comparison(self, v: Var, name: str) -> StateComparison:
+        """Returns the comparison of a variable with the field `name` of a state in the file."""
         read = Expression(
             lambda state, *_: state[v.name], v.type, frozenset(), ir.Read(v.type, v.name)
         )
@@ -105,9 +112,14 @@ class ItfRules(SpecRules):
         meta = e.data.get("#meta")
         named = meta.get("action") if isinstance(meta, dict) else None
         action = named or e.data.get("mbt::actionTaken")  # as Quint calls it
+        # Quint may qualify the name, as in `module::action`. An unknown name allows any step.
         return self.named.get(str(action).rsplit("::", 1)[-1], self.any)
 
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
+        """Returns a state as an event that compares the variables which the file gives for it.
+
+        The event has no names, no comparisons before it, and says nothing about messages.
+        """
         seen = self.states[e.seq]
         after = [(x, seen[name]) for name, x in self.comparisons.items() if name in seen]
         return DecodedEvent(e, kind, {}, [], after, None, None, [])
@@ -117,7 +129,7 @@ class ItfStates(Log):
     """The states of an ITF file as lines numbered from 0, then that to which a loop returns."""
 
     def __init__(self, log: Log) -> None:
-        vars(self).update(vars(log))
+        vars(self).update(vars(log))  # it is the same file, with other lines
         self.data = read_itf(log.bytes(), log.name)
         self.back: int | None = None  # the number of the state to which the loop returns
 
@@ -145,12 +157,17 @@ def _with_variables_of_file(model: Model, data: dict[str, Any]) -> Model:
     for name, message in model.messages.items():
         variable = f"sent {name}"
         if variable in in_file or identifier(variable) in in_file:
+            # A message type with a capacity of its own always gets its own variable.
             messages[name] = replace(message, cap=model.network.capacity)
     return replace(model, messages=messages)
 
 
 class ItfValidation(SpecValidation):
-    """Validates one ITF file against one spec."""
+    """Validates one ITF file against one spec.
+
+    `states` has the decoded states, `names` maps the file's variables to the spec's, and `loop` is
+    the number of the state to which the last one returns, or None.
+    """
 
     compares_states = True
 

@@ -9,6 +9,10 @@ A watcher with `on_reject` runs inside a service, which it must not break. Outsi
 block, a report that cannot be read, or an error of the callback or the watcher, is therefore
 counted or logged, but not raised.
 
+Reports come from `did`, or from an *adapter*, which turns log records or spans into steps.
+`monitor.raises` tells the two modes apart: it is true without `on_reject`, and in a `watching`
+block. `monitor.waiting` has the keys with spans that are not judged yet.
+
 OpenTelemetry spans wait to be judged until those that overlap them have ended. A thread, the
 *sweeper*, judges them if no further report comes.
 """
@@ -56,7 +60,7 @@ class Watcher:
         self._monitor = Monitor(model, options)
         self._delivering = threading.local()  # `is_active` while this thread is in `on_reject`
         self._sweeper: threading.Thread | None = None
-        self._raised_in_span: Rejection | None = None  # OpenTelemetry only logs it
+        self._raised_in_span: Rejection | None = None  # see `_keeping_rejection`
         _WATCHERS.add(self)
 
     def __repr__(self) -> str:
@@ -84,7 +88,11 @@ class Watcher:
         self._deliver(findings)
 
     def _report(self, step: str, read: Callable[[], adapters.Call], span: Interval | None) -> None:
-        """Reports the step of an adapter."""
+        """Reports the step of an adapter.
+
+        read: returns its positional and named values, the key first.
+        span: the times between which it took effect, or None if it is no span.
+        """
         __tracebackhide__ = True
         with self._monitor.lock:
             try:
@@ -104,9 +112,15 @@ class Watcher:
         span: Interval | None,
         key_first: bool,
     ) -> None:
+        """Passes a report to the monitor, which adds to its findings. Needs the lock.
+
+        key_first: the first argument is the key, wherever the action has that parameter.
+        """
         monitor = self._monitor
+        # Without `per` there is one key, "". None means that the key is not known yet.
         key = None if monitor.options.per else ""
         try:
+            # The form says what each value of such a call means, and which one is the key.
             form = monitor.reader.form(step, len(arguments), named, key_first)
             values = (*arguments, *named.values())
             if form.key_position is not None:
@@ -127,6 +141,7 @@ class Watcher:
         return None
 
     def _refuse(self, key: str | None, step: str, error: Exception, span: Interval | None) -> None:
+        """Rejects a report that cannot be read. `key` is None if not even that is known."""
         try:
             self._monitor.refuse(key, describe_value(step), error, span)
         except Exception:  # such as the end of the stack or of the memory
@@ -136,7 +151,13 @@ class Watcher:
                 self._monitor.note_unchecked("the watcher has failed on a report")
 
     def _finish(self, now: float | None = None, is_final: bool = False) -> list[Finding]:
-        """Settles the spans that can be settled, and takes the findings. Needs the lock."""
+        """Judges the spans that need not wait any longer, and takes the findings. Needs the lock.
+
+        It starts the sweeper if spans are left and there is a callback for their rejections.
+
+        now: the time on the monotonic clock; with `inf`, no span waits for late ones.
+        is_final: do not wait for open spans either. What one might explain counts as unchecked.
+        """
         monitor = self._monitor
         try:
             if monitor.waiting:
@@ -162,6 +183,7 @@ class Watcher:
                 if not self._monitor.waiting:
                     self._sweeper = None
                     return
+                # In a `watching` block, a rejection has to be raised in the test's own threads.
                 findings = [] if self._monitor.raises else self._finish()
             with suppress(Rejection):  # a `watching` block has begun since
                 self._deliver(findings)
@@ -314,6 +336,8 @@ class Watcher:
                     self._raised_in_span = None
         if seen.rejections:
             raise seen.rejections[0]
+        # Without a rejection, a nonzero exit code means that the block is inconclusive, or fails
+        # `strict`. The message has the verdict's line, and those that say what was not checked.
         if seen.exit:
             raise AssertionError("\n".join(seen.lines()[: 1 + len(seen.format_not_checked())]))
         if not seen.steps:

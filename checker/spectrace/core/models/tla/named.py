@@ -19,7 +19,16 @@ translates. Their *additional names*, here `self`, are no part of the spec, and 
 from each line of the log. A *path* is an expression of that form: a variable followed by keys.
 
 An `Environment` is the evaluator's dict from variables, primed variables and bound names to their
-values. For solving it also has TARGETS, the variables to assign, and QUERY, what the log says.
+values. For solving it also has TARGETS, the variables to assign, and QUERY, what the log says. To
+*solve* an action is to list the environments that satisfy it, with the primed variables assigned.
+
+A *leaf* is one of the actions into which `Next` is split, and by which traces name their steps. A
+*choice* is a name that an `\E` on a route binds, and that is no argument. The argument `level` is
+the position of a state in its trace, from 1, which a spec can read. (`term.level` is TLA+'s level
+of an expression: ACTION if it has primes.)
+
+The machine's language-neutral objects keep their TLA+ form in `origin`: an `Expression` has a
+`Compiled` there, and a named `Action` the list of its routes.
 """
 
 from __future__ import annotations
@@ -123,9 +132,10 @@ class NamedTlaMachine(TlaMachine):
         self.added_actions: dict[str, Action] = {}  # those that the next-state relation lacks
         self._find_solvers = cache(self._make_solvers)
         self._find_test = cache(self._make_test)
+        # A step has to assign all primed variables.
         self._targets = frozenset(self.evaluator.primed)
         self._calls = count(1)  # of `steps`, for sampling the size of the states
-        self._cached_size = 0
+        self._cached_size = 0  # see `MAX_CACHED_SIZE`
         self.read_scalar = lru_cache(4096, typed=True)(partial(Pattern, reader=self.reader))
 
     @cached_property
@@ -155,11 +165,14 @@ class NamedTlaMachine(TlaMachine):
         arguments = own | {x: each for x, each in used.items() if x not in own}
         term = substitute(term, {used[x]: own[x] for x in used.keys() & own.keys()})
         # Wrap the call in the markers that a route from `Next` would have, so that it is solved
-        # alike.
+        # alike. A marker is an ACTION term around a formula. `target` marks the definition that the
+        # log names. The outer one has `leaf` as its data, which gives the step its name and
+        # arguments.
         target = make(Kind.ACTION, term, data=Definition((name,), (), is_target=True))
         leaf = make(Kind.ACTION, target, *arguments.values(), data=name, location=term.location)
         route = Route(make(Kind.ACTION, target, data=leaf), arguments, collect_binders(term))
         action = self.added_actions[name] = _describe(name, [route])
+        # `_leaves` maps a leaf's name to (its action, its bit for coverage). This one has no bit.
         self._leaves.setdefault(name, (action, 0))
         return action
 
@@ -186,6 +199,7 @@ class NamedTlaMachine(TlaMachine):
         if not expected or init is None:
             return super().initial_states(random)
         evaluator = self.evaluator
+        # `Init` is solved as a route without arguments, for the unprimed variables.
         solver = RouteSolver(evaluator, self.reader, Route(init, {}, {}), (), None, Kind.VARIABLE)
         query = Query({}, lambda: self._locate_all(expected, {}, evaluator.unprimed))
         env = {TARGETS: frozenset(evaluator.unprimed), QUERY: query}
@@ -213,9 +227,13 @@ class NamedTlaMachine(TlaMachine):
         where: a condition on the arguments.
 
         expected: the values of some expressions after the step. They narrow choices from large
-        sets, but the caller must still compare them.
+        sets, but the caller must still compare them. A function is called only if they are needed.
 
         nearest: collects the conjuncts at which attempts fail, to explain why there is no step.
+
+        Evaluation errors are returned, after the steps found, as steps with an `error` and no
+        state: one for an error that has ended the search, and one for the first failed `Assert`
+        that has ended only its own attempt.
         """
         if action is None:
             return super().steps(state, level=level)
@@ -237,6 +255,7 @@ class NamedTlaMachine(TlaMachine):
         steps = []
 
         def solve() -> None:
+            # A solver reports to the `nearest` that it was made with, so those are not cached.
             find = partial(self._make_solvers, nearest=nearest) if nearest else self._find_solvers
             for solver in find(action, tuple(arguments)):
                 for solved in solver.solve(env):
@@ -260,7 +279,11 @@ class NamedTlaMachine(TlaMachine):
         return iter(steps)
 
     def _limit_caches(self, state: State) -> None:
-        """Charges the size of a state for all calls since the last sample; empties full caches."""
+        """Estimates how much the evaluator's caches have grown, and empties them if they are full.
+
+        The size of a state is the number of elements in its variables, and in the values of those
+        that are functions or sequences. It is charged once for each call since the last sample.
+        """
         functions = (
             x.values() if type(x) is Function else x
             for x in state.values()
@@ -278,6 +301,7 @@ class NamedTlaMachine(TlaMachine):
         """Returns a solver for each route of an action, for queries with the arguments `given`."""
         is_added = action is self.added_actions.get(action.name)
         routes = action.origin if is_added else self.named_actions[action.name][0].origin
+        # The first random choice on a route, if there is one, is reported as an error.
         for draw in filter(is_draw, walk(x.formula for x in routes if x.formula.has_effects)):
             error = EvaluationError("a random choice cannot follow a log; write it with `\\E`")
             error.add_term(draw)
@@ -287,6 +311,7 @@ class NamedTlaMachine(TlaMachine):
     def _bind_condition(
         self, where: Condition, env: Environment, arguments: Names
     ) -> tuple[Term, Environment]:
+        """Returns the formula of `where`, and the values of its names for these arguments."""
         expression, names = where
         return expression.origin.term, self._bind(expression.origin, {**names, **arguments}, env)
 
@@ -302,6 +327,7 @@ class NamedTlaMachine(TlaMachine):
             root, keys = _split_path(expression.origin.term)
             bound = self._bind(expression.origin, names, env)
             path = [self.evaluator.read_argument(key, bound) for key in keys]
+            # `read_argument` gives None for a key that cannot be evaluated.
             if root.kind in (Kind.VARIABLE, Kind.NEXT) and None not in path:
                 pattern = make_pattern(value)
                 for key in reversed(path):
@@ -339,6 +365,7 @@ class NamedTlaMachine(TlaMachine):
         expressions = self.evaluator.expressions
         parts = []
         for term in conjuncts(invariant):
+            # A conjunct without variables takes all as its key, as `itemgetter` needs at least one.
             read = itemgetter(*[variable.data.name for variable in term.free] or self.variables)
             test = self._run(term, partial(make_incremental, expressions, term))
             parts.append((term, read, test, expressions.make_memo()))
@@ -386,6 +413,8 @@ class NamedTlaMachine(TlaMachine):
 
         def look_up(state: State, after: State | None, names: Names) -> Value:
             function = state[variable]
+            # A logged scalar has `meanings`, the values that it may stand for, the most likely
+            # first. A sequence is a tuple. Anything else, and any error, is left to `evaluate`.
             for key in getattr(names.get(name), "meanings", None) or ():
                 if type(function) is Function and key in function:
                     return function[key]
@@ -401,6 +430,8 @@ class NamedTlaMachine(TlaMachine):
     def make_scope(
         self, compiled: Compiled, state: State, after: State | None, names: Names
     ) -> Environment:
+        """Returns the environment for an expression: a state, the next one if any, and its
+        names."""
         env = self._enter(state)
         if after is not None:
             env.update(zip(self.evaluator.primed, self.key(after)))
@@ -411,7 +442,7 @@ class NamedTlaMachine(TlaMachine):
         """Returns the TLA+ values of an expression's additional names.
 
         Where a logged value may mean `7` or `"7"`, and the expression has `f[name]`, the keys of
-        `f` decide.
+        `f` decide. Otherwise it gets its most likely meaning. Names without a value are left out.
         """
         bound: Environment = {}
         for name, term in compiled.names.items():
@@ -427,6 +458,8 @@ class NamedTlaMachine(TlaMachine):
         return bound
 
     def _find_key(self, function: Value, key: Value) -> Value:
+        """Returns the key of a function that matches `key`; None if there is none, or no
+        function."""
         if type(function) not in (tuple, Function):
             return None
         return self.reader.find_key(make_pattern(key), as_mapping(function))
@@ -502,6 +535,7 @@ class NamedTlaMachine(TlaMachine):
         return dict(zip(self.evaluator.unprimed, state.values()))
 
     def _run(self, term: Term | None, function: Callable[[], T]) -> T:
+        """Calls `function` in the evaluator. Its errors become ModelErrors, located in `term`."""
         try:
             return self.evaluator.run(term, function)
         except EvaluationError as error:
@@ -522,6 +556,7 @@ def _describe(name: str, routes: list[Route]) -> Action:
     """Returns the `Action` for a definition. Its `origin` is the list of the routes to it."""
     parameters = dict.fromkeys(parameter for route in routes for parameter in route.arguments)
     choices = dict.fromkeys(choice[0] for route in routes for choice in route.list_choices())
+    # The third argument maps each possible argument to its type, which is None in TLA+.
     return Action(name, tuple(parameters), parameters | choices, origin=routes)
 
 

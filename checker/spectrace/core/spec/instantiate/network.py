@@ -11,7 +11,10 @@ declares:
 
 A stored message (`MessageType.full`) has its declared fields, the *payload*, followed by its
 receiver and sender if the network keeps them. A *capacity* is the most messages that a variable can
-hold; if the spec gives none, the checker's current guess is used.
+hold; if the spec gives none, the checker's current guess is used, which grows on an overflow.
+
+An *instance* is the `model` with values for its sorts and parameters. The `Binder` puts these into
+the model's types and expressions. `types.card` is the number of values of a type.
 """
 
 from __future__ import annotations
@@ -75,9 +78,16 @@ class NetworkBuilder:
     def _declare_sets(
         self, infos: dict[str, MessageType], capacity: int | None
     ) -> dict[str, MessageType]:
-        """Declares a set for each message type that is small or has a capacity."""
+        """Declares the variables of a set network, and returns `infos` with their names.
+
+        A type gets a set of its own if it has a capacity or fits a bit mask. The rest share one.
+
+        capacity: that of the whole network, or None if the spec declares none.
+        """
         large = []
-        # If some type will be stored as a list, every type needs a capacity.
+        # A set with more than MAX_UNSIZED_SET possible elements may be stored as a list, which
+        # needs a size. If there is one and the network has no capacity, every type gets a guessed
+        # one. So `large` stays empty in a network without a capacity.
         needs_capacities = capacity is None and any(
             types.card(m.full) > MAX_UNSIZED_SET for m in infos.values()
         )
@@ -95,16 +105,17 @@ class NetworkBuilder:
     def _declare_shared(
         self, infos: dict[str, MessageType], large: list[str], capacity: int | None
     ) -> None:
-        """Declares one variable for all message types that are too large for a bit mask.
+        """Declares one variable for the `large` message types, and points their `infos` to it.
 
-        Also limits the total number of messages, unless the types already keep it within the
-        capacity.
+        If all variables together could hold more than the network's capacity, it also sets
+        `binder.message_limit`, which `limit_messages` enforces.
         """
         if large:
             union = types.Union(tuple(infos[n].full for n in large))
             self._add_variable(self.name, types.Set(union, capacity), frozenset())
             for name in large:
                 infos[name] = replace(infos[name], var=self.name)
+        # A capacity of at least this number stands for "no limit".
         if capacity is not None and capacity < UNLIMITED_CAPACITIES[DEFAULT_KEY]:
             variables = {m.var for m in infos.values()}
             if sum(max_elements(self.variables[v].type) for v in variables) > capacity:
@@ -119,6 +130,9 @@ class NetworkBuilder:
         handlers = self.model.handlers.get(name, [])
         to = decl.to
         sender = decl.sender
+        # `to` and `sender` are the types of the addresses, or None if a message stores none. A bag
+        # or fifo network always stores the receiver, and a fifo network the sender too. `receiver`
+        # is the name of the handling process if that is a single one, without identities.
         receiver: Value = None
         if self.model.network.kind != "set":
             if not (to or handlers):
@@ -148,6 +162,7 @@ class NetworkBuilder:
             )
         if senders:
             return self.model.processes[next(iter(senders))].identities
+        # Nothing sends this message, but its channels still need a type of senders.
         return types.Enum("nobody", ("nobody",))
 
     def _declare_bag(self, infos: dict[str, MessageType], capacity: int) -> dict[str, MessageType]:
@@ -191,6 +206,8 @@ def limit_messages(binder: Binder, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, 
     def add_check(s: ir.Stmt) -> Iterator[ir.Stmt]:
         yield s
         if isinstance(s, ir.Send):
+            # `fit` converts the count to the range, which is an overflow if it lies outside. The
+            # `let` exists only to evaluate that; its name is never read.
             count = fit(count_messages(binder), allowed, ir.NETWORK_CAPACITY, s.span)
             yield ir.LetStmt(fresh_name("messages"), count, span=s.span)
 

@@ -7,6 +7,10 @@ A *stored* type is one that a state may hold: that of a variable, a field or a t
 it, the omitted bounds of `int`, `seq[T]` and `bag[T]` become `OpenSize` sizes, which the checker
 guesses and grows on demand. A type that is enumerated (`forall x: T`) must omit none. Declared
 types are resolved lazily, so their order does not matter; a recursive type is an error.
+
+Errors are collected, not raised: `report.error` takes a code, a message, a span, what was expected,
+and a hint. Reading then goes on with a stand-in, such as `Unknown`. `names.use` records a use of a
+name.
 """
 
 from __future__ import annotations
@@ -154,6 +158,8 @@ class TypeReader:
     def _open(self, t: s.TypeExpr, which: str = "") -> OpenSize:
         """The size that a type leaves out.
 
+        It is named after its place in the text, and the checker keeps its guess under that name.
+
         `which`: a prefix that tells the lower bound of an `int` from its upper bound.
         """
         return OpenSize(
@@ -241,7 +247,9 @@ class TypeReader:
             case s.Binary(_, op, a, b) if op in ARITHMETIC:
                 return self._operation(ARITHMETIC[op], e, a, b)
             case s.Argument(value=s.Literal(word="true" | "false" | "none") | s.Name(name="")):
-                # The error is reported at the `import`.
+                # An `Argument` is a use of an imported module's parameter, with the value that it
+                # was given. This one is no number, or is missing (the empty name), which is
+                # reported at the `import`.
                 return ir.Const(types.INT, 1, span=e.span)
             case s.Argument():
                 return replace(self._bound(e.value), span=e.quoted)
@@ -357,6 +365,7 @@ def has_open(t: types.Type) -> bool:
 
 
 def type_parts(t: s.TypeExpr) -> list[s.TypeExpr]:
+    """Returns the direct parts of a type expression, in the order of `types.children`."""
     match t:
         case s.OptionType(elem=e) | s.Collection(elem=e):
             return [e]

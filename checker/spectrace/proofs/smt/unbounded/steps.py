@@ -9,9 +9,19 @@ proof must show that none of those can be taken.
 The network is a set of messages. So receiving from a bag or channel forks too: another copy may
 remain, or this was the last one.
 
-The number of crashes is not limited, stopped processes may continue, and the `bound` is ignored.
-This only adds steps, so proofs remain valid. The base classes have assignments and `send`
-(writing.py), and `for` (loops.py).
+A *fault* is a crash or stop of a process, or the loss or duplication of a message; only
+`self.faults` means evaluation errors. The number of crashes is not limited, stopped processes may
+continue, and the spec's `bound` on states is ignored. This only adds steps, so proofs remain valid.
+
+The base classes have assignments and `send` (writing.py), `for` (loops.py), and these helpers:
+
+    _here(path)                evaluates expressions in the state at the end of a path
+    _require(path, c)          goes on where c holds, and adds the other case to `self.faults`
+    _require_defined(path, e)  does that for the condition that evaluating e is no error
+
+In contrast, `path.assume(c)` just drops the other case, as the spec's `require` statement does.
+`self.theory` encodes types and values for the solver, and `self.decl` is the declaration of the
+instance, which lists its faults. A suffix such as `#fault` keeps a name apart from the spec's own.
 """
 
 from __future__ import annotations
@@ -118,6 +128,8 @@ class SymbolicExecutor(SymbolicLoops):
     def _receive(self, receive: Receive, path: ActionPath) -> Iterator[ActionPath]:
         """The paths on which a handler receives a message from the network."""
         message = self.model.messages[receive.message]
+        # `names` has a name for each field of the stored message: the payload, then the receiver
+        # and the sender if it has them. The receiver is `self`, which is already bound.
         names = list(receive.fields)
         if message.to:
             names.append("self")
@@ -155,7 +167,12 @@ class SymbolicExecutor(SymbolicLoops):
                     yield self._remove_message(message, values, path)
 
     def _in_network(self, message: str, values: list[Value]) -> Formula:
-        """Is a message with these fields in the network? A field that is None may be anything."""
+        """Returns the formula that a message with these fields is in the network.
+
+        A field that is None may be anything. `self.net` takes the *tag* of each field's
+        alternative, such as "none", and the solver's terms for the scalars of which the fields
+        consist.
+        """
         tags: list[str] = []
         scalars: list[Value] = []
         conditions = []
@@ -219,6 +236,7 @@ class SymbolicExecutor(SymbolicLoops):
         """
         path = self._require_defined(path, s.value)
         value = self._here(path).value(s.value, path.env)
+        # `theory.numbers` says that ranges are encoded as the solver's integers.
         if not (isinstance(value, Cut) and self.theory.numbers):
             return path.bind(s.name, value)
         constant = fresh_const(value.sort, ir.base_name(s.name))
@@ -231,7 +249,10 @@ class SymbolicExecutor(SymbolicLoops):
         return path.assume(self._here(path).formula(condition, path.env))
 
     def _choose(self, s: ir.Choose, path: ActionPath) -> Iterator[ActionPath]:
+        """Yields the paths on which `choose` binds an element of its domain that passes `where`."""
         here = self._here(path)
+        # If the domain is a declared family of quorums, the choice is one constant of its own sort,
+        # and the name stands for that quorum's members.
         if family := here.quorum_family(s.domain):
             quorum = fresh_const(self.theory.quorums.sort(family), s.name.split("#")[0])
             path = path.assume(self.theory.quorums.nonempty(family))
@@ -272,7 +293,8 @@ class SymbolicExecutor(SymbolicLoops):
             yield self._assign_own_cell(var, defined.assume(is_offered), value)
 
     def _assign_own_cell(self, var: VarDecl, path: ActionPath, value: Value) -> ActionPath:
-        """Assigns to the cell of the process `self`, or to the whole variable if there is none."""
+        """Assigns to the variable's entry for `self`, or to all of it if there are no
+        identities."""
         process = path.env.get("self")
         if process is None:
             return path.assign(var.name, value)

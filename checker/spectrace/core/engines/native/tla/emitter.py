@@ -22,6 +22,14 @@ The methods return *operands*: the name of a register, or an int that is known a
 `word(h.X)` points to a field of the context. No id is 0, so 0 stands for "no value". A *binder*,
 such as a quantifier, has its bound name as `data`, and the operands (set, formula).
 
+A kernel that meets an error or an unusual value raises a doubt: it sets a flag in the context and
+returns 0. The unit's value then comes from the reference evaluator, which also reports errors. So
+whatever may fail in TLC must be evaluated here too, even if its value is not needed.
+
+A term `has_effects` if it prints or draws a random value, for example; it must be evaluated neither
+early nor from a cache. A set is *lazy* if it may be too large to list, as `SUBSET S` or `Nat`, so
+that membership is decided by its form. `term.free` has the variables and bound names that it reads.
+
 The code works for values of any shape. Some methods are trivial here, and exist for flat.py and
 flat_parts.py to override, which write specialised code.
 """
@@ -41,9 +49,11 @@ from spectrace.core.engines.native.tla.units import CULPRIT, Mode, Unit, Units, 
 from spectrace.core.engines.native.tla.writer import Code, Operand, Writer
 from spectrace.core.tla.semantics.terms import NAMES, Kind, Term, make, walk
 
+# Costs are the estimates of `Analysis.cost`.
 MEMO_COST = 12  # from this cost on, looking a term up is likely to be faster than evaluating it
-KEY_COUNTS = (0, 1, 3, 7)  # there is a kernel for each
-# For each step of a path, the kernel that reads it as a key of a memo, without ever failing.
+KEY_COUNTS = (0, 1, 3, 7)  # the kernels `recall0` to `recall7`; spare keys are passed as 0
+# For each step of a path, the kernel that reads it as a key of a memo, without ever failing. A
+# SELECTION is a term (set, field, value) that stands for `{e \in set : e[field] = value}`.
 _PEEKS: dict[Kind | str, str] = {
     Kind.APPLY: "peek",
     Kind.DOMAIN: "peek_domain",
@@ -87,7 +97,7 @@ class Emitter(Writer):
         self.domains: dict[Operand, tuple[Term, Operand]] = {}
         """For each register with the domain of a function: that function's term and value."""
         self.joins = False
-        """Does the code join or split a variable?"""
+        """Does the code join or split a variable? linker.py optimises such units earlier."""
         self._rules = rules
 
     # terms
@@ -102,7 +112,11 @@ class Emitter(Writer):
         return result
 
     def test(self, term: Term) -> Operand:
-        """Writes the code for a formula, and returns its condition; 0 or 1 if that is constant."""
+        """Writes the code for a formula, and returns its condition; 0 or 1 if that is constant.
+
+        A test rule gives the condition directly. Otherwise, or if the value is known or comes from
+        another unit, the id is converted. The kernel "truth" doubts an id that is no Boolean.
+        """
         known = self.units.encode_constant(term) if is_constant(term) else 0
         if known in (h.FALSE, h.TRUE):
             return int(known == h.TRUE)
@@ -122,7 +136,11 @@ class Emitter(Writer):
         self.value(term)
 
     def compare_later(self, left: Term, right: Term, kernel: str = "equal") -> Code:
-        """Evaluates two terms now, and returns a function that writes their equality test."""
+        """Evaluates two terms now, and returns a function that writes their equality test.
+
+        In `<<a, b>> = <<c, d>>` all four may fail, but the second test runs only if a = c.
+        Variables that are split alike are compared column by column, without being joined.
+        """
         partitions = self.units.partitions
         if (partition := partitions.of_name(left)) and partition is partitions.of_name(right):
             addresses = self._locate(left), self._locate(right)
@@ -137,7 +155,9 @@ class Emitter(Writer):
             return self._read(term)
         if self.analysis.hides_draws(term):
             return self.recall(self.units.get(Mode.REFERENCE, term))
-        # Operands with side effects are bound to names, which the rule may read in any order.
+        # Operands with side effects are evaluated first and replaced by bound names, which the rule
+        # may read in any order: `S \cup Print(x, T)` becomes `S \cup v`, with v bound to the value
+        # of the `Print`.
         if term.has_effects and (values := self._evaluate_effects(term)):
             names = {position: self.units.name_for((term, position)) for position in values}
             operands = [names.get(*pair) for pair in enumerate(term.operands)]
@@ -172,10 +192,14 @@ class Emitter(Writer):
         """
         definition = self.units.expand_builtin(call)
         assert definition
+        # At the first expansion, count the uses of its subterms, and note for those that the
+        # definition adds that they come from this call.
         if definition not in self.units.uses:
             count_uses(self.units.uses, definition)
             self.units.origins.update(dict.fromkeys({*walk([definition])} - {*walk([call])}, call))
         for operand in call.operands:
+            # An operator argument (LAMBDA) has no value, and the lazy operands of a lazy set must
+            # not be listed.
             is_lazy = self.analysis.is_lazy(operand) or operator_of(operand) == INTERVAL
             if operand.kind is not Kind.LAMBDA and not (is_lazy and self.analysis.is_lazy(call)):
                 self.probe(operand)
@@ -209,7 +233,8 @@ class Emitter(Writer):
         keys = self.units.list_keys(term)
         if keys is not None and keys != self.unit.keys:
             return True
-        # Its first use is written in place. More copies could make the code exponentially long.
+        # A memo would not help, so its first use is written in place, and `homes` notes in which
+        # unit. Any further use gets a unit, as more copies could make the code exponentially long.
         is_first = self.units.homes.setdefault(term, self.unit) is self.unit
         return not is_first or term in self.written
 
@@ -234,7 +259,11 @@ class Emitter(Writer):
             return self.recall(self.units.get(Mode.REFERENCE, call))
 
     def give_up(self, action: Term) -> None:
-        """Leaves all steps of the state to the reference evaluator, and notes the reason."""
+        """Leaves all steps of the state to the reference evaluator, and notes the reason.
+
+        The context's word CULPRIT gets the number of a unit for `action`, the part that has no
+        code.
+        """
         unit = self.units.get(Mode.REFERENCE, action)
         self.store(self.word(self.units.word_of(CULPRIT)), unit.number)
         self.call("doubt")
@@ -280,7 +309,7 @@ class Emitter(Writer):
 
     def _peek_anew(self, path: Term) -> Operand:
         operands = [self._peek(operand) for operand in path.operands]
-        if operator_of(path) == SELECTION:  # the kernel must know if it selects from a selection
+        if operator_of(path) == SELECTION:  # `is_chained`: is its set the result of a selection?
             operands.append(int(operator_of(path.operands[0]) == SELECTION))
         return self.call(_PEEKS[operator_of(path)], *operands)
 
@@ -306,7 +335,10 @@ class Emitter(Writer):
         return elements, self.call("count_elements", elements)
 
     def divide(self, binder: Term, write: Callable[[Term], Operand]) -> list[Code]:
-        """Returns a writer of a binder's code for each part of a split set; here, none."""
+        """Returns a writer of a binder's code for each part of a split set; here, none.
+
+        An empty list tells the caller to loop over the whole set. write: emits one part's binder.
+        """
         return []
 
     def list_candidates(
@@ -326,10 +358,14 @@ class Emitter(Writer):
         if binder.has_effects:  # its set must be evaluated once, and nothing is left out
             return self.list_items(binder.operands[0])
         size = self.count_elements(binder.operands[0])
+        # The preconditions are the leading conjuncts that do not depend on the element. They are
+        # tested only if the set is not empty, since TLC would not evaluate them otherwise.
         preconditions = self.analysis.preconditions(binder, missing)
         if preconditions:
             tests = [partial(passes or Emitter.test, self, test) for test in preconditions]
             is_needed = self.all_of([partial(self.compare, "ne", size, 0), *tests])
+        # `narrow` wraps the set in one SELECTION for each conjunct `x.field = value`. The outer
+        # ones are taken off again until none reads a missing variable.
         selection = self.analysis.narrow(binder, preconditions)
         while not selection.free.isdisjoint(missing):
             selection = selection.operands[0]
@@ -337,7 +373,7 @@ class Emitter(Writer):
             elements = self.list_elements(selection)
         else:
             # If the field cannot be tested in some element, the kernel gives the whole set with the
-            # lowest bit (UNDECIDED) set. The loop then runs over all of it.
+            # lowest bit (UNDECIDED) set. `and -2` clears it, and the loop runs over the whole set.
             elements = self.compute(f"and i64 {self._peek(selection)}, -2")
             size = self.call("count_elements", elements)
         if preconditions:
@@ -372,12 +408,17 @@ class Emitter(Writer):
         """Assigns a term's value to a name. In `x' = x` with a split x, it copies the columns."""
         partitions = self.units.partitions
         if partitions.of_name(name) and partitions.of_name(name) is partitions.of_name(term):
+            # Each pair is (a column of `name`, the same column of `term`).
             for columns in zip(*map(partitions.list_columns, (name, term)), strict=True):
                 self.assign(columns[0], self._read(columns[1]))
         else:
             self.assign(name, self.value(term))
 
     def assign(self, name: Term, value: Operand) -> None:
+        """Emits a store to a split variable, a plain one or a bound name, and updates `known`.
+
+        It does not forget the known terms that read the name. `preserve` does that.
+        """
         if partition := self.units.partitions.of_name(name):
             pivots = self.units.partitions.pivot_ids[partition]
             self.joins = True
@@ -390,7 +431,10 @@ class Emitter(Writer):
 
     @contextmanager
     def preserve(self, names: Iterable[Term]) -> Iterator[None]:
-        """Returns a block in which these names may be assigned. Its end restores their values."""
+        """Returns a block in which these names may be assigned. Its end restores their values.
+
+        Within it, the known terms that read them are forgotten. After it, `known` is as before.
+        """
         changed = dict.fromkeys(names)
         columns = [
             column for name in changed for column in self.units.partitions.list_columns(name)
@@ -423,7 +467,11 @@ class Emitter(Writer):
         size: Operand,
         body: Callable[[Operand], Operand | None],
     ) -> Operand:
-        """A `loop` that binds a name to each item of a set or function."""
+        """Emits a loop that binds a name to each item of a set or function.
+
+        body: writes the code for an index, and returns a condition that ends the loop, or None. The
+        result is the index at which the loop has ended early, or else `size`.
+        """
         entries = self._find_entries(collection, name)
 
         def visit(index: Operand) -> Operand | None:
@@ -441,6 +489,8 @@ class Emitter(Writer):
 
     def _find_entries(self, collection: Operand, name: Term) -> tuple[Term, Operand] | None:
         """Returns the term and value of f, if `collection` is `DOMAIN f` and `f[name]` is used."""
+        # If it is no domain, the default `(name, 0)` makes `is_read` false, as a name is free in
+        # itself.
         function, values = self.domains.get(collection, (name, 0))
         is_read = name not in function.free and make(Kind.APPLY, function, name) in self.units.uses
         return (function, values) if is_read and self.known.get(function) == values else None
@@ -473,6 +523,7 @@ class Emitter(Writer):
 
     def for_all(self, name: Term, collection: Operand, size: Operand, formula: Term) -> Operand:
         """The condition that a formula holds for each item."""
+        # The loop ends at the first counterexample, so it reaches `size` only if there is none.
         index = self.each(name, collection, size, lambda _: self.negate(self.test(formula)))
         return self.compare("eq", index, size)
 

@@ -56,6 +56,7 @@ for _name in ("IOSerialize", "IODeserialize"):
 
 
 def _locate(context: Context, path: Value) -> Path:
+    """Returns a path as it is if that file exists, or else below `options.folder`, if set."""
     if "\0" in as_string(path):
         raise wrong_operand("the path of a file", path)
     if context.options.folder is None or os.path.exists(path):
@@ -64,6 +65,7 @@ def _locate(context: Context, path: Value) -> Path:
 
 
 def _locate_input(context: Context, path: Value) -> Path:
+    """Like `_locate`, and notes the file for `check --follow` and for saved searches."""
     file = _locate(context, path)
     note_inputs(file)
     note_data(context.model.data_hashes, f"{FILE}{file}")
@@ -110,6 +112,7 @@ def write_file(context: Context, path: Value, text: str, append: bool = False) -
 
 
 def _to_data(context: Context, value: Value) -> Any:
+    """Converts a value to JSON data. Sets and sequences become arrays, other functions objects."""
     value = expand(value)
     kind = type(value)
     if kind is Boolean:
@@ -235,6 +238,7 @@ def write_record(
 
 
 def _read_rows(context: Context, path: Value) -> list[str]:
+    """Returns the lines of a CSV file. A missing file has none."""
     file = _locate_input(context, path)
     with suppress(OSError):  # reading reports it
         if not exists(file):
@@ -302,6 +306,10 @@ def environment(context: Context) -> Value:
 
 @define(ENVIRONMENT_ENTRY)
 def environment_entry(context: Context, name: Value) -> Value:
+    """Returns the record `IOEnv`, restricted to one variable.
+
+    `IOEnv[name]` is rewritten to use it, so that a saved search depends on no other variable.
+    """
     return _read_variables(context, [name] if type(name) is str else [])
 
 

@@ -92,7 +92,7 @@ class FunctionBuilder:
         self._head = head.replace("  ", " ")
         self._allocas: list[str] = []
         self.body: list[str] = []
-        self.table_words = 0  # of the stack, for repeats.py
+        self.table_words = 0  # stack words used by the memo tables of repeats.py, which caps them
         self._names = 0  # values and labels named so far
         self._in_block = True  # False after a terminator
 
@@ -392,7 +392,11 @@ class FunctionBuilder:
         self.label(done)
 
     def each_word(self, stop: int, start: int = 0) -> Iterator[Num]:
-        """Yields the indices in a range: as constants, or as a loop variable if there are many."""
+        """Yields the indices in a range: as constants, or as a loop variable if there are many.
+
+        In the second case it yields once, and closes the loop when it is resumed. So the caller
+        must not leave its `for` early.
+        """
         if stop - start <= UNROLLED_WORDS:
             yield from range(start, stop)
             return
@@ -444,6 +448,7 @@ class FunctionBuilder:
         self.label(pick)
         word = self.load(remaining)
         bit = self.add(self.trailing_zeros(word), self.load(first_bit))
+        # `word & (word - 1)` clears the lowest set bit.
         self.store(self.and_(word, self.sub(word, 1)), remaining)
         yield bit, more
         self.label(more)
