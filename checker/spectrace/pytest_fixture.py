@@ -46,6 +46,7 @@ class _PlainFinder:
 
     @staticmethod
     def find_spec(name: str, path: Sequence[str] | None, target: Any = None) -> ModuleSpec | None:
+        # An old module name, for which `translate` gives the present one, is left to compat.py.
         is_ours = name.startswith(("spectrace.", "spectrace_impl.")) and not compat.translate(name)
         return PathFinder.find_spec(name, path) if is_ours else None
 
@@ -89,6 +90,8 @@ class Checker:
         wrong = find_mismatches(expect, result)
         if wrong or result.internal_errors or result.fails_strictly:
             pytest.fail("\n".join([*wrong, str(result)]))
+        # A caveat says that the verdict is for less than the user may think, such as only for a
+        # stale translation of a PlusCal algorithm.
         if (caveat := make_report(result).caveat) and not options.get("pluscal"):
             warnings.warn(f"{spec}: {result.verdict}: {caveat}", stacklevel=2)
         return result
@@ -221,7 +224,9 @@ class _Results:
 
     def __init__(self, is_strict: bool) -> None:
         self.is_strict = is_strict
-        self.all: list[tuple[CommandResult, bool]] = []  # each with whether it has to be complete
+        # Each result, and whether the session's strictness applies to it. It does not if the call
+        # had its own argument `strict`.
+        self.all: list[tuple[CommandResult, bool]] = []
         self.unread: dict[int, CommandResult] = {}  # failures, by their ids
 
     def add(self, returned: Any, strict: bool | None, caller: str) -> None:
@@ -239,7 +244,7 @@ class _Results:
         if is_inner or not isinstance(result, CommandResult):
             return
         self.all.append((result, self.is_strict and strict is None))
-        if result.exit:
+        if result.exit:  # its exit code is not 0, so it is no pass
             self._await_reading(result)
 
     def _await_reading(self, result: CommandResult) -> None:

@@ -1,10 +1,20 @@
 """Chooses the steps with which `drive` tests code: random walks, a tour, and guided walks.
 
 A *behaviour* is a sequence of *inputs*, the steps that the test takes, on fresh objects of the
-code. Its *plan* can repeat it. A *situation* is the set of the spec's states in which the code may
-be between two inputs, and remembers where each input has led. `Player.play` asks a chooser for each
-next input; TURN stands for a turn of the event loop. Each strategy yields the behaviours that it
-has played, and the caller stops at the first failure.
+code. Its `Plan(start, seed, inputs)` can repeat it; `start` is the index of an initial state. The
+*signature* of an input is its kind of step, such as the action `Take`. A *situation* (graph.py) is
+the set of the spec's states in which the code may be between two inputs. It has:
+
+    nodes     those states; the `key` of a node is the state itself
+    inputs    the inputs that all of them allow
+    results   for each input tried here, the situation that it last led to, or None if it
+              ended the behaviour; the other inputs are `untried`
+    origin    the plan that first reached it, and after how many inputs
+
+`Player.play(plan, choose)` takes only the start and the seed from the plan. For each input it calls
+`choose(situation, is_busy)`, where `is_busy` says that the code's event loop has work. The answer
+is an input, TURN for a turn of that loop, or None to end the behaviour. Each strategy yields the
+behaviours that it has played, and the caller stops at the first failure.
 
 The *tour* tries every input in every situation. It is not computed in advance, since code that
 makes choices or takes steps by itself would leave such a path at once. It is a breadth-first search
@@ -34,23 +44,25 @@ from spectrace.drivers.models.machine import DrivenModel, Signature
 from spectrace.drivers.player import Behaviour, Player
 
 MIN_COST = 10  # a shorter behaviour counts as this many steps, for its setup
-DEPTH_DIVISORS = (16, 8, 8, 4, 4, 2, 1)  # most walks are short
-WEIGHTS = (0.02, 0.15, 1.0, 1.0)  # of the kinds of steps in a biased walk
+DEPTH_DIVISORS = (16, 8, 8, 4, 4, 2, 1)  # a walk's length is `depth` divided by one of these
+WEIGHTS = (0.02, 0.15, 1.0, 1.0)  # a biased walk draws one of these for each kind of step
 TURN_CHANCES = (0.2, 0.5, 0.8)  # that a walk lets a busy event loop run instead of taking a step
 MAX_NEARBY = 40  # situations in which the tour looks for a new step, before it starts over
 MAX_STORED_EDGES = 600_000  # in a graph that is too large for the tour
 REFUSAL_FACTOR = 4  # behaviours are repeated with at most this many times their steps
 RESUME_CHANCE = 0.85  # that a guided walk begins with the way to a rare feature
-RESUMED_LENGTH = 20  # the steps that it takes from there
-CASE_CHANCE = 0.7  # that it seeks rare cases, rather than new values
-CASE_DRAWS = 100  # the cases among which it chooses where to begin
+RESUMED_LENGTH = 20  # the steps that a guided walk takes after that way
+CASE_CHANCE = 0.7  # that a guided walk seeks rare cases, rather than new values
+CASE_DRAWS = 100  # the cases that are sampled to choose where a guided walk begins
 RARITY_POWER = 1.5  # above 1, so that the few rare cases outweigh the many common ones
-STEP_DRAWS = 2  # the recent steps among which it chooses each time
+STEP_DRAWS = 2  # the recently enabled inputs whose cases are compared for each step
 RECENT_STEPS = 8  # steps that became enabled within so many steps compete as the most recent
 STUTTER_FACTOR = 30  # a case that changes nothing is taken so many times less often
 CASES = ""  # in a feature, in place of the name of a variable
 
-Feature = tuple[str, Hashable]  # something about a variable's value, or the case of a step
+# A feature is (variable, value), (variable, ("size", n)), (CASES, the case of a step), or
+# (CASES, (variable, the number of different entries in it)).
+Feature = tuple[str, Hashable]
 
 
 class Walker:
@@ -140,6 +152,10 @@ class Strategies:
         return behaviour
 
     def _limit_memory(self) -> None:
+        """Drops all situations and edges of a graph that has grown too large.
+
+        They are built again when a walk meets them, and their inputs then count as untried.
+        """
         if self.graph.stored_edges > MAX_STORED_EDGES:
             self.graph.forget_steps()
             self._reached.clear()
@@ -157,7 +173,9 @@ class Strategies:
     def play_refusals(self, plans: Sequence[Plan], steps: int) -> Iterator[Behaviour]:
         """Repeats behaviours, and gives each refused input in each state of its process.
 
-        The walks that follow show what such an input does to variables that are not observed.
+        `plans` are the behaviours of the preceding phase that took new transitions. `steps` is the
+        budget of steps, to which each plan adds its length. The walks that follow show what a
+        refused input does to variables that are not observed.
         """
         player = self.player
         player.offers_refused = True
@@ -171,7 +189,9 @@ class Strategies:
     def _repeat_with_refusals(self, plan: Plan, limit: int) -> Iterator[Behaviour]:
         """Repeats a plan, and inserts the refused inputs that are new along the way.
 
-        limit: the player's number of steps from which on nothing is added.
+        An input is new if its process has not had it with the present values of its variables.
+        `player.steps` counts the steps of all behaviours; once it reaches `limit`, nothing is
+        inserted.
         """
         player = self.player
         refusals = player.refusals
@@ -188,8 +208,11 @@ class Strategies:
             yield behaviour
             self._limit_memory()
             given = [input for input in behaviour.plan.inputs if input.is_refused]
-            # A timer or a copy that has come early is missing in the later states, so these need
-            # another round. Only a set network can deliver the same message again.
+            # The plan is repeated until a round inserts nothing. A timer that has fired early, or a
+            # message that was delivered early, is gone in the later states of the plan, so it can
+            # be tried there only in another round. The exception is a round that finished the plan
+            # and inserted only deliveries (those have a `receipt`) from a set network, which keeps
+            # its messages.
             can_recur = self.graph.spec.network == "set" and all(x.receipt for x in given)
             if not given or (can_recur and not route):
                 return
@@ -237,9 +260,10 @@ class Strategies:
         return Plan(parent, self.rng.getrandbits(32), inputs[::-1])
 
     def _revisit(self) -> Iterator[Behaviour]:
-        """Repeats the very behaviours that led to what is left.
+        """Reaches the situations that still have untried inputs by the plans that first led there.
 
-        The shortest way does not lead there if the code decides by chance or by private state.
+        The shortest way does not lead there if the code decides by chance or by private state. A
+        situation is abandoned once a repetition tries nothing new in it.
         """
         abandoned = set()
         while left := [s for s in self._reached if s not in abandoned and s.untried]:
@@ -253,7 +277,11 @@ class Strategies:
                         abandoned.add(situation)
 
     def _extend(self, plan: Plan) -> Behaviour:
-        """Plays a plan, and goes on as long as untried steps are near."""
+        """Plays a plan, and goes on as long as untried inputs are near.
+
+        `route` holds the inputs to give next: first the plan, later a way to an untried input. It
+        is dropped if the code has gone elsewhere, so that its next input is not offered.
+        """
         route = deque(plan.inputs)
         # A longer way costs more to repeat, so it is used for more new steps.
         left = 2 * len(route) + self.depth
@@ -335,7 +363,9 @@ class _Corpus:
                 continue
             value = variable.read(key)
             parts = dict.fromkeys(value.values() if isinstance(value, dict) else (value,))
-            yield CASES, (name, len(parts))  # how many entries differ, as when replicas disagree
+            # The number of different entries shows, for example, that replicas disagree. It is
+            # filed under CASES, so that walks resume from it by its rarity.
+            yield CASES, (name, len(parts))
             for part in parts:
                 if isinstance(part, int | str):
                     yield name, part
@@ -343,6 +373,7 @@ class _Corpus:
                     yield name, ("size", len(part))
 
     def add_walk(self, plan: Plan, reached: Mapping[Feature, int]) -> None:
+        """Keeps the shortest way to each feature. `reached` is that of a `_GuidedWalker`."""
         for feature, length in reached.items():
             known = self._ways.get(feature)
             if known is None and length > 0:
@@ -382,7 +413,7 @@ class _GuidedWalker(Walker):
         self.seeks_cases = seeks_cases
         self.prefix = deque(prefix)
         self.taken = 0
-        # For each enabled input, the step since which it has been enabled.
+        # For each enabled input, the step since which it has been enabled; 0 once it was taken.
         self.enabled_at: dict[AbstractInput, int] = {}
         self.longest = len(prefix) + 2 * length  # up to which new cases may prolong the walk
         self.reached: dict[Feature, int] = {}
@@ -431,12 +462,13 @@ class _GuidedWalker(Walker):
         drawn += [self._draw_recent(self.pick_group(situation)) for _ in range(STEP_DRAWS)]
         ranked = []
         for input in dict.fromkeys(drawn):
+            # An input may have several edges in the spec. The first stands for all.
             label, target = node.inputs[input][0]
             case = (CASES, find_case(self.corpus.spec, node.key, label))
             factor = STUTTER_FACTOR if target == node.key else 1
             ranked.append((factor * self.corpus.counts[case], case, input))
         count, case, input = min(ranked, key=itemgetter(0))
-        if count == 0:  # the harm may show only in later steps
+        if count == 0:  # a new case prolongs the walk, as its harm may show only in later steps
             self.left = max(self.left, min(RESUMED_LENGTH, self.longest - self.taken))
         self._count(case)
         return input

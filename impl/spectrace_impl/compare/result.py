@@ -4,6 +4,11 @@ It is a `Sweep`, whose `rows` have the *figures* (measured values) of each run: 
 one seed under one *condition*, such as "the leader stops". The tables show their means over the
 seeds, and which differences are significant. Only protocols of one *family*, such as locks, are
 compared with each other. The condition `SPEC` has the figures of the spec itself (spec.py).
+
+"Row" has two meanings. `self.rows` has a dict for each run, with the protocol under "spec", its
+"family", "condition" and "verdict", and each figure under its name. A `Row` is a row of a table.
+`TABLES` (figures.py) lists the tables as (title, cells), with a cell (label, condition, figure) for
+each of their rows.
 """
 
 from __future__ import annotations
@@ -89,6 +94,7 @@ class Comparison(Sweep):
     # ── tables ──
 
     def tables(self) -> list[tuple[str, list[list[str]]]]:
+        """Returns each table that has values: its title, and its rows of texts, the head first."""
         tables: list[tuple[str, list[str], Iterable[list[str]]]] = []
         for family, protocols in self.families.items():
             title = f"{family}: " if len(self.families) > 1 else ""
@@ -119,6 +125,7 @@ class Comparison(Sweep):
             yield line
 
     def _spec_lines(self) -> Iterator[list[str]]:
+        """Yields the rows about the specs: length, states up to symmetry ("orbits"), and proof."""
         for figure in ("lines", "orbits", "proof"):
             values = [
                 samples[0] if samples else "" for samples in self.values(SPEC, figure).values()
@@ -130,6 +137,11 @@ class Comparison(Sweep):
                 ]
 
     def _tolerance_lines(self) -> Iterator[list[str]]:
+        """Yields a row for each protocol, group of properties and instance.
+
+        The figure "tolerates" is a list of `Tolerance` as JSON text. Each is for one kind of fault,
+        "stop" or "crash", and these become the last two columns.
+        """
         for protocol, texts in self.values(SPEC, "tolerates").items():
             if not texts:
                 continue
@@ -207,9 +219,12 @@ def _format_names(properties: list[str]) -> str:
 
 
 def _format_tolerance(tolerance: Tolerance) -> str:
-    """The tolerated faults as text: `all`, `1 Acceptor, 0 Proposer`, or `2 of each`.
+    """Describes how many faults of one kind (stops or crashes) the properties tolerate.
 
-    The last form means that more crashes were not tried.
+    all of one kind          only faults of several kinds of process together break them
+    1 Acceptor, 0 Proposer   one more of either breaks them
+    all                      every process may stop
+    2 of each                that many crashes break nothing, and more were not tried
     """
     if tolerance.together:
         return "all of one kind"

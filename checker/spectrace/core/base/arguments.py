@@ -88,7 +88,9 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
         try:
             result = function(*args, **kwargs)
         except UsageError as error:
-            # An OSError that the caller is handling during this call is no cause.
+            # The cause is the error after `from`, or with `from None` the one that was being
+            # handled. An OSError that the caller was already handling before this call does not
+            # count.
             cause = error.__cause__ or (error.__context__ if error.__suppress_context__ else None)
             is_from_system = isinstance(cause, OSError) and cause is not callers_error
             if type(error) is not UsageError or not is_from_system:
@@ -102,11 +104,15 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
             raise system_error(error) from error
         if strict:
             cast(Any, result).strict = True
+        # The pytest plugin registers an observer for each test, to report what results have left
+        # unchecked. Only the latest observer, if there is one, is called.
         for observe in RESULT_OBSERVERS[-1:]:
             caller = sys._getframe(2).f_globals.get("__name__", "")  # beyond `with_deep_stack`
             observe(result, strict, caller)
         return result
 
+    # The function has `**keywords: Unpack[T]`. `inspect.signature` follows `__wrapped__`, and so
+    # shows the keys of T as parameters.
     if parameters.group:
         vars(call)["__wrapped__"] = SpelledOut(function)
     return call
@@ -137,7 +143,8 @@ def _convert_parameter(parameters: Parameters, name: str, value: Any) -> Any:
         # For a switch that is on by default, None could also mean False.
         if value is None and default is not REQUIRED and default is not True:
             return default
-        # such as progress=False, or sizes=()
+        # False or an empty list, as in progress=False or sizes=(), stands for a default that is
+        # itself false, such as None.
         if isinstance(value, bool | tuple | list) and not value and not default:
             return default
         # A dict in one of these positions was probably meant as `sizes`.

@@ -1,20 +1,32 @@
 """Decides what the arguments and results of a history stand for, and which of them are keys.
 
-A history is the log of clients' calls and replies that `spectrace linearizable` checks. calls.py
-has extracted each operation's name `f`, argument `given` and result `answer`, and this module
-corrects them in place. A *span* is an operation with its times and its outcome (`status`), which is
-"ok", "fail" (no effect) or "info" (unknown).
+A history is the log of clients' calls and replies that `spectrace linearizable` checks. Its format
+is largely guessed. calls.py has extracted the operations, and this module corrects them in place.
+These attributes of an operation (operations.py) matter here:
+
+    f          its name, as the log has it
+    given      its argument, or MISSING
+    answer     its result, or MISSING
+    explicit   the result is from a field such as `result`. Otherwise it is from `value`,
+               where Jepsen's replies may only *echo* the argument
+    changed    the value of a field such as `success`, or MISSING
+    at, done   the lines of its call and of its reply (or None); `data` has a line's fields
+    known      it certainly took effect
+
+A *span* is an operation with its times and its outcome (`status`), which is "ok", "fail" (no
+effect) or "info" (unknown). Setting another status than "ok" also clears its `end`.
 
 A single line does not show what a value means. The result `"timeout"` is an outcome in most
 histories, but a value in one that writes this string. `{"value": 1, "revision": 7}` is an
 *envelope* around the result 1, unless such objects are written. So these questions are decided for
-the whole history, by what it writes.
+the whole history, by what is `written`: the initial values, and the arguments of all but reads.
 
 Keys are found in the same way. The argument `[3, 7]` means the value 7 for the key 3 only if no
 operation has a key of its own, and all arguments are such pairs.
 
-`kind(f)` is "r", "w", "append", "cas" or "txn" for the operations of a key-value store. A result is
-`explicit` if it is from a field such as `result`, and not from `value`.
+Names have synonyms: `possible_actions("put")` includes "write". `kind(f)` is "r", "w", "append",
+"cas" or "txn" for the operations of a key-value store. The argument of a transaction may be a list
+of Jepsen's *micro-operations*, such as `[["r", "x", null], ["w", "y", 1]]`.
 """
 
 from __future__ import annotations
@@ -50,9 +62,16 @@ CHANGING = {"write", "append", "cas", "enqueue", "add", "remove", "acquire", "re
 
 
 def read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
-    """Decides what arguments and results stand for, which depends on what the history writes.
+    """Corrects the arguments, results and outcomes of all operations, by what the history writes.
 
-    Raises UsageError.
+    `initial` has the values that the object holds at first. The steps are:
+
+    1. Values get one form, so that 1.0 is 1. An argument with one field, `{"amount": 5}`, becomes
+       5, unless results have objects of such a shape.
+    2. Results such as "timeout", and flags such as `success: false`, become outcomes.
+    3. Envelopes are opened.
+
+    Raises UsageError for an operation that has a result, but no time of return.
     """
     operations = [span.operation for span in spans]
     given = [operation.given for operation in operations]
@@ -68,6 +87,7 @@ def read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
             operation.answer = canonical(operation.answer)
     written = [op.given for op in select_named(operations, lambda f: not is_read(f))]
     written += initial
+    # The next steps may change the status of these spans, so later ones test it again.
     answered = [span for span in spans if span.status == "ok"]
     if any(map(_parse_word, {answer for answer in answers if type(answer) is str})):
         _read_outcome_words(answered, written)
@@ -93,11 +113,16 @@ def _are_plain(values: list[Any]) -> bool:
 
 
 def _parse_word(result: str) -> str | None:
+    """Returns the status that a word such as `timeout` or `:ok` names; None for other texts."""
     return parse_outcome(result.strip().removeprefix(":"))
 
 
 def _open_envelopes(answered: list[TimedOperation], written: list[Any]) -> None:
-    """Replaces results that are envelopes by their content, and keeps the whole in `envelope`."""
+    """Replaces results that are envelopes by their content, and keeps the whole in `envelope`.
+
+    That is decided for all results of one operation name in one file together. A result that only
+    reports an error gives its span the status "info" instead.
+    """
     objects = WrittenObjects(written)
     writes_nan = any(map(is_nan, written))
     by_name: dict[tuple[str, str], list[ClientOperation]] = defaultdict(list)
@@ -119,7 +144,12 @@ def _open_envelopes(answered: list[TimedOperation], written: list[Any]) -> None:
 
 
 def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None:
-    """Treats results such as `timeout` as outcomes, where they cannot be values."""
+    """Treats results such as `timeout` as outcomes, where they cannot be values.
+
+    The word must be an explicit result that the history never writes. It then sets the status of an
+    operation in CHANGING. For a read it does so only if all reads look like
+    `{"result": "ok", "value": 3}`, and the result then becomes that `value`.
+    """
     parts = (x for value in written for x in (value if isinstance(value, list) else [value]))
     texts = {x for x in parts if isinstance(x, str)}
 
@@ -129,7 +159,6 @@ def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None
             return None
         return _parse_word(word)
 
-    # If all reads have such a result, and a `value` beside it, that is what they have read.
     reads = [s.operation for s in spans if "read" in possible_actions(s.operation.f)]
     reads_have_values = all(
         outcome_in(operation) and operation.done and "value" in operation.done.data
@@ -164,7 +193,14 @@ def _is_unconditional_write(operation: ClientOperation) -> bool:
 
 
 def split_keys(operations: list[ClientOperation], aborted: list[ClientOperation]) -> None:
-    """Splits [key, value] if all arguments are such pairs (Jepsen's independent keys)."""
+    """Splits [key, value] if all arguments are such pairs (Jepsen's independent keys).
+
+    `write [3, 7]` becomes `write 7` with the key 3, and a result `[3, 7]` becomes 7. Transactions
+    are left alone, as their pairs mean something else. `aborted` has the operations that had no
+    effect; they are split too, but need not be pairs.
+
+    Raises UsageError if a reply in Jepsen's format has another key than its call.
+    """
     if any(op.key is not None for op in operations):
         return
     if any(map(_is_transaction, operations)) or are_transactions(operations):
@@ -194,7 +230,11 @@ def split_keys(operations: list[ClientOperation], aborted: list[ClientOperation]
 
 
 def _pair_bare_keys(operations: list[ClientOperation]) -> None:
-    """Beside `put [key, value]`, reads `delete key` and `get [key]` as [key, null]."""
+    """Rewrites the arguments of `delete key` and `get [key]` to [key, null], so they can be split.
+
+    This is for a history that also has `put [key, value]`. It applies only if there are a delete
+    and a write, and each argument that is no pair belongs to a delete or a read.
+    """
     if not select_named(operations, is_delete) or any(op.key is not None for op in operations):
         return
     bare = [op for op in operations if not _is_pair(op.given)]

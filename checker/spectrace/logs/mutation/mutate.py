@@ -140,11 +140,16 @@ class Baseline:
 
 
 class Mutation:
-    """Validates mutants of a log.
+    """Validates mutants of a log. Call `run_original` first, and then `outcomes`.
 
-    `make_validators()` returns fresh validators, the cheapest first. `validation` decides where
-    they cannot; a record of `spectrace run` needs none. A mutant counts as accepted after `horizon`
-    further events.
+    `make_validators()` returns fresh validators, the cheapest first: a greedy one, and a thorough
+    one if that may miss an explanation. `validator.take(event)` advances one, and is False if it
+    rejects the event. `validation` searches a whole log, and decides where they cannot; a record of
+    `spectrace run` needs none. A mutant counts as accepted after `horizon` further events.
+
+    `files` has the lines as written, and `events` the events in the order of validation. A mutant's
+    `at` is an index of a line. Its `Difference` says the same in events: from the position `at` on,
+    `removed` events are replaced by the list `added`.
     """
 
     def __init__(
@@ -161,6 +166,8 @@ class Mutation:
         self.reader = make_validators()[-1]  # decodes events; it never takes one
         self.differences = DifferenceFinder(self.reader.order, files)
         self.events = self.differences.events
+        # If a killed process restarts, its last step may have left no line. Validators need to know
+        # that to say whether a rejection is final.
         self.has_restart = self.reader.has_restart(self.events)
         # For each validator with cheap copies: one before each event, and one at the end.
         self.checkpoints: list[list[Validator]] = []
@@ -193,10 +200,12 @@ class Mutation:
             if difference := self._find_difference(mutant):
                 differences.append(difference)
             else:
+                # A log that cannot be ordered counts as rejected at the changed line.
                 outcome = self._make_outcome(mutant, "rejected")
                 outcomes.append(replace(outcome, at=outcome.place))
         for difference in sorted(differences, key=lambda difference: difference.at):
             position = difference.at
+            # The baselines come from running validators or from checkpoints, never from both.
             baselines = [Baseline(validator, []) for validator in self._advance_to(position)]
             for checkpoints in self.checkpoints:
                 if position < len(checkpoints):  # an incomplete search may have failed earlier
@@ -237,7 +246,7 @@ class Mutation:
         changed = self.events[difference.at : difference.at + difference.removed]
         # A line that gives initial values changes where the search starts, so no copy can resume.
         if self.validation and any(e.place in self.validation.initial_places for e in changed):
-            return self._validate_whole_log(difference, None)
+            return self._validate_whole_log(difference, None)  # no validator has rejected it
         rejection = None
         for baseline in baselines:
             rejection = self._resume(baseline, difference)
@@ -250,6 +259,11 @@ class Mutation:
     def _validate_whole_log(
         self, difference: Difference, unconfirmed: Rejection | None
     ) -> MutantOutcome:
+        """Decides a mutant by a search of the whole changed log.
+
+        `unconfirmed` is the last validator's rejection, if any. It only affects where a rejection
+        is reported.
+        """
         assert self.validation is not None
         mutant = difference.mutant
         try:
@@ -257,7 +271,7 @@ class Mutation:
         except UsageError:  # the changed line cannot be read
             rejection = Rejection(difference.at, self.files[mutant.file][mutant.at].place, True)
             return self._report_rejected(difference, rejection)
-        if result.stopped is None:
+        if result.stopped is None:  # the search has explained every event
             return self._report_accepted(difference, self.reader)
         if result.verdict == "inconclusive":
             return self._make_outcome(mutant, "inconclusive")
@@ -269,13 +283,17 @@ class Mutation:
         return self._report_rejected(difference, rejection)
 
     def _resume(self, baseline: Baseline, difference: Difference) -> Rejection | None:
-        """Validates a mutant from its first changed event on. None if it is accepted."""
+        """Validates a mutant from its first changed event on. Returns None if it is accepted.
+
+        A copy of the baseline takes the added events, and then up to `horizon` unchanged ones.
+        """
         mutated = baseline.validator.copy()
         has_restart = self.has_restart or self.reader.has_restart(difference.added)
         for position, event in enumerate(difference.added, difference.at):
             if not mutated.take(event):
                 return Rejection(position, event.place, mutated.is_rejection_final(has_restart))
         start = difference.at + difference.removed
+        # The unchanged events begin at `start` in the original, and here in the changed log.
         new_start = difference.at + len(difference.added)
         rest = self.events[start : start + self.horizon]
         originals = self._original_validators(baseline, difference)

@@ -29,7 +29,8 @@ SEPARATORS = re.compile(r"[._\- :/]")
 
 Fields = Mapping[str, Any]
 Call = tuple[Sequence[Any], dict[str, Any]]  # the key, if any, and the values by name
-# reports a step: its name, a function that returns its values, and its times
+# A `Report` hands a step to the watcher. It takes the step's name, a function that reads its
+# values, and the times between which it took effect, which the adapters in this file leave as None.
 Report = Callable[[str, Callable[[], Call], Interval | None], None]
 
 
@@ -52,6 +53,8 @@ class Translator:
         fields: Mapping[str, str | None] | None,
         reserved: Collection[str] = (),
     ) -> None:
+        # The reader knows the spec: the arguments of each step (`signature`), the `variables`, and
+        # the `sort` of the keys if they are checked separately.
         reader = monitor.reader
         if key is None and reader.sort:
             raise arguments.InvalidArgumentError(
@@ -67,8 +70,10 @@ class Translator:
             self._sources = {s: self._find_sources(s, fields or {}, reserved) for s in steps}
         except UnreadableValue as error:
             raise arguments.InvalidArgumentError(f"`events`: {error}", error.hint) from None
+        # These are the names that the user has declared to have no field.
         self._left_out = [name for name, field in (fields or {}).items() if field is None]
-        # For each step, the fields that are not to be reported as unread.
+        # The watcher lists the fields that it has not read. `_read` has, for each step, those that
+        # it does not list: the step's sources, and the expected ones.
         expected = {key, "event", *reserved, *self._left_out}
         self._read = {s: expected | {x for _, x, _ in self._sources[s]} for s in self._sources}
         sources = {field for each in self._sources.values() for _, field, _ in each}
@@ -91,7 +96,7 @@ class Translator:
         for name in model.machine.named_actions:
             try:
                 self.reader.signature(name)
-            except UnreadableValue:  # it needs the name of its process
+            except UnreadableValue:  # several processes have a step of this name
                 continue
             spellings[name] = name
             for prefix in prefixes:
@@ -101,8 +106,12 @@ class Translator:
     def _find_sources(
         self, step: str, fields: Mapping[str, str | None], reserved: Collection[str]
     ) -> list[tuple[str, str, bool]]:
-        """Lists each value of a step: its name in the spec, its field, and whether it may be
-        none."""
+        """Lists where the arguments and variables of a step may be found in an event.
+
+        Each entry is (name in the spec, field, whether its type allows none). With the key
+        `order.id`, `status` has two entries, for the fields `status` and `order.status`. The key
+        itself has none.
+        """
         model = self.reader.model
         wanted = {**model.variables, **self.reader.signature(step).arguments}
         prefix, dot, _ = (self.key or "").rpartition(".")
@@ -136,9 +145,10 @@ class Translator:
         return any(name not in given for name, _, _ in self._sources[step])
 
     def read_call(self, step: str, fields: Fields) -> Call:
-        """Reads the fields of an event as a call of a step.
+        """Reads the fields of an event as a call of a step, and notes those that it does not use.
 
-        Raises UnreadableValue if there is no key.
+        A field that is None counts as absent, unless its type allows none. Raises UnreadableValue
+        if the field with the key is missing.
         """
         named = {
             name: fields[field]
@@ -196,7 +206,7 @@ class LoggingHandler(logging.Handler):
         self._report = report
 
     def handle(self, record: logging.LogRecord) -> bool:
-        """Filters and emits a record, without the handler's lock.
+        """Filters and emits a record, without taking the handler's lock as the base class does.
 
         The watcher has its own lock, and calls back without it.
         """

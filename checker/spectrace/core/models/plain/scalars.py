@@ -22,7 +22,7 @@ from typing import Any
 
 from spectrace.core.models.plain.floats import without_rounding
 
-MAX_DIGITS = 400
+MAX_DIGITS = 400  # a text with more digits in a row is not read as a number
 MAX_WHOLE = 1 << 64  # a larger float is no integer that a program has stored
 MAX_SHOWN = 200  # characters of a value in a message
 BOOL_TYPES = ("bool", "bool_")  # also those of NumPy
@@ -81,7 +81,11 @@ def read_integer(given: Any) -> int | None:
 
 
 def read_whole_number(given: Any) -> int | None:
-    """An integer in any notation: 7, 7.0, Decimal(7), "007", "0.7e1"; None for anything else."""
+    """Returns an integer in any notation: 7, 7.0, Decimal(7), "007", "0.7e1"; otherwise None.
+
+    A float that was read from a text with more digits than it holds counts by that text
+    (floats.py).
+    """
     given = without_rounding(given)
     if isinstance(given, bytes):
         given = _decode(given)
@@ -106,7 +110,8 @@ def find_name(given: Any, names: Collection[str]) -> str | None:
     """Returns the one of `names` that a value stands for, or None.
 
     A member of an `Enum` may match by its name, in any case, or by its value. Raises
-    ConversionError if that leaves several names.
+    ConversionError if that leaves several names, as for `Role.LEADER = "follower"` with the names
+    `leader` and `follower`.
     """
     if not isinstance(given, enum.Enum):
         # A name may be declared as the log writes it: 1.0.
@@ -126,7 +131,11 @@ def find_name(given: Any, names: Collection[str]) -> str | None:
 
 
 def name_of(given: Any) -> str:
-    """The text that identifies a key or an identity. Raises ConversionError."""
+    """Returns the text that identifies a key, or an identity such as a node.
+
+    7, 7.0 and "7" all give "7", True gives "true", and [1, "2"] gives "(1, 2)". Raises
+    ConversionError for None, NaN and an object without a text.
+    """
     name = _spell(given)
     if name is None:
         raise ConversionError(given, "an id, such as a string or a number")
@@ -158,6 +167,7 @@ def _is_named_by_text(kind: Any) -> bool:
 
 
 def _has_text(kind: Any) -> bool:
+    """Does the class define its own `repr` or `str`? The default only shows an address."""
     return kind.__repr__ is not object.__repr__ or kind.__str__ is not object.__str__
 
 
@@ -166,7 +176,10 @@ def _with_tuples(value: Any) -> Any:
 
 
 def normalize(given: Any) -> Any:
-    """Maps all forms of a value to one JSON value. An object without a text stays as it is."""
+    """Maps all forms of a value to one JSON value. An object without a text stays as it is.
+
+    `{2: ("1", b"a"), 1: {3, 2.0}}` becomes `{"1": [2, 3], "2": [1, "a"]}`.
+    """
     kind = type(given)
     if kind is int or given is None or given is ...:
         return given

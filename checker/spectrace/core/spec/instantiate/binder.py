@@ -1,20 +1,30 @@
 """Specializes the types, expressions and statements of a spec for one choice of sizes.
 
-The input is from a Model, in which sorts and parameters have no values yet. The output is for an
-Instance (bind.py), in which every type is finite, as the engines need. This translation is called
-*binding*.
+The input is from a Model, in which parameters have no values yet, and *sorts* no sizes. A sort is a
+set of interchangeable *identities*, such as `Node`. The output is for an Instance (bind.py), in
+which every type is finite, as the engines need. This translation is called *binding*.
 
 Parameters become constants and calls are inlined. Every expression is typed again, bottom up, with
 the exact interval of each number; constant parts are evaluated once. With `n = 3`, a variable
 `x: 0..n` has the type `0..3`, and `x + 1` has `1..4`. Where an operator or an assignment needs
-another type, an `ir.Fit` converts the value, and fails at run time if it does not fit. The
-*capacity* of a collection is the most elements that it can hold.
+another type, `fit(value, type, what)` converts the value. The conversion fails at run time if the
+value does not fit, and `what` names the target in that error.
+
+The *capacity* of a collection is the most elements that it can hold. Where the spec leaves a size
+out, as in `seq[T]` or `int`, the model has an `OpenSize`. Binding makes it a `Capacity`: an int
+that is marked as a guess, and is raised when a search exceeds it (../typed/capacities.py).
+`has_capacities(t)` asks only for these guesses. No result may depend on one, so such a type is
+never enumerated.
 
 Binding must not lose an evaluation error. So where an operand is dropped, as the domain of a
 quantifier that is known to be empty, `keep_errors(result, operand)` still evaluates it.
 
 An empty literal such as `[]` has elements of the type Unknown. Code that uses such an element can
 never run with a value, so it is not typed, but replaced by a constant.
+
+Two rewrites avoid listing huge sets. `count_quorums` turns a quantifier over the quorums of a large
+sort into counting. `sized_subsets` narrows a domain of subsets to the sizes that a condition such
+as `len(s) == 2` allows.
 """
 
 from __future__ import annotations
@@ -64,7 +74,8 @@ from spectrace.core.spec.typed.traversal import (
 )
 from spectrace.core.spec.typed.values import Bag, Value
 
-# a definition that is nested deeper is bound anew at each call, so that the limit on nesting holds
+# Calls share the bound body of a definition only up to this depth. A deeper body is bound anew at
+# each call, so that the limit on nesting holds.
 MAX_SHARED_HEIGHT = 30
 
 
@@ -76,17 +87,21 @@ class Binder:
     ) -> None:
         """Starts without variables and messages: the caller fills in `vars` and `messages`.
 
+        sizes: the size of each sort and the value of each parameter, by name.
         sorts: types to substitute for sorts, in the abstract spec of a refinement.
         """
         self.model = model
         self.sizes = sizes
-        self.abstract_params: dict[str, Value] = {}  # by `abstract_name`
+        # The parameters of the specs that this one refines, under keys "PARAM of REFINEMENT".
+        self.abstract_params: dict[str, Value] = {}
         self.sorts = sorts or {}
         self.vars: dict[str, types.Type] = {}
         self.messages: dict[str, MessageType] = {}
-        self.message_limit: int | None = None  # see `network.limit_messages`
+        # The total capacity of a set network. network.py sets it, and checks it after each `send`.
+        self.message_limit: int | None = None
         self._types: dict[types.Type, types.Type] = {}
         self._bodies: dict[tuple[str, tuple[types.Type, ...]], ir.Expr] = {}
+        # This inlines the recursive definitions, whose names are `unfolding.names`.
         self.unfolding = Unfolding(self, model.defs)
 
     # types
@@ -123,11 +138,14 @@ class Binder:
         return types.rebuild(t, self.type)
 
     def _number(self, bound: Any) -> int | None:
-        """Evaluates an end of a range, or a capacity: a number, None, an expression or
-        `OpenSize`."""
+        """Evaluates an end of a range, or a capacity.
+
+        `bound` is a number, a constant expression, an `OpenSize`, or None for no limit, which stays
+        None.
+        """
         if isinstance(bound, OpenSize):
-            # A `Capacity` is an int that is marked as a guess, and types with one are never
-            # enumerated. A `ListedSize` is meant to be enumerated, so it loses the mark.
+            # A `ListedSize` limits the `forall n: int` of an inferred lemma. That range has to be
+            # enumerated, so `int` removes the mark of a guess.
             capacity = get_capacity(self.model.capacities, bound.name)
             return int(capacity) if isinstance(bound, ListedSize) else capacity
         if bound is None or isinstance(bound, int):
@@ -190,8 +208,10 @@ class Binder:
                 if isinstance(cond, ir.Const):
                     taken, dead = (e.then, e.orelse) if cond.value else (e.orelse, e.then)
                     result = self.expr(taken, env)
-                    # The result keeps the type that both branches give it. But the dead branch may
-                    # have none, as when it indexes an empty sequence.
+                    # The result keeps the type that both branches give it, so the dead branch is
+                    # typed too, without unfolding its recursive calls. It may have no type, as when
+                    # it indexes an empty sequence. Then the error is suppressed, and the second
+                    # `return` is reached.
                     with self.unfolding.dead_branch(), suppress(TypeMismatch):
                         return fit(result, join(result.type, self.expr(dead, env).type))
                     return result
@@ -244,14 +264,20 @@ class Binder:
         raise AssertionError(e)
 
     def _apply(self, e: ir.Apply, env: dict[str, types.Type]) -> ir.Expr:
+        """Binds an operator; `build` converts its operands and computes its type.
+
+        The operator "all" is the set of all values of the type in its `attr`. A test `x in T` must
+        not list them if T has a guessed size, and need not if it asks which record of a union x is.
+        Both become "fits", which tests a value against a type.
+        """
         if e.op == "member" and isinstance(e.args[1], ir.Apply) and e.args[1].op == "all":
             x = e.args[0]
             t = e.args[1].attr
             if _is_variant_test(x.type, t):
-                # `x in Req` lists no values
                 return ir.Apply(types.BOOL, "fits", (self.expr(x, env),), self.type(t))
             if has_capacities(self.type(t)):
-                # a size that the spec leaves out does not restrict membership
+                # A size that the spec leaves out does not restrict membership. So each guess in the
+                # type is replaced by the size that the type of x has there.
                 x = self.expr(x, env)
                 if isinstance(x.type, types.Option) and not isinstance(t, types.Option):
                     own = x.type.elem
@@ -308,17 +334,20 @@ class Binder:
         body = self._body(definition, tuple(a.type for a in args))
         params = list(definition.params)
         for i, (name, t) in enumerate(definition.params):
-            # Rename a parameter that a later argument binds too, as in f(a, f(b, c)).
+            # The call becomes nested `let`s, so each argument lies in the scope of the earlier
+            # parameters. In `f(a, f(b, c))`, the inlined inner call would bind the first
+            # parameter's name again within that scope, so the outer one is renamed.
             if name != "self" and any(binds(later, name) for later in args[i + 1 :]):
                 params[i] = fresh_name(ir.base_name(name)), t
                 body = subst(body, {name: ir.Local(args[i].type, params[i][0])})
         return inline_call(params, args, body, e.span)
 
     def _body(self, definition: Def, arg_types: tuple[types.Type, ...]) -> ir.Expr:
-        """The body of a definition for arguments of these types.
+        """Returns the bound body of a definition for arguments of these types.
 
-        Calls share it, unless it may depend on more: on the depth of a recursion, or on the names
-        of capacities, which equality ignores.
+        The result is cached by the types, unless it may depend on more. If the spec has any
+        recursive definition, it may depend on the depth of the unfolding. If a type has a
+        `Capacity`, it may depend on the name of that, which the equality of types ignores.
         """
         shared = not self.unfolding.names and not any(map(has_capacities, arg_types))
         body = self._bodies.get((definition.name, arg_types)) if shared else None
@@ -387,6 +416,7 @@ class Binder:
         return replace(e, type=t, domain=domain, where=where, body=body)
 
     def _sent(self, e: ir.Sent, env: dict[str, types.Type]) -> ir.Expr:
+        """Binds `sent M(…)`. Its `to` is dropped if the network stores no receiver for M."""
         message = self.messages[e.message]
         assert message.sender or not e.sender, f"`from` would be ignored for {e.message}"
         return map_parts(e if message.to else replace(e, to=None), lambda a: self.expr(a, env))
@@ -402,7 +432,7 @@ class Binder:
         faulty: ir.Expr = ir.Const(trim_capacity(t, None), frozenset())
         if name in self.vars:
             faulty = ir.Read(self.vars[name], name)
-        if process.ident is not None:
+        if process.ident is not None:  # it is no `single process`
             return faulty
         return apply("in_set", ir.Const(t, e.process), faulty)
 
@@ -426,9 +456,10 @@ class Binder:
     # statements
 
     def process_identity(self, process: str) -> tuple[tuple[tuple[str, types.Type], ...], ir.Expr]:
-        """Returns the parameters that name the acting process, and the expression for that process.
+        """Returns the parameters that an action of a process gets, and who acts in it.
 
-        These are `self` and its value. A `single process` has no parameter, and a constant.
+        For a process with identities of type t, that is `(("self", t),)` and the local name `self`.
+        For a `single process`, it is `()` and a constant: its name, which is its only identity.
         """
         declared = self.model.processes[process]
         t = self.type(declared.identities)
@@ -460,6 +491,8 @@ class Binder:
                 case ir.Choose():
                     d = self.expr(s.domain, env)
                     if _is_untyped_empty(d):
+                        # There is nothing to choose, so the step is disabled here, and the
+                        # remaining statements are dropped.
                         return (*out, ir.Require(keep_errors(FALSE, d), span=s.span))
                     env[s.name] = elem(d)
                     where = self.expr(s.where, env)
@@ -477,6 +510,7 @@ class Binder:
                 case ir.ForAll():
                     d = self.expr(s.domain, env)
                     if _is_untyped_empty(d):
+                        # The loop never runs. An empty `if` keeps the errors of its domain.
                         out.append(ir.IfStmt(keep_errors(FALSE, d), (), (), span=s.span))
                         continue
                     inner = self.block(s.body, {**env, s.name: elem(d)})
@@ -486,6 +520,10 @@ class Binder:
         return tuple(out)
 
     def _assign(self, s: ir.Assign, env: dict[str, types.Type]) -> ir.Assign:
+        """Binds an assignment, and converts the value to the type at the end of its path.
+
+        In the path, a string is the name of a field, and an expression is a key or an index.
+        """
         t = self.vars[s.var]
         path: list[ir.Expr | str] = []
         for selector in s.path:
@@ -521,7 +559,8 @@ EMPTY: dict[type, types.Type] = {
     frozenset: EMPTY_SET.type,
     Bag: types.BagOf(types.Unknown(), 0),
 }
-# An operand without a type has no value, so any constant can stand for the result.
+# An operand of the type Unknown never has a value, so any constant can stand for the operator's
+# result. These are the constants, by the class of the result's type.
 STAND_INS: dict[type, ir.Expr] = {
     types.Bool: FALSE,
     types.Int: number(0),

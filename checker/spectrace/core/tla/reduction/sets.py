@@ -9,8 +9,10 @@ What the text cannot show, such as that a CHOOSE never picks among nodes, is che
 search by *guards* (guards.py). When one fails for a value, that value's set is given up as a whole,
 and the caller searches again. The reason for each loss is kept for the report.
 
-A SYMMETRY in the configuration is called *declared*. Sets are added to it only if it is itself
-among the symmetries that were found.
+A SYMMETRY in the model's .cfg file is called *declared*. Sets are added to it only if it is
+*proved*: each of its permutations is among the symmetries that were found.
+
+A *constant* is any largest subterm that does not depend on the state, and not only a CONSTANT.
 """
 
 from __future__ import annotations
@@ -48,6 +50,8 @@ class SymmetricSets:
             self._constants = constants = Constants(evaluator)
         self.named = constants.name_sets()
         """The sets that have a name in the spec. Reasons for a loss are kept by these names."""
+        # These are all permutations that the SYMMETRY generates, except the identity. Each is a
+        # dict from model values to their images.
         self._declared = Canonicalizer(evaluator).permutations
         self.declared_values = frozenset(chain(*self._declared))
         used = self.declared_values.union(*(x.model_values for x in constants.by_term.values()))
@@ -55,10 +59,12 @@ class SymmetricSets:
         self._reasons = dict.fromkeys(unused, "no action or property depends on its elements")
         self._sets = [used]  # at first one set of all values, which each constant may split
 
+        # The dict keeps one constant for each value.
         for constant in {each.value: each for each in constants.by_term.values()}.values():
             if constant.model_values:
                 parts = [part for values in self._sets for part in self._split(values, constant)]
                 self._refine(parts, f"{_quote(constant.location)} tells its elements apart")
+        # These are uses of operators that are not listed as symmetric (operators.py).
         for term in constants.unknown:
             place = f" at {term.location.place}" if term.location else ""
             self.give_up_all(f"`{name_effect(term)}`{place} is not known to be symmetric")
@@ -72,7 +78,11 @@ class SymmetricSets:
         self._refine([], reason)
 
     def give_up(self, error: EvaluationError) -> None:
-        """Drops the sets that may have caused an error which only the guarded model has."""
+        """Drops the sets that may have caused an error which only the guarded model has.
+
+        A failed guard raises OrderMatters, which names the values at fault. Any other error names
+        none, so all sets are dropped.
+        """
         culprit = _quote(next(iter(error.locations), None))
         if isinstance(error, OrderMatters):
             kept = [values for values in self._sets if values.isdisjoint(error.values)]
@@ -83,7 +93,7 @@ class SymmetricSets:
     def choose(self) -> list[ModelValues]:
         """Returns the sets to permute in a search, which include the declared SYMMETRY.
 
-        Returns none if they would add nothing to it, or if it is not proved.
+        The list is empty if they would add nothing to that SYMMETRY, or if it is not proved.
         """
         if not self._proves_declared():
             return []
@@ -91,11 +101,15 @@ class SymmetricSets:
         return sets if self.compute_gain(sets) > 1 else []
 
     def compute_gain(self, sets: Iterable[ModelValues]) -> int:
-        """The largest factor by which chosen sets can reduce the states of the configuration."""
+        """Returns how many times more permutations the sets have than the declared SYMMETRY.
+
+        That is the largest factor by which they can reduce the number of states.
+        """
         return count_permutations(sets) // (1 + len(self._declared))
 
     @with_deep_stack
     def make_guarded_model(self, sets: list[ModelValues]) -> Model:
+        """Returns the model to search: it permutes these sets, and has the guards for them."""
         return Guards(self.declare(sets), self._constants, frozenset(chain(*sets))).guard_model()
 
     def declare(self, sets: list[ModelValues]) -> Model:
@@ -128,7 +142,11 @@ class SymmetricSets:
         return obstacles + [f"{self.describe(values)}: {reason}" for values in left_out if values]
 
     def _split(self, values: ModelValues, constant: Constant) -> list[ModelValues]:
-        """The parts of a set within which swaps leave a constant as it is."""
+        """Splits a set into the parts within which swaps leave a constant as it is.
+
+        The values that do not occur in the constant form the last part, which may be empty. Since
+        swapping is an equivalence, a value is compared only with the first of each part.
+        """
 
         def may_swap(one: ModelValue, other: ModelValue) -> bool:
             image = permute(constant.value, {one: other, other: one}, {})

@@ -1,20 +1,28 @@
-"""Evaluates expressions symbolically, for any size.
+"""Translates the expressions of a spec to Z3 formulas, for proofs that hold for any size.
 
-The result is a formula, or one of the values in terms/shapes.py. No collection is ever listed:
-`{n for n in Node if up[n]}` becomes a Python function that gives, for any x, the formula `up[x]`.
+A type such as `Node` is a sort of the solver without a size, so no collection is ever listed:
+`{n for n in Node if up[n]}` becomes a Python function that gives, for any x, the formula `up[x]`. A
+value is a `Formula`, or one of these (terms/shapes.py has all):
+
+    Term               a scalar that is a term of the solver
+    Numeral            a literal number, whose sort depends on its use
+    Cut(sort, ge, gt)  a number v without a term, known by ge(x): v >= x, and gt(x): v > x
+    Pick               a value v without a term or an order, known by at(x): v = x
+    Opt(present, v)    an option; v is None if it is certainly absent
+    Members(t, has)    a set, known by its test of membership
+
 This module has the constructs that bind names or read the state, and operators.py has the rest.
 Errors of evaluation are ignored here; expr.py builds the conditions under which there is none.
+`self.theory` holds the sorts and axioms of the encoding, and the operations on values, such as
+`merge(c, a, b)` for "a if c else b".
 
 A quantifier ranges over a whole type, and is restricted to its domain. But the solver is bad at
-guessing values, so `forall y in {f(x) for x in S}. P(y)` becomes `forall x in S. P(f(x))`. Each
-family of quorums is a sort of its own, and definitions are inlined unless they are recursive.
+guessing values, so `forall y in {f(x) for x in S}. P(y)` becomes `forall x in S. P(f(x))`. A
+*family* of quorums, as `quorum Majority of Node` declares it, is a sort of its own, with a relation
+for the members. Definitions are inlined unless they are recursive.
 
-Ranges of numbers are first tried as total orders. What needs arithmetic raises `NeedsIntegers`, and
-the encoding starts again with integers.
-
-Scalars are a `Term` of the solver, a `Numeral`, or a `Cut`: a number that is known only by
-predicates which compare it with any x. A maximum is a cut, since it exceeds x if some element does.
-`theory` holds the sorts and axioms of the encoding, and the operations on values.
+Ranges of numbers are first tried as total orders, and `theory.numbers` is false. What needs
+arithmetic raises `NeedsIntegers`, and the encoding starts again with integers.
 """
 
 from __future__ import annotations
@@ -97,7 +105,11 @@ def _field_type(whole: types.Type | None, name: str) -> types.Type | None:
 
 @dataclass(frozen=True)
 class Evaluator(UnboundedOperators):
-    """Evaluates expressions in one state, or over a step."""
+    """Evaluates expressions in one state, or over a step.
+
+    `state` has the value of each variable. `net(message, pattern, terms)` is the formula that the
+    network has such a message (see `_sent`). An `env` has the values of the local names.
+    """
 
     state: dict[str, Value]
     net: Net
@@ -115,6 +127,7 @@ class Evaluator(UnboundedOperators):
         try:
             return self.evaluator_for(e)._value(e, env)
         except NotEncodable as error:
+            # The error points to the innermost expression that has a place in the source.
             error.node = error.node or (e if e.span else None)
             raise
 
@@ -201,6 +214,8 @@ class Evaluator(UnboundedOperators):
         raise NotEncodable(f"the value {v} of type {types.show(t)}")
 
     def _param(self, e: ir.Param) -> Value:
+        """Encodes a parameter: as its value if that is fixed, or else as a constant of the
+        solver."""
         if e.name in self.theory.params:
             return self.constant(e.type, self.theory.params[e.name])
         if self.theory.numbers:
@@ -223,6 +238,7 @@ class Evaluator(UnboundedOperators):
         if e.name in find_recursive_definitions(self.theory.model.defs):
             _, result = encode_call(self, definition, [*args.values()])
             return result
+        # `once` caches the result for this definition, if all arguments are terms.
         return self.once(definition, args.values(), lambda: self.value(definition.body, args))
 
     def arguments(self, e: ir.Call, env: Env) -> Env:
@@ -231,7 +247,11 @@ class Evaluator(UnboundedOperators):
         return {name: self.fit(t, self.value(arg, env)) for (name, t), arg in pairs}
 
     def declared_type(self, e: ir.Expr) -> types.Type | None:
-        """The type that the value has wherever the expression is defined, if that is known."""
+        """Returns the type that the declarations guarantee for a value, or None if unknown.
+
+        For `log[n]` with `log: map Node -> T` that is T. It holds wherever the expression is
+        defined.
+        """
         match e:
             case ir.Fit():
                 return e.type
@@ -267,7 +287,17 @@ class Evaluator(UnboundedOperators):
     def _quantify(
         self, e: ir.Quant | ir.Fold | ir.SetOf, env: Env, body: Callable[[Env], Formula], kind: str
     ) -> Formula:
-        """Quantifies `body` over the domain of `e`. kind: "forall" or "exists"."""
+        """Quantifies `body` over the domain of `e`. kind: "forall" or "exists".
+
+        Of `e`, only `name` and `domain` are used. `body` gets `env` with that name added. The form
+        of the domain decides what the solver has to find:
+
+            a family of quorums     an element of the family's sort
+            {a, b}                  nothing: the body is repeated for a and for b
+            a union with an image   what each operand needs by itself
+            {f(x) for x in S}       x, not its *image* f(x); likewise for a filtered set of sets
+            anything else           a value of the elements' type that is in the domain
+        """
         is_universal = kind == "forall"
         restrict = implies if is_universal else both
         combine = all_of if is_universal else any_of
@@ -285,7 +315,8 @@ class Evaluator(UnboundedOperators):
         if isinstance(elem, types.Unknown):  # the domain is empty
             return combine([])
 
-        # Quantify over what the elements are built from, as the solver cannot guess those.
+        # An operator that yields a set of sets is replaced by its definition in simpler constructs,
+        # if it has one, so that the next two cases can look into it.
         if isinstance(domain, ir.Apply) and isinstance(elem, types.Set):
             expand = TABLE[domain.op].expand
             domain = expand(domain) if expand else domain
@@ -380,9 +411,13 @@ class Evaluator(UnboundedOperators):
 
             return self._for_selected(e, env, kind, is_above)
 
+        # `exceeds(theory.ge, x)` says that the result is at least x, and `exceeds(theory.gt, x)`
+        # that it is above x.
         extreme = Cut(sort, partial(exceeds, self.theory.ge), partial(exceeds, self.theory.gt))
         if not isinstance(e.type, types.Option):
             return extreme
+        # By the same rule, a maximum is not none if some element is not, and a minimum if no
+        # element is none.
         return Opt(self._for_selected(e, env, kind, lambda v: as_option(v).present), extreme)
 
     def _comprehension(self, e: ir.Fold, env: Env) -> SymbolicSequence:
@@ -408,7 +443,10 @@ class Evaluator(UnboundedOperators):
         )
 
     def _range(self, domain: ir.Expr, env: Env) -> tuple[Value, Value]:
-        """The first number of a range, and its length."""
+        """Returns the first number of a range and its length, which is 0 if it is empty.
+
+        `domain` is `indices(s)`, `range(a, b)`, `a..b` (the operator "span"), or a range type.
+        """
         assert isinstance(domain, ir.Apply)
         theory = self.theory
         if not theory.numbers:
@@ -428,7 +466,13 @@ class Evaluator(UnboundedOperators):
         return low, theory.merge(is_negative, Numeral(0), length)
 
     def _sent(self, e: ir.Sent, env: Env) -> Formula:
-        """Encodes `sent M(…)`: a disjunction over the alternatives that the arguments can take."""
+        """Encodes `sent M(…)`: a disjunction over the alternatives that the arguments can take.
+
+        The network's relations take only scalars, so there is one for each *pattern*, which has for
+        each field a wildcard or the tag of one alternative of its type (terms/network.py). For an
+        optional ballot b, `sent M(b, _)` has two cases: b is none, with the pattern `("none", "_")`
+        and no scalar; or b is present, with another pattern and the ballot as its scalar.
+        """
         message = self.theory.model.messages[e.message]
         args = list(e.args)
         if message.to:
@@ -444,6 +488,8 @@ class Evaluator(UnboundedOperators):
                     (guard, (*pattern, WILDCARD), scalars) for guard, pattern, scalars in cases
                 ]
                 continue
+            # The argument's type may be wider than the field's. `possible` is the condition that it
+            # can be a value of the field at all.
             possible, value = self.theory.narrow(t, self.value(arg, env))
             forms = [] if is_false(possible) else self.theory.decompose(t, value)
             cases = [
@@ -466,6 +512,7 @@ class Evaluator(UnboundedOperators):
         Some come first because they need the form of an operand, and not only its value. The
         operator "all" is the set of all values of the type in its `attr`.
         """
+        # A comparison such as `2 * len(s) > len(Node)` has its own encoding, which avoids counting.
         if (comparison := compare_size(self, e, env)) is not None:
             return comparison
         match e.op:
@@ -473,6 +520,7 @@ class Evaluator(UnboundedOperators):
                 element, collection = e.args
                 value = self.value(element, env)
                 match collection:
+                    # `m in Req` only asks which record of its union m is.
                     case ir.Apply(op="all", attr=t) if self.is_variant(t, element):
                         return case_of(value, t.name).present
                 return self._is_member(value, collection, env)

@@ -47,7 +47,8 @@ from spectrace.core.spec.typed.traversal import reads
 from spectrace.core.spec.typed.types import MapOf, Record, Tuple, Type
 
 KERNELS = get_kernels("walks/swarm_bits")
-# For each status with which a walk can fail, the kind of event that reports it.
+# For each status with which a walk can fail, the kind of `SearchEvent` that reports it. Here
+# "fault" is an evaluation error in a step, and "step" a violated step property.
 KINDS = {
     f.OVERFLOWING_STEP: "fault",
     f.OVERFLOWING_PREDICATE: "predicate",
@@ -56,7 +57,7 @@ KINDS = {
     f.STEP: "step",
     f.DEADLOCKED: "deadlock",
 }
-MAX_ITEMS = 256  # of an array whose items are facts; a longer one has a fact for each word
+MAX_ITEMS = 256  # a longer array is not split into items, but has a fact for each word
 
 
 class BitSpace(StateSpace):
@@ -70,7 +71,8 @@ class BitSpace(StateSpace):
         self.words = self.code.layout.words
         self.actions = [action.name for action in self.program.actions]
         self.initial = np.ascontiguousarray(exploration.initial)
-        # The compiled check returns a mask of predicates. Several predicates may share one bit.
+        # The compiled check of a state returns a mask of predicates. Several may share one bit, so
+        # this lists the predicates of each bit.
         self._bits = [
             [self.program.predicates[index] for index in members]
             for members in predicate_bits(self.program)
@@ -94,6 +96,7 @@ class BitSpace(StateSpace):
             all(member.site and member.site.kind is ErrorKind.OVERFLOW for member in members)
             for members in self._bits
         ]
+        # A *site* is a place in the spec where evaluation can fail.
         sites = [site.kind is ErrorKind.OVERFLOW for site in self.code.sites]
         return {
             **self._features,
@@ -131,8 +134,10 @@ class BitSpace(StateSpace):
         """
         rows = path.rows
         exploration = self.exploration
+        # The state's id is a dummy 0: the two callbacks below ignore it, and use this path.
         event = SearchEvent(KINDS[path.status], path.which, 0, len(rows) - 1)
         if has_shared_bits(self.program):
+            # Find out which of the predicates that share the bit is meant.
             event = exploration.shared_bits.identify(event, rows[-1])
         reporter = EventReporter(
             exploration.instance,
@@ -165,7 +170,9 @@ class BitSpace(StateSpace):
 def _list_readers(features: Sequence[Feature], words: int) -> Fields:
     """Returns the table from which a kernel tells which features and groups a step has changed.
 
-    For each word of a row it has triples: a mask of bits, and the masks of their feature and group.
+    READERS has triples (mask of bits in a word, 1 << feature, 1 << group): a change of these bits
+    changes that feature and group. The triples of word w of a row are those from READER_ENDS[w] up
+    to READER_ENDS[w + 1].
     """
     by_word: list[dict[tuple[int, int], int]] = [{} for _ in range(words)]
     for number, feature in enumerate(features):
@@ -187,7 +194,9 @@ def _offset(slot: Slot, inner: Slot) -> Slot:
 def _split(t: Type, slot: Slot, field: str, group: int) -> Iterator[tuple[str, list[int]]]:
     """Yields the parts of a value at `slot`, each with the name of its feature.
 
-    Records have a feature for each field, and the outermost map has a group for each key.
+    A slot is a position in a row: a word and a shift. Records have a feature for each field, and
+    the outermost map has a group for each key. `group` is COMMON (0) outside of any map. If there
+    are more keys than groups, keys share them.
     """
     shape = layout(t)
     if isinstance(t, Record | Tuple):

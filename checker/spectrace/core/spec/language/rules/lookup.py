@@ -10,6 +10,12 @@ mean the whole map.
 
 Each lookup also records the use: in `names.uses` for editors, in `read` and `used` for the warnings
 about unused names, and in the scope's footprint for the access rules (access.py).
+
+In the `checker`, `names` has the declarations of the spec, and `scope` says where the expression
+stands: in which process, and with which bound names (`locals`). The scope's *footprint* collects
+the state that is read there, and where each part is first read. An error is reported and not
+raised. The rule then returns a *placeholder* of the type Unknown, so that checking goes on. Syntax
+nodes (`s.…`) have a `span`, and a `place`, which is the span without enclosing brackets.
 """
 
 from __future__ import annotations
@@ -66,8 +72,9 @@ def check_name(checker: TypeChecker, e: s.Name) -> ir.Expr:
 def as_member(checker: TypeChecker, e: s.Expr) -> s.Member | None:
     """Turns the name `q.f` back into a member access, if q has a member f. Otherwise None.
 
-    If a module is imported as q, every `q.f` was rewritten to one name. But q may also be a bound
-    name, a variable or a process.
+    If a module is imported as q, every `q.f` was rewritten to one name with a dot in it. But q may
+    also be a bound name or a variable with the field f, or a process with the variable or
+    definition f. If the module declares f as well, that is reported as ambiguous.
     """
     if not isinstance(e, s.Name) or "." not in e.name:
         return None
@@ -98,11 +105,12 @@ def check_global(checker: TypeChecker, e: s.Name) -> ir.Expr:
     match symbol.kind:
         case "param":
             return ir.Param(names.params[e.name], e.name, span=e.span)
-        case "member":
+        case "member":  # of an enum
             return ir.Const(names.members[e.name], e.name, span=e.span)
         case "sort" | "enum" | "type" | "record":
             return all_values(checker, names.types.get(e.name, Unknown()), e)
         case "quorum":
+            # A family of quorums is the set of its quorums, each a set of identities.
             t = names.types.get(names.quorums[e.name].sort.name, Unknown())
             return ir.Call(Set(Set(t)), e.name, span=e.span)
         case "var" if e.name in names.vars:
@@ -143,7 +151,7 @@ def _check_out_of_scope(checker: TypeChecker, e: s.Name) -> ir.Expr:
         message = f"`{e.name}` is a variable of {owners}"
         checker.report.error("E205", message, e.span, expected, hint)
         for v in variables:
-            v.read = True
+            v.read = True  # so that no warning calls it unused
     elif e.name in checker.names.messages:
         report_message_as_value(checker, e.name, e.span)
     elif e.name == IN_FLIGHT:
@@ -207,7 +215,7 @@ def _read_variable(checker: TypeChecker, v: Variable, e: s.Expr) -> ir.Expr:
     checker.names.uses.refer(e.name.span if isinstance(e, s.Member) else e.place, v.decl.name.span)
     checker.scope.footprint.reads.setdefault(v.key, e.span)
     whole = ir.Read(v.type, v.key, span=e.span)
-    if not may_read(checker, v, e.span):
+    if not may_read(checker, v, e.span):  # it has reported why
         return checker.placeholder(e.span)
     if v.process is None or v.process is not checker.scope.process or not v.keyed:
         return whole
@@ -227,6 +235,7 @@ def check_member(checker: TypeChecker, e: s.Member) -> ir.Expr:
         return ir.Apply(dict(t.fields)[e.name.name], "field", (base,), e.name.name, span=e.span)
     if variant := _variant_with_field(t, e.name.name):
         checker.names.uses.refer_to_field(e.name.span, variant, e.name.name)
+        # The operator "shape_field" reads a field of a union of records.
         return checker.apply(
             "shape_field", [base], e, [e.base], e.name.name, label=f"`.{e.name.name}`"
         )

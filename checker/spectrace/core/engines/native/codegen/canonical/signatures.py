@@ -16,6 +16,12 @@ not read.
 
 Invariant: renaming the state and its colours renames the signatures. Optimised and unoptimised code
 compute the same signatures. If you change them, increase `CANONICAL_VERSION` in jit/compiled.py.
+
+This code runs at compile time, and `fn` emits the LLVM instructions. A `Val` is a typed value of
+the spec, in a register or in memory. A `Num` or `Bit` is an operand: a Python int or bool if it is
+known at compile time, or else a string. A value is *wide* if it takes more than one word, and
+`encode` gives the packed bits of one that is not. `colours` and `sig` have a word for each
+identity, at the index `identities.get_number(…)`.
 """
 
 from __future__ import annotations
@@ -73,6 +79,7 @@ def emit_refine(gen: Emitter, state: StateLayout, identities: Identities) -> Non
         # The test for an early return follows the sketches, and precedes each larger variable.
         if returns_early and (i == 0 or layout(variable.type).bits > 2 * MAX_UNROLLED):
             _return_if_all_differ(gen.fn, identities)
+        # The context is at first a constant for the variable, which is always present.
         hasher.add_roles(variable, _derive_salt(0, i), True, _derive_salt(1, i))
 
 
@@ -154,7 +161,12 @@ class _RoleHasher:
         self.fn.increment("%sig", index, by=self._combine(3, *sketches))
 
     def _tabulate(self, value: Val, me: Val, compute: Callable[[Val], Num]) -> Num:
-        """Emits `compute(value)`, or for a small value a look-up in a table of all results."""
+        """Emits `compute(value)`, or for a small value a look-up in a table of all results.
+
+        The table is made by calling `compute` on each constant of the type, where the builder folds
+        the arithmetic to an int. That needs `me` to be a constant too. If some result does not
+        fold, no table is used.
+        """
         gen = self.gen
         t = value.type
         is_known = isinstance(value.register, int) or layout(t).bits == 0
@@ -166,7 +178,8 @@ class _RoleHasher:
             if not isinstance(result, int):
                 return compute(value)
             results[pack(t, other)[0]] = result
-        index = self.fn.and_(encode(gen, value), len(results) - 1)  # the payload of none is invalid
+        # The value may be the payload of a `none`, and so invalid. The mask keeps it in the table.
+        index = self.fn.and_(encode(gen, value), len(results) - 1)
         return self.fn.load(gen.module.add_constant(results), index)
 
     def _sketch(self, value: Val, me: Val, salt: int) -> Num:
@@ -179,6 +192,11 @@ class _RoleHasher:
         return self._tabulate(value, me, partial(self._compute_sketch, me=me, salt=salt))
 
     def _compute_sketch(self, value: Val, me: Val, salt: int) -> Num:
+        """Emits the sketch of a value by its type, without a table.
+
+        It may ignore anything, but must not depend on the names of identities. So the entries of a
+        map over a sort are summed, each marked only by whether its key is `me`.
+        """
         gen = self.gen
         fn = self.fn
         t = value.type
