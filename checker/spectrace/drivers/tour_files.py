@@ -7,7 +7,12 @@ driver (strategies.py) does the same, but has to follow the choices of the code;
 them all.
 
 The files follow `quint run --mbt`: a state names the action that has led to it, and has an option
-for every argument of any action, its *picks*.
+for every argument of any action, its *picks*. After `Prepare(r1)`, the pick for its parameter is
+`Some(r1)`, and those that only other actions have are `None`.
+
+The graph comes from `spec.table` (core/models/step_table.py), which knows a state by a compact
+*key*, and a step by the number of its *label*: the action with its arguments. A label is `beyond`
+if its step leaves the instance's bound. A `KeyPath` is a pair of the first key and a list of edges.
 """
 
 from __future__ import annotations
@@ -35,7 +40,7 @@ from spectrace.drivers.strategies import MAX_NEARBY
 NONE = {"tag": "None", "value": {"#tup": []}}
 FILE_NAME = re.compile(r"tour_\d{6}\.itf\.json")
 
-Edge = tuple[int, Key]  # the number of a label, and the target
+Edge = tuple[int, Key]  # the number of a label, and the key of the next state
 
 
 @dataclass(repr=False)
@@ -82,7 +87,7 @@ class Tour:
         self.untaken = {key: edges[::-1] for key, edges in self.edges.items()}
 
     def list_paths(self, depth: int) -> Iterator[KeyPath]:
-        """Yields paths that together take all edges.
+        """Yields paths that together take all edges, and removes these from `untaken` as it goes.
 
         A path is longer than `depth` only if it needs that to reach a distant edge.
         """
@@ -104,7 +109,10 @@ class Tour:
         return key, edges[::-1]
 
     def _take_nearby(self, start: Key, length: int) -> list[Edge]:
-        """A way of at most this length that ends with an untaken edge; empty if none is near."""
+        """Returns a way of at most `length` edges that ends with an untaken one, and takes that.
+
+        It searches about MAX_NEARBY states breadth first, and returns [] if they have no such edge.
+        """
         ways: dict[Key, list[Edge]] = {start: []}
         queue = [start]
         for visited, key in enumerate(queue):
@@ -124,6 +132,7 @@ class TourEncoder:
 
     def __init__(self, spec: DrivenModel, tour: Tour) -> None:
         numbers = {number for edges in tour.edges.values() for number, _ in edges}
+        # For each label, this has the name of its action and its picks in ITF.
         steps = {number: encode_step(spec, number) for number in numbers}
         no_picks = dict.fromkeys(sorted({n for _, picks in steps.values() for n in picks}), NONE)
         self._title = spec.title
@@ -140,6 +149,8 @@ class TourEncoder:
             number: {ACTION: name, PICKS: no_picks | picks}
             for number, (name, picks) in steps.items()
         }
+        # This gives the ITF document of a trace with only that state. The documents are cached, so
+        # the changes that `unify_functions` makes in them below reach the files.
         self._encode_state = cache(
             lambda key: convert_units(spec, spec.presenter.show(spec.make_trace((key, []))).itf())
         )
@@ -164,10 +175,14 @@ class TourEncoder:
 
 
 def unify_functions(places: list[tuple[Any, Any]]) -> None:
-    """Gives the values at these places, each a container and a key, one form for typed readers.
+    """Rewrites ITF values in place so that they have one form, for readers with static types.
+
+    places: a pair (container, key) for each value `container[key]`, such as a variable in all
+    states.
 
     In TLA+, a function on {1} is a sequence, and one on {2} is not. So a map that grows would be a
-    list in some states and a `#map` in others.
+    list in some states and a `#map` in others. If any value is a `#map`, the lists become one too:
+    `[x]` becomes `{"#map": [[{"#bigint": "1"}, x]]}`. The same is then done for their parts.
     """
     # In ITF, a sequence is a list, a record has its fields as keys, and other values have a key
     # such as "#map" or "#set". `parts` groups the places one level down that need one form in turn.
@@ -195,7 +210,7 @@ def unify_functions(places: list[tuple[Any, Any]]) -> None:
 def write_files(
     spec: DrivenModel, folder: Path, options: DriveOptions, started: float
 ) -> WrittenTour:
-    """Replaces the tour in a folder. Raises UsageError."""
+    """Replaces the tour in a folder, and returns what it covers. Raises UsageError."""
     result = WrittenTour("done", spec.title, "the tour", 0, spec.coverage, folder=folder)
     stopwatch = Stopwatch(result.seconds, started, options.time_limit)
     tour = Tour(spec, options.max_transitions, stopwatch)
@@ -209,6 +224,8 @@ def write_files(
         if stopwatch.has_run_out():
             result.verdict, result.stopped_by = "inconclusive", StopCause.TIME
             break
+    # Count the edges that the files have, which are all unless the time ran out. `record` adds one
+    # to `spec.coverage`, and `taken` collects the signatures of their actions.
     taken = set()
     for key, edges in tour.edges.items():
         for number, _ in set(edges).difference(tour.untaken[key]):

@@ -5,7 +5,12 @@ proved for any size.
 
 The tolerated faults are found by model checking an instance in which all processes may stop, and
 one in which each kind of process may crash and restart `CRASHES` times. A property that breaks
-there is checked again with 1, 2, … faults of a single kind of process.
+there is checked again with 1, 2, … faults of a single kind of process. For example, with three
+acceptors, `most={"Acceptor": 3}` and `breaks={"Acceptor": 2}` say that one may stop, but not two.
+
+A *fault* is such a stop or crash. The verdict "spec_fault" is unrelated: it means an evaluation
+error in the spec. A `Model` is the whole spec, whose `instances` declare sizes, the expected
+verdict (`expect`) and the temporal properties to check (`asks`); `bind` makes an `Instance` of one.
 """
 
 from __future__ import annotations
@@ -39,7 +44,8 @@ class Tolerance(msgspec.Struct):
     fault: str
     # How many faults were tried for each kind of process.
     most: dict[str, int]
-    # For each kind of process, the fewest faults that break a property.
+    # For each kind of process whose faults alone break the property, the fewest that do. It is
+    # empty if the properties hold, or if `together` is set.
     breaks: dict[str, int] = {}
     # Whether it takes faults of several kinds of process to break it.
     together: bool = False
@@ -84,6 +90,8 @@ class ToleranceSearch:
         """`preferred`: the instance to use for the properties that it has."""
         self.deadline = deadline
         self.preferred = preferred
+        # Drop the faults that the instances declare, since each search adds its own, and the
+        # refinements, which are not measured.
         self.model = replace(
             model,
             instances={n: replace(d, faults=()) for n, d in model.instances.items()},
@@ -114,7 +122,12 @@ class ToleranceSearch:
     def _find_tolerances(
         self, instance: Instance, fault: str, names: list[str]
     ) -> Iterator[Tolerance]:
-        """The faults of one kind that these properties tolerate."""
+        """Yields what the properties with these names tolerate of the fault "stop" or "crash".
+
+        It explores with the most faults and all remaining properties. A property that breaks gets
+        its own `Tolerance` and is removed; those that hold at the end share one. Nothing is yielded
+        for a property whose search meets a limit or an error.
+        """
         most = {
             p: count_identities(instance, p) if fault == "stop" else CRASHES
             for p in self.model.processes
@@ -143,6 +156,7 @@ class ToleranceSearch:
             least = {p: self._find_least_faults(name, fault, p, n, broken) for p, n in most.items()}
             if None in least.values():  # an unfinished search shows no tolerance
                 continue
+            # If no kind of process breaks it alone, they do so `together`.
             breaks = {p: n for p, n in least.items() if n}
             yield Tolerance([broken], name, fault, most, breaks, not breaks, sizes)
 
@@ -187,6 +201,7 @@ class ToleranceSearch:
 
 def count_identities(instance: Instance, process: str) -> int:
     """How many processes of a kind there are."""
+    # A `keyed` variable is a map with one entry for each process of its kind.
     keyed_type = next(
         (v.type for v in instance.vars.values() if v.process == process and v.keyed), None
     )
@@ -205,7 +220,13 @@ def proof_status(model: Model) -> str:
 
 
 def measure_spec(model: Model, instance: str | None = None) -> dict[str, Any]:
-    """The figures of a spec."""
+    """Returns the figures of a spec, by the names that figures.py gives them.
+
+    They are "lines", "proof", "tolerates" (a list of `Tolerance` as JSON) and, if the first search
+    ends with "holds", "orbits": the number of states up to symmetry.
+
+    instance: the instance to prefer.
+    """
     deadline = perf_counter() + TOTAL_SECONDS
     figures: dict[str, Any] = {"lines": count_spec_lines(model), "proof": proof_status(model)}
     first = explore(

@@ -85,7 +85,7 @@ class BlockLimits:
     memory: int | None
     """Bytes, for the whole process."""
     owner: FrameType | None
-    """The function that the block is in."""
+    """The frame of the function that has the `with` block. See `_is_protected`."""
     deferred: TimeLimitExceeded | MemoryLimitExceeded | None = None
     """An error that could not be raised yet."""
 
@@ -131,7 +131,7 @@ def enforce_limits(end: float | None, memory: int | None) -> Iterator[None]:
 
     Raises TimeLimitExceeded, MemoryLimitExceeded.
     """
-    seconds_left(end)
+    seconds_left(end)  # raises if the time is already up
     if (end is None and memory is None) or not signals.is_main_thread():
         yield
         return
@@ -199,6 +199,7 @@ def _set_timer() -> None:
     for limits in ACTIVE_LIMITS:
         if limits.end is not None:
             remaining = limits.end - perf_counter()
+            # A delay of 0 would cancel the timer, so a tiny one must not be rounded to that.
             waits.append(max(remaining, 0.0001) if remaining > 0 else RETRY_SECONDS)
         if limits.memory is not None:
             waits.append(MEMORY_INTERVAL)
@@ -217,6 +218,7 @@ def interruptible() -> Iterator[None]:
     def interrupt(_: int, frame: FrameType | None) -> None:
         if not _is_protected(frame, REFCOUNTING):
             raise KeyboardInterrupt
+        # An alarm will raise the interrupt later, so its handler is needed even without a limit.
         if signals.getsignal(signals.ALARM) is not _on_alarm:
             alarms.enter_context(_handling_alarms())
         DEFERRED_INTERRUPTS.append(KeyboardInterrupt())
@@ -287,7 +289,10 @@ def _is_protected(
 ) -> bool:
     """Could an exception here leave broken data in one of these packages, or be swallowed?
 
-    The callers of `owner` do not count: the program may call the library during an import."""
+    It looks at the stack from `frame` up to `owner`, the function with the `with` block. The frames
+    above do not count: a program may call spectrace while it is being imported, and then
+    `importlib` would protect the whole block.
+    """
     for caller in _callers(frame):
         if caller is owner:
             break

@@ -9,7 +9,8 @@ The rules are TLC's. A state or step that violates a CONSTRAINT or an ACTION_CON
 the search does not go on from it, but the invariants and action properties are still checked on it.
 A `level` is what `TLCGet("level")` gives: the position in the behaviour, 1 for an initial state. An
 *effect* is an operator such as `Print`, `TLCSet` or `RandomElement`, which does more than compute a
-value from the state (effects.py).
+value from the state (effects.py). The `data` of its term is its full name, such as "TLC!Print", and
+the *registers* are what `TLCSet` writes and `TLCGet` reads.
 """
 
 from __future__ import annotations
@@ -48,7 +49,8 @@ class Behaviour:
     initial: State
     steps: tuple[Step, ...] = ()
     loop: int | None = None
-    """For a lasso, the number of steps before the cycle; all of them if it ends by stuttering."""
+    """For a lasso, the number of steps before the cycle; all of them if it ends by stuttering.
+    None for a finite behaviour."""
 
     @property
     def states(self) -> list[State]:
@@ -184,7 +186,12 @@ class Inspector:
         return failure and replace(failure, behaviour=behaviour)
 
     def _check_steps(self, behaviour: Behaviour) -> Failure | None:
-        """Checks the steps from the last state, and the invariants in states that are cut."""
+        """Returns the first failure among the steps from the last state, or None.
+
+        That is a violated action property, a violated invariant in a state that is cut, an
+        evaluation error (also of the VIEW in a next state), or a deadlock. A step that is cut
+        prevents a deadlock.
+        """
         level = behaviour.level
         state = behaviour.last
         allowed: list[Step] = []
@@ -280,6 +287,7 @@ class Inspector:
         return failure
 
     def _check_end(self, states: Sequence[State]) -> Failure | None:
+        """Returns what is wrong at the end of a trace, or None. Only its last state may be cut."""
         behaviour = self.replay(states)
         cut = self._find_cut(states)
         if cut is not None and cut < len(states) - 1:
@@ -322,9 +330,12 @@ class Inspector:
         return next((level for level, step in steps if not self.allows_step(*step, level)), None)
 
     def _check_start(self) -> Failure | None:
+        """Returns the first failure in computing or checking the initial states, or None."""
         try:
             for state in self.evaluator.initial_states():
                 start = Behaviour(state)
+                # A search stores only states within the constraints, and evaluates the VIEW for
+                # these.
                 stored = [start] if self.allows_state(state, 1) else []
                 if failure := self._check_views(stored) or self._check_state(start):
                     return failure

@@ -17,6 +17,8 @@ time, or never. A configuration consists of the level, the state, and three bit 
     free      the pending operations that may have taken effect without a trace
     used      the unanswered operations that took effect
 
+The first two use the bits of `Level.pending`, and `used` has the bit n for the n-th unanswered one.
+
 An operation is *unobservable* at a point where it is allowed and changes nothing, or right before
 an operation that overwrites everything. Instead of branching there, the search marks it as free: it
 counts as done at its response, and can still take effect before that. For example, A writes 1 and B
@@ -30,7 +32,9 @@ Three more things keep the search small:
 
 - A configuration is skipped if a visited one has the same level and state, used no other unanswered
   operations, and leaves at least as many choices.
-- Unanswered operations take effect only right before an operation that needs them.
+- Unanswered operations take effect only right before an operation that needs them. For this, a
+  configuration remembers in `before` the state before such an operation. If an unanswered write
+  takes a register from 0 to 1, a read of 1 may follow, but no write of 2: that works from 0 too.
 - An object may supply a *rule* (`LookAhead`) that forbids a change of state which later responses
   contradict, such as overwriting a value that is still to be read.
 """
@@ -52,7 +56,7 @@ class Level:
     bit: int  # its bit in the bit sets
     # (bit, class, index, is read-only) of each pending operation, in the order of their responses
     pending: list[tuple[int, int, int, bool]]
-    unanswered: int  # unanswered operations called so far, without read-only ones
+    unanswered: int  # how many unanswered operations were called so far, without read-only ones
     # A cache: state → bits of the operations that are allowed there and change nothing
     unchanging: dict[int, int] = field(default_factory=dict)
     # A cache: class → bits of the operations that are unobservable right before it
@@ -63,7 +67,7 @@ class Level:
 class OrderLink:
     """A node in the linked list of the operations that took effect."""
 
-    before: OrderLink | None
+    before: OrderLink | None  # the previous node; unrelated to the `before` of a Row
     number: int  # the index of the operation
     state: int  # the state after it
     length: int  # of the list up to here
@@ -87,9 +91,10 @@ class LinearizationResult:
 # Bit sets: pending operations that took effect; pending operations that are free (they may have
 # taken effect unobserved); unanswered operations that took effect.
 Taken = tuple[int, int, int]
-# An entry of the search's stack: (level, bit sets, state, operations so far, `before`, whether an
-# unanswered operation comes next). If an unanswered operation has just taken effect, `before` is
-# the state before it, until another operation has needed it. Otherwise it is NO_UNANSWERED.
+# An entry of the search's stack: (level, bit sets, state, operations so far, `before`, is it a
+# reminder?). If an unanswered operation has just taken effect, `before` is the state before it,
+# until another operation has needed it. Otherwise it is NO_UNANSWERED. A reminder stands for the
+# successors by unanswered operations, which are computed only if the search backtracks to it.
 Row = tuple[int, Taken, int, OrderLink | None, int, bool]
 NO_UNANSWERED = -1
 MAX_RETRY = 20_000  # limit on configurations in the extra searches that explain a rejection
@@ -108,9 +113,10 @@ class SequentialObject(Protocol):
     def after(self, s: int, c: int) -> Sequence[int]: ...
 
     def hides(self, c: int, before: int) -> bool:
-        """Is `before` unobservable right before `c`?
+        """Is an operation of the class `before` unobservable right before one of the class `c`?
 
-        It is if it is always allowed, and `c` leads to the same states without it.
+        It is if it is always allowed, and `c` leads to the same states without it. In a register,
+        any write hides any other.
         """
 
 
@@ -131,6 +137,7 @@ class LookAhead(Protocol):
         operations that read it have been called.
 
         `since`, `answered`: the levels of the calls and responses of the operations in `classes`.
+        They are 0 and None for an operation whose response is not to be considered.
         `first`: the initial states.
         """
 
@@ -184,6 +191,7 @@ class Subhistory:
         The bit of an operation is reused after its response, so bit sets are only as wide as the
         concurrency.
         """
+        # An event is (time, index of the operation, is it the call?). `known` means answered.
         events = [(operation.call, i, True) for i, operation in enumerate(self.operations)]
         events += [
             (operation.ret, i, False)
@@ -200,6 +208,7 @@ class Subhistory:
                 if not read_only:
                     self.unanswered.append(i)
             elif begins:
+                # If no bit is free for reuse, the pending operations have exactly the lowest ones.
                 bit = free_bits.pop() if free_bits else 1 << len(pending_by_index)
                 pending_by_index[i] = bit, self.classes[i], i, read_only
             else:
@@ -242,7 +251,8 @@ class Subhistory:
                 high = middle
             else:
                 low = middle
-        # Search once more for the configurations at the level `low`, which the report shows.
+        # Search once more for the configurations at the level `low`, which the report shows. Aiming
+        # at `high` collects all of them. If that hits the limit too early, one has to do.
         result = self._search_from_start(limit, high, self._make_rule(low))
         if result.level < low or not result.ends:
             result = self._search_from_start(limit, low, self._make_rule(low))
@@ -282,11 +292,15 @@ class Subhistory:
     def passes_without(
         self, earlier: LinearizationResult, number: int, start: int, until: int
     ) -> bool:
-        """Can the search reach the level `until` if the operation `number` is left out?
+        """Can the search reach the level `until` if the operation with the index `number` is left
+        out?
 
-        It resumes from the configurations that `earlier` has at the level `start`.
+        The report of a rejection uses this to find operations that may be to blame. It resumes from
+        the configurations that `earlier` has at the level `start`, except those in which that
+        operation has taken effect.
         """
         omitted = _bit(self.levels[start], number)
+        # Each of these is (state, before, applied, free, used).
         seen = ((s, p, *t) for (s, p), visited in earlier.seen[start].items() for t in visited)
         rows: list[Row] = [
             (start, (live, free & ~omitted, u), s, None, p, False)
@@ -320,6 +334,7 @@ class Subhistory:
                 stack += self._after_unanswered(row, rule)
                 continue
             current = self.levels[level]
+            # The response of the operation that is left out needs no explanation.
             if current.number == without:
                 rest = applied & ~current.bit, free & ~current.bit, used
                 stack.append((level + 1, rest, state, link, before, False))
@@ -364,7 +379,15 @@ class Subhistory:
         return bits
 
     def _successors(self, row: Row, without: int, rule: SuccessorRule | None) -> list[Row]:
-        """The configurations after one more operation, the most promising last."""
+        """Returns the rows that follow a configuration, the most promising last, as it is popped
+        first.
+
+        There are three kinds, in this order:
+
+        1. a reminder to try the unanswered operations;
+        2. a pending operation takes effect and changes the state, at the same level;
+        3. the next level, if the operation that returns here has taken effect or is free.
+        """
         level, (applied, free, used), state, link, before, _ = row
         current = self.levels[level]
         length = link.length + 1 if link else 1
@@ -390,6 +413,7 @@ class Subhistory:
         for bit, c, i, read_only in reversed(current.pending):
             # A step that changes nothing is not taken here, as `_search` has marked it as free.
             if not read_only and not applied & bit and i != without:
+                # The operations that this one hides become free, unless they have taken effect.
                 unobservable = (free | self._unobservable(current, c)) & ~(applied | bit)
                 taken = applied | bit, unobservable, used
                 for s in self._after(state, c, before):
@@ -406,14 +430,16 @@ class Subhistory:
         rows: list[Row] = []
         # The unanswered operations that have been called, and have not taken effect yet.
         unused = (1 << current.unanswered) - 1 & ~used
+        # Does any update that can still take effect depend on the state, as compare-and-set does?
         state_is_read = self.state_is_read or any(
             not read_only and not applied & bit and not self.object.hides(c, c)
             for bit, c, _, read_only in current.pending
         )
         for class_bits, successors in self._unanswered_effects(state, before):
             if available := class_bits & unused:
-                first = available & -available  # the first of equal operations
+                first = available & -available  # the lowest bit; equal ones are interchangeable
                 i = self.unanswered[first.bit_length() - 1]
+                # This is the new `free`, with the pending operations that this one hides.
                 done = free | self._unobservable(current, self.classes[i]) & ~applied
                 for s in successors:
                     # The new state is of use only if some update depends on the state, or if it
@@ -429,6 +455,8 @@ class Subhistory:
 
         The search records a free operation at its response. This moves it back to a valid position.
         """
+        # The first operation that changed the state rules out initial states that do not lead to
+        # it.
         first = [link for link in links if not link.early][:1]
         for initial in self.initial:  # the links do not say from which one they start
             if any(
@@ -452,7 +480,9 @@ class Subhistory:
     ) -> tuple[int, OrderLink] | None:
         """The last valid index for an unobservable operation, and its link with the state there."""
         c = self.classes[link.number]
+        # An index is valid if the operation changes nothing there, or if the next one hides it.
         for j in range(len(ordered), -1, -1):
+            # Stop where the next operation took effect before this one was called.
             if self.since[link.number] > (ordered[j].open if j < len(ordered) else link.open):
                 break
             state = ordered[j - 1].state if j else initial

@@ -1,28 +1,47 @@
-"""Which messages a step can receive, and which are in flight after it.
+"""Which messages a step can receive, and which are in flight after it, in log validation.
 
-In log validation, a line may say that its node sent or received the message with the id 7. The
-spec's messages have no ids. So each *configuration* of the search, a state of the spec that the log
-so far allows, also maps the log's ids to messages of the spec (`in_flight`). A line that receives
-the id 7 must get the message that was sent under it. A received id is removed, unless a set network
-or duplication can deliver it again.
+`spectrace validate` searches for steps of a spec that explain each *event* (line) of a log. The
+*binding* is the user's description of how lines map to actions; its `self` is the process that
+wrote the line. A line may say that it sent or received the message with the id 7, but the spec's
+messages (`Rec`) have no ids. So each *configuration* of the search, a state of the spec that the
+log so far allows, also maps the log's ids to messages (`config.in_flight`):
 
-That map may replace the network in the state (`network_outside`). A receive without an id needs the
-network there: it marks the search as void, and the validation starts again with the network inside.
+    a line sends the id 7, and its step sends Vote(yes)    in_flight is {7: Vote(yes)}
+    a line receives the id 7                               its step must receive that Vote(yes)
 
-    handler     an action of the spec that receives a message
+The id is then removed, unless a set network or duplication can deliver it again. The same map holds
+other facts about messages under special keys, such as `DiscardedId` (in_flight.py).
+
+The spec's state has a network too: a variable that is a set, a bag or fifo channels. With
+`machine.network_outside` that variable is not used, and the map alone says what is in flight. A
+receive without an id needs the variable. It sets `statistics.is_void`, and the validation starts
+again with the network in the state.
+
+For each event the search (search.py) calls, in this order:
+
+1. `fits`, a first test of the message that the line receives;
+2. `receivable` for each *handler*, an action that receives a message, to get the messages to try;
+3. `after`, which matches what the steps sent with what the line lists, and gives the new map;
+4. `with_traffic`, which adds the other facts to that map.
+
+Terms:
+
     pattern     what a line says of a message: its kind and some of its fields (messages.py)
+    whole       the one message that fits a pattern which gives all fields
     paired      the log has ids for both sends and receipts
     open        said of a receipt whose message may come from outside the log
-    discarded   removed from the network by the spec, as useless to its receiver
+    discarded   useless to its receiver, by the `discard` condition of a handler. The network may
+                drop such a message, but a line may still receive it, without any effect
     kept        accepted by no handler on arrival, and perhaps handled later (refused.py)
     inferred    said of a duplicate that is made only when it is received (duplicates.py)
-    decoded     an event of the log, with its fields read as values of the spec
+    decoded     an event, with its fields read as values of the spec
     attempt     one such event in one configuration; `progress` is where its steps have led
-    call        an action with the arguments that the binding gives it
+    call        an action with the arguments that the binding gives it; `action.origin` is its IR
     note        the record of a mismatch, which reasons.py puts into words after a rejection
 
-The search calls `fits` before the steps of an event, `receivable` for each handler, and `after` to
-match what the steps sent with what the line lists.
+The `values` of a message are its payload, then its receiver and its sender if the spec declares
+them. An id is `MISSING` if the line has none. `Identities` are the processes that a name in the log
+may stand for, or None for any.
 """
 
 from __future__ import annotations
@@ -95,9 +114,10 @@ class UnmatchedSends(NamedTuple):
 
 
 class Delivery:
-    """The network of one search.
+    """Answers the questions of one search about messages. What is in flight is in each `Config`.
 
-    `note`: is called with the fields of a `RejectionNote` when a message does not match.
+    note: is called as `note(kind, config, details, state, call)` when a message does not match. The
+    last two are optional, and the classes above are the details.
     """
 
     def __init__(
@@ -109,9 +129,11 @@ class Delivery:
         self.note = note
         self.instance = rules.instance
         self.set_network = self.instance.network == "set"  # a sent message stays in it
-        # A rule of the binding duplicates messages, so only the state tracks the copies.
+        # Does a rule of the binding duplicate messages? Then ids stay in the map when they are
+        # received, and only the network in the state tells how many copies are left.
         self.duplicates = any(call.action.kind == "duplication" for call in rules.calls())
-        self.inferred: Duplicates | None = None  # duplicates that no rule of the binding makes
+        # validation.py may set this, if the instance allows duplicates that no rule makes.
+        self.inferred: Duplicates | None = None
         # the steps that a killed process may have taken without logging them
         self.unlogged_calls = frozenset(calls_in(rules.unlogged.plans if rules.unlogged else ()))
 
@@ -132,16 +154,18 @@ class Delivery:
         ):
             self.note("received", config, MissingMessage(r, m))
             return False
+        # The id may have been received before, and arrive again as a duplicate.
         if m is None and self.inferred:
             m = config.in_flight.get(Delivered("id", r.id))
-        # If the spec's message lacks a receiver or sender, those of the sending line were attached
-        # to it (`_with_addresses`). `to` and `sender` below are None unless they contradict this
-        # line.
+        # The rest compares a receiver or sender that the spec's message lacks, as a broadcast lacks
+        # its receiver. `_with_addresses` has attached those of the sending line to it.
         if not isinstance(m, AddressedMessage):
             return True
+        # `to` and `sender` are None unless the two lines contradict each other in that end.
         to = m.to if m.to and receiver is not None and receiver not in m.to else None
         is_other_sender = r.sender and m.sender is not None and m.sender not in r.sender
         binding = self.rules.binding
+        # This line names a sender that cannot be compared, which is recorded for the report.
         if m.sender is None and r.sender and None not in r.sender and "self" in binding.names:
             why = "the line that sent the message gives no `self`"
             self.rules.reader.note_skipped(decoded.event.data, str(binding.receive.sender), why)
@@ -166,7 +190,13 @@ class Delivery:
     def receivable(
         self, attempt: Attempt, progress: EventProgress, call: ActionCall, wanted: WantedMessage
     ) -> Iterator[tuple[Rec, State]]:
-        """The messages that a handler can receive, each with the state in which it does."""
+        """Yields the messages that a handler can receive, each with the state to run the handler
+        in.
+
+        That is `progress.state` for a message in flight. A message from outside the log, or an
+        inferred duplicate, is first put into the network of that state. If there is no message at
+        all, a mismatch is noted.
+        """
         config = attempt.config
         state = progress.state
         line = attempt.received
@@ -193,7 +223,10 @@ class Delivery:
             self.note("received", config, missing, state, call)
 
     def with_traffic(self, messages: MessagesInFlight, progress: EventProgress) -> MessagesInFlight:
-        """Remembers the messages that were discarded or kept, and those that may arrive again."""
+        """Returns the map with what an event's steps have kept, discarded and received.
+
+        Received messages are remembered only if they may arrive again as inferred duplicates.
+        """
         # `late` has the kept messages of earlier events that these steps have handled.
         for kept in progress.late:
             messages = self.update(messages.with_kept(kept, is_kept=False), {}, kept.id)
@@ -209,10 +242,12 @@ class Delivery:
     def wants_discarded(
         self, attempt: Attempt, state: State, call: ActionCall, args: Env, wanted: WantedMessage
     ) -> bool:
-        """Could a handler use a message that was discarded from the network?
+        """Could a handler use, in this state, a message that the network has dropped as discarded?
 
-        In another order of the events it might have stayed.
+        In another order of the events that message might have stayed, so the search notes that the
+        order matters.
         """
+        # `discard_guards` has the handlers with a `discard` condition, which `discards` evaluates.
         if id(call.action.origin) not in self.machine.discard_guards:
             return False
         in_flight = attempt.config.in_flight
@@ -248,9 +283,11 @@ class Delivery:
         return [m for m in there if m == known] if known is not None else there
 
     def _list_open(self, attempt: Attempt, state: State, wanted: WantedMessage) -> list[Rec]:
-        """The messages for an `open` receive, which may come from outside the log.
+        """Returns the candidate messages for a receipt that may come from outside the log.
 
-        Fields that the line leaves out must come from a message in flight. Raises UsageError.
+        If the line gives all fields, they are built from it. Otherwise they are the matching ones
+        in flight, and it is a UsageError if there is nothing in flight to take the other fields
+        from.
         """
         kind = wanted.kind
         has_receiver = kind.to is not None and wanted.receiver is not None
@@ -271,7 +308,8 @@ class Delivery:
     ) -> Rec | None:
         """Returns a sent message that matches the line's, but that its receiver discards, or None.
 
-        The network may have dropped it already, or may keep it for other receivers.
+        Such a message explains the receipt without a step. The network may have dropped it already,
+        or may keep it for other receivers.
         """
         if line.open or id(call.action.origin) not in self.machine.discard_guards:
             return None
@@ -323,6 +361,7 @@ class Delivery:
         """
         assert decoded.sent is not None
         receiver = decoded.env.get("self")
+        # For each id, its receivers so far. One line without receivers makes that None, for any.
         known = dict[Any, Identities]()
         for line in decoded.sent:
             if line.id in add and not line.has_both_ends():
@@ -341,9 +380,16 @@ class Delivery:
         return old.to if isinstance(old, AddressedMessage) else None
 
     def update(self, messages: MessagesInFlight, add: MessagesById, gone: Any) -> MessagesInFlight:
-        """Returns the messages in flight after `add` were sent and the id `gone` was received."""
+        """Returns the messages in flight after `add` were sent and the id `gone` was received.
+
+        `gone` is MISSING if no id leaves. A message that is sent three times under the id 7 has the
+        keys 7, `ExtraCopy(7, 0)` and `ExtraCopy(7, 1)`, and receipts remove these from the last to
+        the first.
+        """
+        # Remember what the id stood for, since a duplicate may arrive under it.
         if self.inferred and gone is not MISSING and (received := messages.get(gone)) is not None:
             messages = messages.changed({Delivered("id", gone): received})
+        # An id that the same event receives and sends is overwritten by `add`, and not removed.
         leaves = gone is not MISSING and gone not in add and messages.get(gone) is not None
         if self.set_network or self.duplicates:  # the id may be received again, so it stays
             return messages.changed(add) if add else messages
@@ -371,7 +417,11 @@ class Delivery:
     def after(
         self, config: Config, decoded: DecodedEvent, progress: EventProgress
     ) -> Iterator[MessagesInFlight]:
-        """The messages in flight after an event, for each assignment of ids to those sent."""
+        """Yields the map after an event, for each way to give the line's ids to the messages sent.
+
+        It yields none, and notes why, if the steps sent other messages than the line lists, or if
+        an id already stands for another message in flight.
+        """
         # A message that was only kept stays in flight.
         gone = self.gone(decoded, progress.taken and not progress.kept)
         # The line does not say what it sent, so the new messages get no ids.
@@ -379,6 +429,7 @@ class Delivery:
             yield self.update(config.in_flight, {}, gone)
             return
         is_matched = False
+        # With `complete`, the line must list every message that the steps have sent.
         complete = self.rules.binding.send.complete
         for add in find_matchings(decoded.sent, progress.sent, complete, self.set_network):
             is_matched = True
@@ -404,7 +455,11 @@ def _select(config: Config, wanted: WantedMessage, messages: Iterable[Rec]) -> l
 
 
 def _is_consumed(config: Config, m: Rec) -> bool:
-    """Have steps that left no line taken all copies of this message?"""
+    """Have the unlogged last steps of killed processes received all copies of this message?
+
+    It is unknown under which ids they did, so the copies stay in `in_flight`, and `consumed` lists
+    each such receipt.
+    """
     return m in config.consumed and config.consumed.count(m) >= sum(
         x == m for _, x in config.in_flight.items()
     )

@@ -3,7 +3,9 @@
 A *key* is an identity that is checked by itself, such as an order; without `per` there is only one.
 Each key is at a *node* of an automaton (stepper.py), which stands for the states of the spec that
 fit its reports so far. A reported step advances it, or is rejected. Steps beyond a limit are
-counted as *unchecked*, and never rejected.
+counted as *unchecked*, and never rejected: a node has a `limit`, a text, once states were left out
+of it. A key's `KeyRecord` has its node, its last steps, and the `names` that the code has used for
+identities of the spec.
 
 A step may come from an OpenTelemetry *span*, and then took effect at some moment between its start
 and its end. Overlapping spans have no known order, so they wait in the key's timeline (timeline.py)
@@ -81,7 +83,11 @@ class Monitor:
 
     @property
     def raises(self) -> bool:
-        """Is a rejection raised? Its step is then taken to have had no effect."""
+        """Is a rejection raised in the reporting code? Its step is then taken to have had no
+        effect.
+
+        It is if there is no `on_reject` callback, or if a `watching` block is open.
+        """
         return self.options.on_reject is None or len(self.tallies) > 1
 
     def reset(self) -> None:
@@ -97,7 +103,13 @@ class Monitor:
     def check(self, key: str, form: Form, values: Sequence[Any], span: Interval | None) -> None:
         """Checks a report: its `values`, whose meanings the `form` gives (reports.py).
 
-        If it comes from a span, `span` has its times.
+        If it comes from a span, `span` has its times. There are four outcomes:
+
+        - It cannot be read as a step, and is rejected (`refuse`).
+        - Spans are in use, so it joins the key's timeline, and is judged when it is settled.
+        - The spec allows it, and the key moves to the next node.
+        - It is rejected. If that `raises`, the key stays as it was. Otherwise the code goes on, and
+          so does the key, from a node in which the step may or may not have had its effect.
         """
         record = self.waiting.get(key) or self.keys.find(key)
         try:
@@ -165,10 +177,11 @@ class Monitor:
         record.history = history[1:] if len(history) > self.options.history else history
 
     def _count(self, record: KeyRecord, edge: Edge) -> None:
+        """Records an accepted step, and counts it as unchecked too if its check was incomplete."""
         self._append(record, edge.event)
         for tally in self.tallies:
             tally.steps += 1
-            tally.edges[edge.covered] += 1
+            tally.edges[edge.covered] += 1  # by the bit set of actions and branches that explain it
         if edge.target is not None and edge.target.limit:
             self.note_unchecked(edge.target.limit)
         elif record.may_be_forgotten:
@@ -186,7 +199,7 @@ class Monitor:
     def note_unchecked(self, why: str, steps: int = 1, tallies: Sequence[Seen] = ()) -> None:
         """Counts steps as unchecked, by default in all tallies, and warns once of each reason."""
         is_new = [tally.add_unchecked(why, steps) for tally in tallies or self.tallies]
-        if is_new[0]:
+        if is_new[0]:  # the first tally decides, which by default is the total
             self.findings.append(f"{self.model.machine.name}: not checked: {why}")
 
     def note_ignored(self, name: object) -> None:
@@ -204,13 +217,17 @@ class Monitor:
     def _add_interval(
         self, key: str, record: KeyRecord, step: ReportedStep, span: Interval | None
     ) -> None:
-        # A report from `did` takes no time. Such moments are made distinct, to keep their order.
+        """Adds a step to the timeline of its key, and settles what it can, or gives the key up."""
+        # A report from a call of `did` has no span, and takes no time. Such moments are made
+        # distinct, to keep their order.
         if span is None:
             self._last_moment = max(time.time_ns(), self._last_moment + 1)
             span = Interval(self._last_moment, self._last_moment, step)
         span.event = step
         if record.timeline is None:
             record.timeline = Timeline(record.node, UNDO)
+        # The length, the number of unsettled spans, may grow by more than one: a late span undoes
+        # the settled ones that it may precede, up to UNDO. If that is not enough, it is not added.
         self._waiting_spans -= len(record.timeline)
         is_added = record.timeline.add(span)
         self._waiting_spans += len(record.timeline)
@@ -237,7 +254,11 @@ class Monitor:
         self._next_sweep = time.monotonic() + SWEEP_SECONDS
 
     def _settle(self, key: str, record: KeyRecord, now: float, is_final: bool = False) -> None:
-        """Settles the spans of a key, up to the first that has to wait for others."""
+        """Settles the spans of a key, up to the first that has to wait for others.
+
+        A span waits until its `due` time, before which earlier ones may still arrive, and while one
+        that started before its end is still open. This also updates `waiting`, and stores the key.
+        """
         timeline = record.timeline
         assert timeline is not None
         while (first := timeline.first()) is not None and first.due <= now:
@@ -267,6 +288,10 @@ class Monitor:
             orders = timeline.explain(first, self.stepper.automaton.advance)
         except TooManyOrders as limit:
             return str(limit)
+        # The timeline's `orders` are the possibilities so far. Each has the key (the unsettled
+        # spans that have taken effect, the node after them). `explain` has returned those that can
+        # follow with `first` done. A span that was undone comes here again; `is_counted` and
+        # `is_reported` keep it from counting twice.
         if orders:
             # There is no edge if the span is optional, and has taken effect in no order.
             edge = timeline.settle(first, orders) or Edge(first.event, None)
@@ -283,6 +308,7 @@ class Monitor:
         return ""
 
     def _reject_interval(self, key: str, record: KeyRecord, first: Interval) -> None:
+        """Rejects a span that no order explains, and settles it so that later ones are checked."""
         timeline = record.timeline
         step = first.event
         assert timeline is not None and isinstance(step, ReportedStep)

@@ -3,6 +3,11 @@
 `StateMachine` (../machine.py) is the interface through which the explorer, state graphs and the
 checks of code step a model of either language. This adapter wraps the instance's actions and
 properties, keeps the originals as their `origin`, and turns evaluation errors into `ModelError`.
+
+A *handler* is an action that receives a message. A step's `choices` are the pairs of a name and a
+value for its parameters and its `choose` statements. The interface passes a `level`, the position
+of a state in its behaviour, and gives the bound the state `before`. Only TLA+ needs these, so they
+are ignored here.
 """
 
 from __future__ import annotations
@@ -65,8 +70,10 @@ class SpecMachine(StateMachine):
         self.properties = [self._make_property(prop) for prop in instance.properties]
         self.liveness = {each.name: instance.model.place(each) for each in instance.temporal}
         self.intended = instance.intended
-        # `asked` lists all that a search evaluates in each state. It always has `terminal`, and has
-        # it before the temporal conditions.
+        # `asked` lists all that a search evaluates in each state. `conditions` are those among them
+        # that are not claims about one state, but may have evaluation errors. The first is always
+        # `terminal`, the states that are no deadlock; then come the parts of temporal properties
+        # and of refinement mappings.
         asked = [self._make_property(prop) for prop, _ in instance.asked()]
         self.bounds = [prop for prop in asked if prop.kind == "bound"]
         self.conditions = [prop for prop in asked if prop.kind in ("terminal", "temporal")]
@@ -102,6 +109,7 @@ class SpecMachine(StateMachine):
                 meter.spend(UNITS_PER_ACTION)
             for outcome in self._successors(each.origin, state):
                 if not arguments or self._has_arguments(outcome, arguments):
+                    # This `fault` is an evaluation error, not a crash or the loss of a message.
                     error = self.convert_error(outcome.fault) if outcome.fault else None
                     messages = outcome.received, outcome.sent
                     yield Step(each, outcome.choices, outcome.state, error, *messages)
@@ -126,7 +134,10 @@ class SpecMachine(StateMachine):
         return is_within_bound(self.instance, state)
 
     def compile(self, text: str, names: Mapping[str, Type] = EMPTY) -> Expression:
-        """An expression over the variables and some additional names. Raises SpecErrors."""
+        """Parses and types an expression over the variables and the additional `names`.
+
+        The `Binder` gives it the concrete types of this instance. Raises SpecErrors.
+        """
         from spectrace.core.spec.instantiate.binder import Binder
 
         binder = Binder(self.instance.model, self.instance.sizes)
@@ -141,6 +152,8 @@ class SpecMachine(StateMachine):
 
     @cached_property
     def phrases(self) -> Phrases:
+        """The parser and type checker for text that is written outside the spec but uses its
+        names."""
         from spectrace.core.spec.language.load import Phrases  # an audit does not need the parser
 
         return Phrases(self.instance.model)
@@ -153,6 +166,11 @@ class SpecMachine(StateMachine):
         return PlainReader(Display(self.instance))
 
     def convert_error(self, error: EvaluationError) -> ModelError:
+        """Returns the error with its place in the spec.
+
+        It is a limit, and no mistake of the spec, if a value `needs` more room than the checker had
+        guessed for a size that the spec leaves out.
+        """
         place = self.instance.model.place(error.node)
         return ModelError(error.text, place, error, is_limit=bool(error.needs))
 
@@ -186,6 +204,11 @@ class SpecMachine(StateMachine):
 
 
 def _make_action(instance: Instance, action: Transition) -> Action:
+    """Returns the signature of an action.
+
+    Its `parameters` are its own and the fields of the message that it receives. Its `types` also
+    have the other arguments that a caller may fix: the sender as `from`, and the choices.
+    """
     types = {ir.base_name(name): t for name, t in action.params}
     message = instance.messages[action.receive.message] if action.receive else None
     if message:

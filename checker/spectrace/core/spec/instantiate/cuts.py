@@ -24,6 +24,10 @@ properties are taken to be true of it.
 
 Exceeding a size that the spec leaves out never cuts a step: the reachable states must not depend on
 the capacities that the checker has guessed for such sizes (capacities.py).
+
+To *bind* an expression (`Binder.expr`) is to give it the concrete types of the instance. The
+expressions of `decl` and of `instance.model` are still unbound, so they can be bound again with
+wider types for the variables, which is how a value that does not fit is put into them.
 """
 
 from __future__ import annotations
@@ -72,6 +76,8 @@ def add_cuts(instance: Instance, binder: Binder, decl: InstanceDecl) -> Instance
     overflows = _Overflows(instance, binder, decl)
     allowed = binder.expr(decl.steps, {}) if decl.steps else None
     actions = []
+    # `allowed` is the bound with primes. Each action ends with `if not allowed: BEYOND := true`,
+    # which is skipped after an overflow, as variables may then have wrong values.
     for action in instance.actions:
         before = _StateBefore(instance, action)
         body = overflows.cut_body(action.body, before)
@@ -96,7 +102,11 @@ def add_cuts(instance: Instance, binder: Binder, decl: InstanceDecl) -> Instance
 
 
 class _StateBefore:
-    """Saves the state before a step, so that the action can evaluate primed conditions."""
+    """Saves the state before a step, so that the action can evaluate primed conditions.
+
+    For `x' >= x`, `resolve` returns `x >= old`, and `save_in` puts `let old = x` before the body.
+    So `save_in` must come after all calls of `resolve`.
+    """
 
     def __init__(self, instance: Instance, action: Transition) -> None:
         self.instance = instance
@@ -162,6 +172,7 @@ class _StateBefore:
             own = dict(self.action.params).get("self")
             fields.append(ir.Local(own, "self") if own else ir.Const(message.to, message.receiver))
         if message.sender is not None:
+            # If the handler does not name the sender, it is changed so that it does.
             sender = receive.sender or fresh_name("from")
             self.action = replace(self.action, receive=replace(receive, sender=sender))
             fields.append(ir.Local(message.sender, sender))
@@ -198,7 +209,7 @@ class _Overflows:
         step_properties = [p for p in instance.properties if p.kind == "step"]
         self.observed = {name for p in step_properties for name in _primed_reads(p.expr)}
         self.has_step_properties = bool(step_properties)
-        self.occur = False  # can any assignment overflow?
+        self.occur = False  # does the type of any assignment allow an overflow that is cut?
         self.end_early = False  # can a step end early while there are step properties?
         self.wide_types: dict[str, types.Type] = {}  # of the observed variables that may overflow
 
@@ -241,10 +252,13 @@ class _Overflows:
         return more
 
     def _uses(self, statement: ir.Stmt, variables: set[str]) -> bool:
+        """Does the statement read or assign any of these variables, also through definitions?"""
         nodes = walk_with_definitions(self.instance.model, statement)
         return any(isinstance(n, ir.Read | ir.Assign) and n.var in variables for n in nodes)
 
     def _unless_cut(self, body: Block) -> ir.Stmt:
+        """Returns a statement that runs `body`, or after a cut only marks the step as
+        unfinished."""
         return ir.IfStmt(IS_CUT, self._mark_unfinished(), body)
 
     def _mark_unfinished(self) -> Block:
@@ -301,8 +315,12 @@ class _Overflows:
         if not _is_variable_or_cell(old.type, assign.path):
             return assign
         self.occur = True
+        # A guard shows that the value fits. `occur` is set all the same: without BEYOND, states
+        # would have another layout than in searches that were saved to be resumed.
         if known.implies(ir.Apply(types.BOOL, "fits", (value,), declared)):
-            return assign  # BEYOND stays, since the layout of saved searches has it
+            return assign
+        # For `m[k] := v`, this builds the statement below, where `whole` is m with `new` at k: `if
+        # (let new = v in fits(new) or the bound holds for whole): m[k] := v, else: cut`.
         new = ir.Local(value.type, fresh_name("new"))
         whole = _replace_at(old, assign.path, new)
         fits = ir.Apply(types.BOOL, "fits", (new,), declared)
@@ -332,7 +350,11 @@ class _Overflows:
         return ir.Let(types.BOOL, local.name, value, reduce(both, conditions))
 
     def _retype(self, e: ir.Expr, values: dict[str, ir.Local], primed: bool) -> ir.Expr:
-        """Binds an expression with some primed or unprimed reads replaced by wider values."""
+        """Binds an expression with the reads of some variables replaced by locals of wider types.
+
+        values: the local for each such variable.
+        primed: replace `x'` if true, and `x` if false. The other form still reads the variable.
+        """
         declared = self.binder.vars
         wide = {name: join(declared[name], value.type) for name, value in values.items()}
         binder = Binder(self.binder.model, self.binder.sizes)  # it caches the types of definitions
@@ -390,7 +412,11 @@ class _Overflows:
         )
 
     def _adapt(self, prop: Property) -> Property:
-        """Rewrites a step property to read oversized values, and to be true of unfinished steps."""
+        """Rewrites a step property to read oversized values, and to be true of unfinished steps.
+
+        The result is: true if the step sets UNFINISHED; else, if it sets BEYOND, the property with
+        `_value_after(x)` for each `x'` that may overflow; else the property as it was.
+        """
         condition = prop.expr
         names = sorted(_primed_reads(prop.expr) & self.wide_types.keys())
         if names:
@@ -399,7 +425,9 @@ class _Overflows:
             }
             declared = next(p for p in self.instance.model.properties if p.name == prop.name)
             wide = self._retype(declared.expr, values, primed=True)
-            # An oversized value may not fit the parameter of a definition either.
+            # An oversized value may make the property fail to evaluate, as when it does not fit the
+            # parameter of a definition. `checks` gives the conditions against that, and the
+            # property counts as true where one of them is false.
             for check in reversed(TotalExpressions(self.instance, expand=False).checks(wide)):
                 wide = ir.If(types.BOOL, check.cond, wide, TRUE)
             for name, local in values.items():
@@ -420,7 +448,7 @@ class _Overflows:
 
 
 class _Path:
-    """What may have happened in a step before some statement."""
+    """What may have happened in a step before some statement, on any way through its branches."""
 
     def __init__(self) -> None:
         self.assigned: set[str] = set()  # variables of the bound, which may be stale after a cut

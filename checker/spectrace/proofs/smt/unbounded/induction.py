@@ -1,16 +1,30 @@
 """Gets the solver to answer the queries of a proof by induction for any size.
 
 A query, such as "can this action break that lemma?", has a *case* for each path through the action:
-a list of first-order formulas (encoding.py). It is proved if every case is unsatisfiable. The logic
-is undecidable, and success often depends on leaving things out. So each case gets several attempts,
-the cheapest first:
+a list of first-order formulas (encoding.py). Its status is "proved" if every case is unsatisfiable,
+"refuted" if one has a model, and else "unknown". Its `target` is the name of the property. These
+kinds of query (../plan.py) get special treatment here:
 
-1. with integers, E-matching (matching.py) on the lemmas that the *hints* name, which are comments
-   such as `# A uses B, C` in the spec;
-2. a short call of the solver, in which maps have a value only at the constants of the case;
-3. a small instance, which may refute the query or tell which lemmas it needs (small.py);
-4. matching on all lemmas, and a fair search for instances (solving/grounding.py);
+    PRESERVED   can an action make the target false? Most queries are of this kind
+    START       can an initial value have an evaluation error?
+    IMPLIED     can the target be false where the others hold? If not, it needs no more queries
+    POSSIBLE    can an action be enabled? "refuted" means that it can. It only decides on a warning
+
+The logic is undecidable, and success often depends on leaving things out. So each case gets several
+attempts, the cheapest first:
+
+1. if the encoding has integers, E-matching (matching.py) on the lemmas that the *hints* name, which
+   are comments such as `# A uses B, C` in the spec;
+2. a short call of the solver with *local totality*: maps, which are often encoded as relations, are
+   known to have a value only at the constants of the case;
+3. an instance of small, fixed sizes, which may refute the query or tell which lemmas it needs
+   (small.py);
+4. matching on all lemmas, and *grounding*, which instantiates quantifiers where a candidate model
+   violates them (solving/grounding.py);
 5. long calls of the solver with several random seeds, at last with all axioms.
+
+`_try_quickly` makes attempts 1 and 2, `_status` goes on to the matching of 4, and `_decide` does
+the rest.
 
 Every attempt uses only some of the hypotheses and axioms, so `unsat` from any of them is a proof. A
 model found without the `last_axioms`, such as that every key has a value, may be spurious.
@@ -58,9 +72,14 @@ Needed = tuple[str, ...] | None  # the lemmas that sufficed in the small instanc
 class Unbounded(Encoding):
     """An encoding, with the ways to answer its queries.
 
-    Of `Encoding`, it uses `good` (the formula of each lemma and invariant), `numbers` (whether
-    ranges are integers), and `keeps_order` (whether the proof relies on the order in channels,
-    which the queries of a small instance do not know).
+    It uses these members of `Encoding`:
+
+        good             the `Formula` of each lemma and invariant by name; `.pos` is its Z3 term
+        formulas(case)   the Z3 terms of a case, with local totality and all but the `last_axioms`
+        background       the axioms alone, without any totality
+        numbers          whether ranges are integers, and not ordered sorts
+        keeps_order      whether the proof relies on the order in channels, which the queries of a
+                         small instance do not know
     """
 
     small: Small | None = None  # a small instance that is asked first
@@ -93,10 +112,12 @@ class Unbounded(Encoding):
             return "proved"
         if self.is_large and query.kind in OPTIONAL:
             return "unknown"
+        # A lemma is often preserved with only itself as the hypothesis, so try that first.
         has_many = query.kind == p.PRESERVED and len(self.good) >= MANY_LEMMAS
         if has_many and self._follows(case, (query.target or "",), min(timeout, QUICK_TIMEOUT)):
             return "proved"
         answer = self._check(self.formulas(case), timeout, 0)
+        # A model refutes only if no axiom was left out. For POSSIBLE any model is good enough.
         may_lack_axioms = answer == z3.sat and query.kind != p.POSSIBLE and self.last_axioms
         return "unknown" if may_lack_axioms else status_of(answer)
 
@@ -113,6 +134,7 @@ class Unbounded(Encoding):
     def _status(self, query: Query, timeout: float | None) -> str:
         """Returns "proved", or else the status of the first case that is not proved."""
         small = None if self.is_large or self.keeps_order else self.small
+        # The small instance is asked at most once for each of these, and only if a case needs it.
         is_refuted = cache(lambda: small is not None and small.refutes(query))
         needed = cache(lambda: None if small is None else small.needed(query))
         first_timeout = min(FIRST_TIMEOUT, timeout or FIRST_TIMEOUT)
@@ -154,9 +176,12 @@ class Unbounded(Encoding):
         return is_matchable and self._matcher.proves(case, attempts, self.end, seconds)
 
     def _decide(self, case: list[Formula], needed: Needed, timeout: float | None, kind: str) -> str:
-        """Decides one case, trying several encodings and random seeds.
+        """Makes the costly attempts at one case, and returns its status.
 
-        timeout: the seconds of a long attempt.
+        It tries the solver with only the needed lemmas, then grounding, and then the solver with
+        all lemmas, in turn without and with the `last_axioms`.
+
+        timeout: the seconds of a long attempt; a short one gets a fifth.
         """
         short_timeout = None if timeout is None else timeout / 5
         local_totality = self.formulas(case)
@@ -170,6 +195,7 @@ class Unbounded(Encoding):
         if kind != p.START and self._is_proved_by_instances(case, needed, timeout):
             return "proved"
         everything = [*local_totality, *self.last_axioms]
+        # Each attempt is (formulas, seconds, random seed). IMPLIED gets only the two short ones.
         attempts = [
             (local_totality, short_timeout, 0),
             (everything, short_timeout, 0),
@@ -192,7 +218,7 @@ class Unbounded(Encoding):
     def _is_proved_by_instances(
         self, case: list[Formula], needed: Needed, timeout: float | None
     ) -> bool:
-        """Tries a fair search for instances, with only the needed lemmas if they are known."""
+        """Does grounding prove the case? It uses only the needed lemmas, if they are known."""
         asserted = [f.pos for f in self._without_other_lemmas(case, needed)]
         formulas = [*asserted, *self.background(asserted), *self.last_axioms]
         return grounding.is_unsatisfiable(formulas, 2 * (timeout or TIMEOUT), self.end)
@@ -205,9 +231,12 @@ class Unbounded(Encoding):
         return [formula for formula in case if formula not in unneeded]
 
     def export_cases(self, query: Query) -> Iterator[tuple[list[Any], str]]:
-        """For export: the formulas of each case of a query, with Z3's answer.
+        """Yields Z3 terms for each case of a query, to be written out, with "unsat" or "unknown".
 
-        They include only the lemmas and totality axioms that are needed.
+        The terms are those of the attempt that has succeeded, so they leave out the lemmas and
+        axioms that it did without. The cases that matching proves come first. For the others, it
+        finds out which lemmas are needed, and tries these without the `last_axioms`, with them, and
+        by grounding. After the time limit, the remaining cases are still yielded, as "unknown".
         """
         unmatched = []
         for case in self.cases(query):
@@ -223,7 +252,8 @@ class Unbounded(Encoding):
         needed: Needed = None
         if unmatched and not (is_past_deadline or self.keeps_order) and self.small is not None:
             with suppress(TimeLimitExceeded):
-                own = (query.target or "",)  # a small instance would take longer to tell that
+                # See first if the target alone suffices, which is faster than the small instance.
+                own = (query.target or "",)
                 suffices = all(self._follows(case, own, QUICK_TIMEOUT) for case in unmatched)
                 end = self.end and perf_counter() + SMALL_SHARE * seconds_left(self.end)
                 if suffices:
@@ -251,6 +281,7 @@ class Unbounded(Encoding):
         return False
 
     def _check(self, formulas: list[Any], timeout: float | None, seed: int) -> Any:
+        """Returns Z3's sat, unsat or unknown from a new solver. Raises TimeLimitExceeded."""
         timeout = cap_timeout(self.end, timeout)
         solver = z3.Solver()
         solver.set("random_seed", seed)

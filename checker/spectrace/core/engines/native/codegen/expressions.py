@@ -93,6 +93,12 @@ class ExpressionEmitter(Emitter):
     """An emitter that can also evaluate expressions over a state in memory.
 
     The expressions must be total: lowering has put the checks of partial operators before them.
+
+    `fn` collects the lines of the current LLVM function, and labels and registers are strings. A
+    `Bit` is an i1 register, or a Python bool if it is known at compile time. `costs(e)` estimates
+    the size of an expression's code, and `module.iterations(e)` bounds the iterations of its loops.
+    An expression `is_simple` if it is cheap, and safe to evaluate even when its value is not
+    needed. A label named `more` continues with the next iteration of a loop.
     """
 
     def __init__(
@@ -101,9 +107,11 @@ class ExpressionEmitter(Emitter):
         super().__init__(fn, module)
         self.state = state
         self.costs = costs
-        self.row = "%src"  # points to the state
+        self.row = "%src"  # points to the state; an action moves it to the successor as it assigns
         self.next_row = "%src"  # points to the state that primed variables are read from
-        self.state_known = False  # LLVM knows enough of the state to remove most branches
+        # True for step properties that are emitted inside an action. LLVM then knows enough of the
+        # state to remove most branches, so lanes are not tried.
+        self.state_known = False
         # A long loop returns early if the search is halted, or if `must_stop` is true.
         self.must_stop: Callable[[], Bit] | None = None
         self.return_early: Callable[[], None] = fn.ret_default
@@ -211,7 +219,8 @@ class ExpressionEmitter(Emitter):
         return {**env, e.name: load_if_small(self, self.value(e.value, env))}
 
     def _apply(self, e: ir.Apply, env: Env) -> Val:
-        """Applies an operator, by its row in the operator table."""
+        """Emits a built-in operator, with the `native` function of its entry in the operator
+        table."""
         args = [self.value(arg, env) for arg in e.args]
         native = TABLE[e.op].native
         assert native, e.op
@@ -259,7 +268,11 @@ class ExpressionEmitter(Emitter):
     def _comprehend(
         self, e: ir.SetOf | ir.Fold, env: Env, overhead: int, body: Callable[[Env, str], None]
     ) -> None:
-        """Loops over the elements that pass `e.where`. `overhead` is the cost of collecting one."""
+        """Emits a loop over the elements that pass `e.where`.
+
+        overhead: the size of the code that collects one element, in the units of `costs`.
+        body: emits that code, given the bindings with the element, and the label `more`.
+        """
 
         def visit(element: Val, more: str) -> None:
             inner = {**env, e.name: element}
@@ -290,6 +303,8 @@ class ExpressionEmitter(Emitter):
     def _build_map(self, e: ir.Mapping, env: Env) -> Val:
         assert isinstance(e.type, types.MapOf)
         key_type = e.type.key
+        # Unroll over the keys if the code stays small. Otherwise loop over their ranks, which are
+        # their positions among the values of the type.
         if types.card(key_type) * (2 + self.costs(e.body)) <= self.costs.budget:
             entries = []
             for key in types.values(key_type):
@@ -514,6 +529,8 @@ class ExpressionEmitter(Emitter):
         iterations: a bound on the iterations of the loops in the body.
         stable: loop over a copy, because the body may write to the domain.
         """
+        # Look through a `let` and a conversion of a large set, so that the domain need not be
+        # built.
         if isinstance(domain, ir.Let):
             env = {**env, domain.name: self._load_domain(domain.value, env, stable)}
             self.for_each(domain.body, env, body, cost, budget, iterations, stable)
@@ -536,10 +553,12 @@ class ExpressionEmitter(Emitter):
         is_long = self.module.iterations.bound_loop(domain, iterations) > INTERRUPTIBLE
         visit = self._with_halt_poll(body) if is_long else body
 
+        # The first form that applies is used: the subsets of a set; a large filtered set, which is
+        # not built; an unrolled loop; a count through a whole type; a loop over the domain's value.
         superset = match_subsets(domain)
         if superset is not None:
             loop_over_subsets(self, self.value(superset, env), elem, visit)
-        # This tests each element just before its iteration, so the body must not change the domain.
+        # A filter is tested just before each iteration, so the body must not change what it reads.
         elif is_long_filter(domain) and not stable:
             self._loop_over_filter(domain, env, visit, cost, budget, iterations)
         elif self.costs.should_unroll(domain, cost, budget):

@@ -9,6 +9,11 @@ The *space* is the compiled spec (space.py). Its capacities are fixed, so a walk
 example by growing a sequence beyond the room that it has. The caller can then build a larger space,
 and the hunt continues with its first unfinished run. A *halt* stops the machine code at once: at
 Ctrl-C, at the time limit, or when a TLA+ space has no room for more values.
+
+A `Crew` is a pool of threads with one `Walker` each, and its `map` yields results in the order of
+the tasks. `Pace` has the number of threads and the time limit, a `Tally` has the statistics of some
+walks, and `Rows` are the packed states of a path. Budgets of steps are divided by the space's
+`step_cost`, a fixed estimate of the microseconds that a step takes.
 """
 
 from __future__ import annotations
@@ -26,9 +31,10 @@ from spectrace.core.engines.native.swarm.shortening import FailingPath, shorten,
 from spectrace.core.engines.native.swarm.space import Rows, StateSpace
 from spectrace.core.engines.native.swarm.walker import Tally, Walker, WalkSettings
 
-RUN_WALKS = 4000  # of the shortest runs
-RUN_FACTORS = (1, 1, 2, 1, 1, 2, 4)  # repeated (Luby et al., 1993)
-SLICE_WALKS = 32  # between two chances to pause or cancel a run
+RUN_WALKS = 4000  # the walks in each of the shortest runs
+# Successive runs have so many times RUN_WALKS walks, in a cycle (Luby et al., 1993).
+RUN_FACTORS = (1, 1, 2, 1, 1, 2, 4)
+SLICE_WALKS = 32  # the walks between two chances to pause or cancel a run
 SATURATION_STEPS = 1_000_000  # the least steps without a new state that end `until_saturated`
 # The search for counterexamples that can be made shorter than the first one.
 FURTHER_PATHS = 6
@@ -74,7 +80,7 @@ class Hunt:
         """The statistics of all calls of `search`."""
         self.cut_tally = self.tally
         """The statistics of the run that a halt has cut short. It is repeated or skipped."""
-        self._last_growth = 0  # the steps until the last new state
+        self._last_growth = 0  # the total of steps after the last run that found a new state
         self.deepest: Rows | None = None
         """The longest among the final walks of the runs in the last call of `search`."""
         self.is_halted = False
@@ -102,7 +108,9 @@ class Hunt:
     ) -> FailingPath | None:
         """Returns the path of the first walk that fails or overflows, or None if there is none.
 
-        The run of that walk does not count as finished.
+        The run of that walk does not count as finished, so another call repeats it. None means a
+        halt (`is_halted`), a pause (`is_paused`), or else that `max_walks` or saturation was
+        reached.
 
         should_pause: is asked after each run.
         """
@@ -116,9 +124,10 @@ class Hunt:
         work = partial(_run, crew, failures)
         with self._halting(space), closing(crew.map(work, self._list_runs())) as outcomes:
             for outcome in outcomes:
-                if outcome.rows is None:  # also if the halt came after its last walk
+                if outcome.rows is None:  # a halt, perhaps only while the path was being rebuilt
                     self.is_halted = True
                     self.cut_tally = outcome.tally
+                    # After a halt for lack of room, the caller decides whether to repeat the run.
                     if self.pace.stopped_by:
                         self.skip_cut_run()
                     break
@@ -218,6 +227,7 @@ def _run(crew: Crew, failures: list[RunOutcome], walker: Walker, walks: range) -
         )
         if status != f.FINE:
             break
+    # `q` is the block of fields that the walker shares with its machine code.
     which = int(walker.q[f.WHICH])
     tally = walker.take_tally(status)
     outcome = RunOutcome(status, tally, None if status == f.HALTED else walker.retrace(), which)

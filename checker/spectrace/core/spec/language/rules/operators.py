@@ -47,6 +47,8 @@ def check_unary(checker: TypeChecker, e: s.Unary) -> ir.Expr:
 
 def check_binary(checker: TypeChecker, e: s.Binary) -> ir.Expr:
     """Checks a chain of operators of one precedence in a loop: it may be too long to recurse."""
+    # `a + b - c` is parsed as `(a + b) - c`. Its chain is [the node of `+`, that of `-`], and `e`
+    # ends as the first of them, whose left operand is `a`.
     chain = [e]
     while (
         e.op != "implies"
@@ -79,6 +81,7 @@ def _build_balanced(
     right = _build_balanced(checker, chain, values, middle, end)
     first = chain[start - 1].right if start else chain[0].left
     last = chain[end - 2].right
+    # The operator in the middle stands for the whole range, so it gets that range's source span.
     root = replace(chain[middle - 1], span=first.span.to(last.span))
     return _check_operation(checker, root, left, right)
 
@@ -200,7 +203,10 @@ def _check_arithmetic(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: i
 def report_bare_element(
     checker: TypeChecker, e: s.Binary, op: str, left: ir.Expr, right: ir.Expr
 ) -> ir.Expr | None:
-    """Reports `S + x` and `s + x`, where `{x}` and `[x]` are meant."""
+    """Reports `S + x` and `s + x` for a set S or a sequence s, where `{x}` and `[x]` are meant.
+
+    Returns a placeholder after that error, and None if the operands are not of this form.
+    """
     for a, b, node in ((left.type, right.type, e.right), (right.type, left.type, e.left)):
         if (
             isinstance(a, types.Set | types.Seq)
@@ -235,6 +241,8 @@ def check_ternary(checker: TypeChecker, e: s.Ternary) -> ir.Expr:
 
 def _with_hint(checker: TypeChecker, e: s.Ternary) -> str | None:
     """A hint for `r with f = v if c else r`, which parses as `r with f = (v if c else r)`."""
+    # `updates` gives the `with` expression of which `e` is a new value. `inside` is set if `e` is
+    # in brackets, in which case the user has meant this reading.
     whole = checker.updates.get(id(e))
     if whole is None or e.inside:
         return None
