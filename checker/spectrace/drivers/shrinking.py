@@ -14,6 +14,13 @@ counters that they carry. So there are three phases, each with a budget of steps
 3. Take short random walks that resemble the failure.
 
 Deletion is repeated after each success of the other two.
+
+`drive` tests real code against a spec. An input's `signature` is its *kind*, such as one action
+with any arguments, and `label.actor` is the process that takes it. The one input without a label
+only lets the event loop run. A `Plan` has all that is needed to repeat a behaviour: the initial
+state, a random seed and the inputs. `Player.play` uses the first two, asks a `Chooser` for each
+input until that returns None, and counts all steps in `player.steps`. In the resulting `Behaviour`,
+`situations[i]` is the situation before input i, and `error` is the failure, if any.
 """
 
 from __future__ import annotations
@@ -70,7 +77,7 @@ class Shrinker:
             pass
 
     def _try(self, inputs: Sequence[AbstractInput], is_lenient: bool = False) -> bool:
-        """Plays these steps, and says whether that is a shorter failure."""
+        """Plays these inputs. If they give a shorter failure, makes it `best` and returns True."""
         key = (self.best.plan.start, self.best.plan.seed, is_lenient, *inputs)
         if key in self._tried:
             return False
@@ -92,6 +99,10 @@ class Shrinker:
         return None
 
     def _is_better(self, behaviour: Behaviour | None) -> bool:
+        """Returns whether a behaviour is a shorter failure, and if so makes it `best`.
+
+        Its error need not be the same as the original one.
+        """
         if behaviour is None or behaviour.error is None:
             return False
         if len(behaviour.plan.inputs) >= len(self._inputs):
@@ -135,7 +146,10 @@ class Shrinker:
                     yield [x for i, x in enumerate(self._inputs) if i not in pair]
 
     def _without_cycles(self) -> Iterator[list[AbstractInput]]:
-        """Leaves out the steps between two visits of one situation, the longest stretch first."""
+        """Leaves out the steps between two visits of one situation, the longest stretch first.
+
+        At most three stretches are tried from each position.
+        """
         position = 0
         while position < len(self.best.situations):
             before = self.best
@@ -160,6 +174,7 @@ class Shrinker:
         failing = self._inputs[-1].signature
         # For each situation of the failure, the inputs after it. A shorter way may lead there.
         suffixes = {s: self._inputs[i:] for i, s in enumerate(self.best.situations)}
+        # For each situation found, the inputs of a shortest way to it.
         ways: dict[Situation, list[AbstractInput]] = {self.best.situations[0]: []}
         queue = list(ways)
         is_improved = False
@@ -177,6 +192,8 @@ class Shrinker:
                 # leads.
                 if target is None or input.signature is failing:
                     is_improved |= self._try([*way, input])
+                    # Playing has recorded in `results` where the input led, or None if it ended the
+                    # behaviour.
                     target = target or situation.results.get(input)
                 if target is not None and target not in ways:
                     ways[target] = [*way, input]
@@ -190,6 +207,7 @@ class Shrinker:
         # The spec alone tells only if there is one state, and the code has nothing to decide.
         if self.graph.methods.outputs or self.player.offers_refused or len(situation.nodes) > 1:
             return None
+        # A node is a state of the spec, and an edge is a pair (label, next state).
         edges = self.graph.expand(situation.nodes[0])[input]
         if len(edges) > 1:
             return None
@@ -216,6 +234,7 @@ class _SimilarWalker(Walker):
 
     def __init__(self, rng: random.Random, failure: Sequence[AbstractInput]) -> None:
         super().__init__(rng, len(failure) - 1)
+        # The prefix is empty or a random beginning of the failure. It is reversed for `pop`.
         self.prefix = list(reversed(failure[: rng.choice([0, rng.randrange(len(failure))])]))
         self.known = {input.signature for input in failure}
 
@@ -224,6 +243,7 @@ class _SimilarWalker(Walker):
             input = self.prefix.pop()
             if input in situation.inputs:
                 return input
+        # Up to four inputs are drawn, until one is of a kind that occurs in the failure.
         for _ in range(4):
             input = super().pick(situation)
             if input.signature in self.known:
@@ -258,4 +278,5 @@ def _find_similar(wanted: AbstractInput, inputs: Sequence[AbstractInput]) -> Abs
 
 
 def repeat(player: Player, plan: Plan, fires_timers: bool = False) -> Behaviour:
+    """Plays the inputs of a plan again, skipping those that are not possible."""
     return player.play(plan, _follow(plan.inputs, is_lenient=False), fires_timers)

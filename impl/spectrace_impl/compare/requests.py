@@ -9,6 +9,11 @@ a client asks again as soon as it has its answer. Otherwise it is open-loop: req
 random times whether or not earlier ones were answered, so every request that arrives during an
 outage waits. A client asks the machine that answered it last. A machine that does not lead
 refuses at once.
+
+A *machine* runs one or more *nodes*, the processes of the protocol. A node's `core` runs the
+protocol, and is None while the node is down; its `replica` is its copy of the store. Times are kept
+in simulated seconds, and DELAY is one delay in seconds. `after(seconds, f, *args)` schedules a
+call.
 """
 
 from __future__ import annotations
@@ -53,7 +58,11 @@ RETRY = 20.0  # delays until a client asks another machine
 
 
 class LoadClient:
-    """One client, which waits for an answer before it asks again."""
+    """One client, which waits for an answer before it asks again.
+
+    `number` counts its operations, and `tries` all its attempts to send one. Scheduled replies and
+    retries carry these numbers, by which those that come too late are ignored.
+    """
 
     def __init__(self, name: str, cluster: StoreCluster) -> None:
         self.name = name
@@ -116,6 +125,7 @@ class LoadClient:
         operation.returned = cluster.now
         operation.result = result
         self.current = None
+        # The machine that has answered is asked next time, in each role that it has.
         self.machines = [
             machine if machine in role else m
             for m, role in zip(self.machines, cluster.roles, strict=True)
@@ -124,7 +134,14 @@ class LoadClient:
 
 
 class StoreCluster(MeasuredCluster):
-    """A cluster whose clients use the replicated store."""
+    """A cluster whose clients use the replicated store.
+
+    The first answer starts the warm-up. After that, `_begin` sets `begun`, which is None until
+    then, and requests arrive for `length` seconds. The simulation stops at the time `end`, so
+    `self.end = self.now` ends the run.
+
+    Under the condition "stops", machines are stopped one by one for as long as the service answers.
+    """
 
     make_load_client: Any = LoadClient
 
@@ -144,9 +161,9 @@ class StoreCluster(MeasuredCluster):
         # arrival times of the requests that wait for a free client
         self.arrived: deque[float] = deque()
         self.warm = False  # is the warm-up over?
-        self.survived = -1  # machines stopped so far, not counting the latest
+        self.survived = -1  # the stops after which the service answered; -1 before the measurement
         self.stopped = 0.0  # the time of the latest stop
-        self.served_since = True  # whether a request that arrived after it was answered
+        self.served_since = True  # whether a request that arrived after that stop was answered
         self.written = 0  # counts the requests, to make each written value unique
         self.latencies: dict[str, list[float]] = defaultdict(list)
         self.answers = 0
@@ -166,7 +183,11 @@ class StoreCluster(MeasuredCluster):
     # ── load ──
 
     def measure(self) -> dict[str, Any]:
-        """Runs, and returns the figures."""
+        """Runs, and returns the figures by name. Which ones there are depends on the condition.
+
+        A request that is never answered counts in "latency" and "latency_99" with the time that it
+        has waited. "throughput" is in answers per delay, and "other_messages" per 100 delays.
+        """
         self.run(MAX_START * DELAY)
         if self.begun is None:
             return {"answers": 0}
@@ -190,6 +211,7 @@ class StoreCluster(MeasuredCluster):
             for op, name in LATENCY_FIGURES.items()
             if self.latencies[op]
         }
+        # Under "one_client", every message takes exactly one delay, so the latency counts rounds.
         if self.equal_delays:
             figures |= count_costs([self], len(latencies))
             figures["rounds"] = figures["latency"]
@@ -325,6 +347,8 @@ class StoreCluster(MeasuredCluster):
         refuse: Callable[[], None],
     ) -> None:
         assert node.core and node.replica
+        # The result is the step (a `Ready`) that puts the command into the log, or True if it is
+        # answered without a new step, or False if the client has to ask another node.
         accepted = node.replica.request(node.core, command, answer)
         if isinstance(accepted, Ready):
             self._take(node, accepted)

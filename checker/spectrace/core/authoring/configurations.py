@@ -36,9 +36,11 @@ from spectrace.core.tla.semantics.terms import Kind, Level
 from spectrace.core.tla.semantics.values import FALSE, TRUE
 
 MAX_TRIALS = 150
-TRIAL_STATES = 30  # that a trial expands
-TRIAL_UNITS = 200_000  # of work (base/meter.py), for each assumption and for these states
-OPERANDS = {  # what the operands of an operator are
+TRIAL_STATES = 30  # the most states that a trial expands
+# The limit of work (base/meter.py) for each assumption, and for all states of a trial together.
+TRIAL_UNITS = 200_000
+# For each operator, the kind of value that it expects of each operand; "" is any kind.
+OPERANDS = {
     **dict.fromkeys(["+", "-", "*", "%", "\\div", "..", "<", ">", "<=", ">="], ("number",) * 2),
     **dict.fromkeys(["\\subseteq", "\\cup", "\\cap", "\\", "\\X"], ("set",) * 2),
     **dict.fromkeys(["SUBSET", "UNION", "Cardinality", "IsFiniteSet", "Seq"], ("set",)),
@@ -62,7 +64,9 @@ FAIRNESS = (Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS)
 class Trial(NamedTuple):
     """How far a configuration gets: the numbers of true assumptions and of evaluated states.
 
-    More is better. `problem` says what went wrong, and is empty if nothing did.
+    Trials are compared by these two numbers, as `trial[:2]`, and more is better. The default of -1
+    is for a configuration that does not even load. `problem` says what went wrong, and is empty if
+    nothing did.
     """
 
     assumptions: int = -1
@@ -86,14 +90,17 @@ class ConfigDraft:
             if syntax.original_of(symbol) not in theorems
         }
         self._behaviour = self._choose_behaviour()
+        # These lines, such as `INIT Init`, are the same in every trial and in the draft.
         self._fixed = [f"{keyword} {name}" for keyword, name in self._behaviour.items()]
         self._initial_values: dict[str, object] = {}
-        # The state-level definitions that the behaviour does not use, and those that may be
-        # invariants. `_explore` records the values of the latter in the first initial state.
+        # `_unused` has the state-level definitions that the behaviour does not use, and
+        # `_candidates` those that may be invariants. `_explore` stores each candidate's value in
+        # the first initial state in `_initial_values`, unless it cannot be evaluated.
         self._unused = self._list_unused(Level.STATE)
         self._candidates = [
             x for x in self._list_at(Level.STATE) if x in self._unused or INVARIANT_NAME.search(x)
         ]
+        # Notes that become comments of the draft, but need no correction.
         self._remarks: list[str] = []
 
     # ── definitions ──
@@ -121,6 +128,7 @@ class ConfigDraft:
         return getattr(body, "name", None) == "[]"
 
     def _list_at(self, level: Level) -> list[str]:
+        """Lists the definitions of one TLA+ level: constant, state, action or temporal."""
         return [n for n, x in self._definitions.items() if self._resolved.get_level(x) is level]
 
     def _list_unused(self, level: Level) -> list[str]:
@@ -130,7 +138,11 @@ class ConfigDraft:
         ]
 
     def _choose_behaviour(self) -> dict[str, str]:
-        """Returns the definitions to name as SPECIFICATION, or as INIT and NEXT."""
+        """Returns the definitions of the behaviour by keyword: SPECIFICATION, or INIT and NEXT.
+
+        A specification with a name like `Spec` is preferred, then `Init` and `Next`, and then any
+        specification. Failing that, the result is empty for a module without variables.
+        """
 
         def choose(names: list[str], usual: str) -> str | None:
             similar = [name for name in names if usual.lower() in name.lower()]
@@ -203,6 +215,7 @@ class ConfigDraft:
                 "boolean": ["FALSE", "TRUE"],
             }
             by_kind["set"] += [x for x in majorities if members[name][0] not in x]
+            # The values of the constant's most frequent kind come first, and then all others.
             options[name] = [*by_kind.pop(kinds[name]), *(x for y in by_kind.values() for x in y)]
         return options | dict(self._list_overrides())
 
@@ -219,6 +232,7 @@ class ConfigDraft:
                     yield name, [name]
 
     def _try(self, values: Mapping[str, str]) -> Trial:
+        """Runs a trial with these values, which are TLA+ text by the name of the constant."""
         text = "\n".join([*self._fixed, *(f"CONSTANT {x} = {y}" for x, y in values.items())])
         config = make_source(f"{self._root.name}.cfg", text)
         try:
@@ -255,12 +269,14 @@ class ConfigDraft:
                         term = loaded.expand(self._definitions[name]).term
                         self._initial_values[name] = evaluator.evaluate(term, states[0])
                 is_only_start = next(initial, None) is None
+                # `states` is a queue that grows during the loop. Duplicates are not removed.
                 for state in islice(states, TRIAL_STATES):
                     done += 1
                     evaluator.visit_successors(state, lambda step: states.append(step.state))
                 if is_only_start and all(state == states[0] for state in states):
                     return 1, "no step leaves the initial state"
-        except (WorkLimitExceeded, AssertionFailed):  # other values would only hide a bug
+        # These count as no problem of the values: looking for others would only hide a bug.
+        except (WorkLimitExceeded, AssertionFailed):
             pass
         except EvaluationError as error:
             return done, f"{error.place}: {error.text}"
@@ -280,11 +296,12 @@ class ConfigDraft:
             if not best.problem:
                 break
             if value != values[name] and (new := self._try(values | {name: value}))[:2] > best[:2]:
-                # The assumptions allow the old number as well, so its problem may be a bug of the
-                # spec. A remark tells the user.
+                # If one number replaces another that the assumptions allow as well, the old
+                # number's problem may be a bug of the spec. A remark tells the user.
                 if new.assumptions == best.assumptions and (values[name] + value).isdigit():
                     self._remarks.append(f"With {name} = {values[name]}: {best.problem}")
                 values[name], best = value, new
+        # The trial is repeated so that `_initial_values` belongs to the chosen values.
         return values, self._try(values)
 
     # ── text ──
@@ -295,6 +312,8 @@ class ConfigDraft:
         # A definition that another one mentions is probably a part, and no property of its own.
         named = {getattr(node, "name", "") for x in definitions.values() for node in _list_parts(x)}
         for name in self._candidates:
+            # The value is None if it could not be evaluated. `is_meant` is the guess that the
+            # author wrote the definition as an invariant.
             value = self._initial_values.get(name)
             is_meant = bool(INVARIANT_NAME.search(name)) or (value is TRUE and name not in named)
             if name not in self._unused:  # the behaviour uses it, perhaps as a guard

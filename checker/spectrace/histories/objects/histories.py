@@ -20,6 +20,13 @@ injector, are no operations.
 
 Several files are one history if their lines have times. Invariant: `call` and `ret` of an operation
 are positions in one total order of real time; equal times are concurrent.
+
+A *record* is the log that `spectrace run` writes. A field can have many names, so constants such as
+NAMES (of the operation), KINDS (call or response) and CLIENTS list them, and `first(data, NAMES)`
+reads the first that a line has. For speed, most of the work is done by column:
+`columns.first(NAMES)` is a list with that value for each line, and `columns.derive(names, f)` has
+`f(line)` for each line, where f may read only the fields `names`. A `doubt` is an omission that is
+also shown as a warning.
 """
 
 from __future__ import annotations
@@ -112,7 +119,8 @@ def _read(
 ) -> History:
     name = ", ".join(log.name for log in logs)
     history = History(name, [], several=len(logs) > 1)
-    # Read the lines of all files, and give their fields the standard names.
+    # Read the lines of all files, and give their fields the standard names. `units` has, by file
+    # and field, the decimal places of a time unit in its name: {"start": 3} for `start_ms`.
     units: dict[str, dict[str, int]] = defaultdict(dict)
     lines = list[LogLine]()
     written_names = set[str]()
@@ -138,8 +146,8 @@ def _read(
         history.omissions += _normalize_lines(lines)
         columns = Columns(lines)
     history.fields = set(columns.names)
-    # The fields in `read_fields` are not reported as unread. A record has only those that spectrace
-    # has written itself.
+    # The report lists the fields that nothing has read, which are those not in `read_fields`. A
+    # record has only fields that spectrace has written itself, so none of them is listed.
     if _is_record(history):
         history.read_fields |= history.fields
     elif {"i", "at"} <= history.fields:  # `spectrace extract` says where each line comes from
@@ -167,12 +175,14 @@ def _read(
         )
     if not whole:
         split_keys(history.operations, history.aborted)
+    # If no operation has a key, note the unread fields that could have been meant as one.
     if all(operation.key is None for operation in history.operations):
         history.unread = tuple(find_unread_keys([op.at.data for op in history.operations]))
     return history
 
 
 def _is_normalized(columns: Columns) -> bool:
+    """Do all fields have their standard names, and do words such as `:invoke` need no trimming?"""
     if any(field_name(name) != name for name in columns.names):
         return False
     values = chain.from_iterable(columns.first([name]) for name in columns.names & KEYWORDS)
@@ -181,7 +191,11 @@ def _is_normalized(columns: Columns) -> bool:
 
 
 def _normalize_lines(lines: list[LogLine]) -> list[NotChecked]:
-    """Gives the fields their usual names. Returns an entry for each that hides another."""
+    """Gives the fields their standard names, in place.
+
+    If two fields of a line get the same name, the last one wins. Returns an omission for each field
+    whose value is lost in this way.
+    """
     hidden: dict[str, NotChecked] = {}
     for line in lines:
         written = line.data
@@ -205,7 +219,7 @@ def _is_record(history: History) -> bool:
 
 
 def _read_declarations(header: LogLine) -> list[str]:
-    """Returns the entries of `not_checked` that a file's header line declares as intended."""
+    """Returns the omissions that the user accepts, which a header line lists in `not_checked`."""
     names = header.data.get("not_checked", []) if "header" in header.data else []
     if not isinstance(names, list) or not all(isinstance(name, str) for name in names):
         raise UsageError(f"{header.place}: `not_checked` must be a list of names")
@@ -217,7 +231,10 @@ def _is_header(data: dict[str, Any]) -> bool:
 
 
 def _ignore(history: History, lines: list[LogLine]) -> None:
-    """Counts lines that belong to no operation. Headers, faults and steps of nodes are expected."""
+    """Counts lines that belong to no operation, and notes an omission for them.
+
+    Headers, lines of the nemesis and the other lines of a record are expected, and need no note.
+    """
     history.ignored += len(lines)
     others = (x for x in lines if first(x.data, CLIENTS) != "nemesis" and not _is_header(x.data))
     if not _is_record(history) and (line := next(others, None)):
@@ -237,12 +254,15 @@ def _event_kind(data: dict[str, Any]) -> str | None:
 
 
 def _real_time_positions(history: History, columns: Columns, clock: HistoryClock) -> list[int]:
-    """The position of each event in real time.
+    """Returns a number for each event, by which the events are ordered in real time.
 
-    That is its timestamp with several files, with clock skew, or if the timestamps are out of order
-    and no `index` orders the lines. Otherwise it is the position in the file.
+    With several files or with clock skew, that is the timestamp, which every event must have. In
+    one file it is the position in the file, unless the lines are not numbered and their timestamps
+    are out of order; then it is the timestamp, too. Whatever contradicts the chosen order is noted
+    as an omission. Raises UsageError.
     """
     events = columns.lines
+    # `stamp` is the first field that holds a time in every event, or "" if there is none.
     stamp = next((s for s in STAMPS if all(map(is_time, columns.first([s])))), "")
     if events and not stamp and (history.several or clock.uncertainty):
         what = "with several files or clocks, each call and response needs a `time`"
@@ -299,6 +319,10 @@ def _read_events(history: History, columns: Columns, clock: HistoryClock) -> lis
 
     A call without a response keeps an unknown outcome.
     """
+    # BEGIN has the kinds that are calls, and END maps those of responses to their outcomes. The
+    # lines are narrowed twice. `kinds`, `has_kind` and `is_of_client` have an item for each line.
+    # `events`, `positions` and `ids` have one for each line with such a kind. `calls` and `spans`
+    # have one for each call of a client; a span's time of 0 is replaced below.
     kinds = columns.derive((*KINDS, "id"), lambda line: _event_kind(line.data) or "")
     has_kind = [kind in BEGIN or kind in END for kind in kinds]
     is_of_client = _find_client_events(history, columns, kinds, has_kind)
@@ -374,6 +398,8 @@ def _read_event_responses(spans: list[TimedOperation], responses: Columns) -> No
         for span, line, a, b in zip(
             spans, responses.lines, calls.first([name]), responses.first([name])
         ):
+            # `a` is the value in the call, and `b` that in the response. The tests before `is_same`
+            # only skip the usual cases quickly.
             if b is not None and (type(b) is not str or a != b) and not is_same(a, b):
                 _check_same_operation(span.operation, line)
     read_responses(spans, responses, responses.derive((*KINDS, *STATUS_FIELDS), read_status))
@@ -442,6 +468,7 @@ def _read_complete(
     _ignore(history, list(compress(columns.lines, map(not_, is_call))))
     columns = columns.select(is_call)
     check_not_rounded(columns, time_field)
+    # A time is None where its field is missing. With a duration, it follows from the other time.
     begins = clock.read_all(columns, start_field)
     ends = clock.read_all(columns, end_field)
     for index, line in enumerate(columns.lines if duration_field or clock.uncertainty else ()):
@@ -475,7 +502,11 @@ def _looks_like_a_call(data: dict[str, Any], times: tuple[str, ...]) -> bool:
 def _rank_times(history: History, spans: list[TimedOperation], margin: int) -> None:
     """Fills the history with the operations that did not fail, their times replaced by ranks.
 
-    `margin`: the ticks by which the interval of each operation is widened at both ends.
+    Intervals from 10 to 20 and from 20 to 30 get the ranks (0, 3) and (2, 5), and so overlap. An
+    operation with an unknown outcome has no end, and its `ret` is not set.
+
+    `margin`: the ticks by which the interval of each operation is widened at both ends, to allow
+    for clock skew.
     """
     history.aborted = [span.operation for span in spans if span.operation.failed]
     history.failed = len(history.aborted)
@@ -486,12 +517,14 @@ def _rank_times(history: History, spans: list[TimedOperation], margin: int) -> N
     begins = [span.begin for span in spans]
     # Only the order matters, so the whole widening is added to the end.
     ends = [span.end + 2 * margin for span in spans if span.end is not None]
+    # The order is lost if all operations overlap, but only because of the widening.
     history.order_lost = bool(ends) and 0 <= min(ends) - begins[-1] < 2 * margin
     # Each distinct time gets an even rank, and a response that rank plus one. So a call at the same
     # time as a response comes before it, and the two operations are concurrent.
     times = begins + ends
     rank = -2
     latest = None
+    # The first `len(spans)` indices are those of calls, and the others those of `answered`.
     for index in sorted(range(len(times)), key=times.__getitem__):
         if times[index] != latest:
             latest = times[index]

@@ -98,8 +98,9 @@ class FieldStatistics:
             key=lambda p: -self.count[p],
         )
         kinds = [p for p in kinds if 10 * self.count[p] >= 9 * self.n] or kinds
+        # `texts`, `few` and `kinds` are ever smaller lists of candidates for the kind of event: the
+        # fields with text, those with few values, and those that also have more than one value.
         few = [p for p in texts if len(self.values[p]) <= MAX_REMEMBERED]
-        # `few` differs from `kinds` in that it also has fields with a single value, and rarer ones.
         self.event = (
             self._field_with_steps(few, steps)
             or best_named(kinds, KINDS)
@@ -156,6 +157,7 @@ class FieldStatistics:
             self.count[p] += 1
             self.kinds.setdefault(p, Counter())[JSON_KINDS[type(value)]] += 1
             seen = self.values.setdefault(p, Counter())
+            # One value more than MAX_REMEMBERED is kept, which shows that the field has too many.
             if not isinstance(value, dict | list) and (
                 len(seen) <= MAX_REMEMBERED or json_text(value) in seen
             ):
@@ -249,6 +251,8 @@ def similar_field(name: str, stats: FieldStatistics, excluded: tuple[str, ...] =
         *outer, last = p.split(".")
         if is_plain_path(p) and set(outer).isdisjoint(excluded):
             ends[normalize(last)] = p
+    # `ends` maps the last part of a path to the least nested field with it. If no name is close,
+    # one with a prefix will do: `current_term` for `term`.
     matches = get_close_matches(normalize(name), ends, 1, 0.75)
     if matches:
         return ends[matches[0]]

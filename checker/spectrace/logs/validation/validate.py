@@ -22,6 +22,21 @@ has not seen (`gave_up_waiting`). If that cause comes later (`misordered`), the 
 not even an acceptance is final.
 
 The functions at the end find the binding if the user names none.
+
+More words that this file uses:
+
+    hidden step   a step that left no line. The binding allows these by `[[silent]]` rules, and
+                  by `[unlogged]` for the last step of a process that was killed
+    lookahead     an index of all events by their footprints, made in a separate pass
+    thorough      a search that also tries alternatives where it is not stuck. With a lookahead
+                  it is complete
+    reorders      the log may allow other orders of events than that of reading
+    waiting       the events that a configuration has read, but postponed
+    first_open    the position before which some order explains all events
+    refusal       what has ruled out a step: a property, an evaluation error, or a message that
+                  its receiver could not handle
+    kind          the `EventRule`, the rule of the binding, that an event matches
+    followed      a log that is still being written, at whose end the search waits for more
 """
 
 from __future__ import annotations
@@ -60,9 +75,10 @@ if TYPE_CHECKING:
 
 DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis
-KEPT_EVENTS = 32  # before a rejected one, in which kept messages are tried in every way
-FEW_STEPS = 1000  # of a search that is cheap to repeat
-MANY_CANDIDATES = 200  # for a line of progress; each further one needs ten times as many
+KEPT_EVENTS = 32  # messages that nodes keep are tried in every way so many events before a failure
+FEW_STEPS = 1000  # a search with fewer steps is cheap to repeat
+# A frontier of this size is reported as progress. Each further report needs ten times as many.
+MANY_CANDIDATES = 200
 
 
 @dataclass(slots=True)
@@ -109,7 +125,7 @@ class LogResult:
     interrupted: bool = False  # the user interrupted while the log was being followed
     warnings: list[str] = field(default_factory=list)
     look_alikes: list[str] = field(default_factory=list)  # warnings about the keys of `per`
-    unread: list[str] = field(default_factory=list)  # fields, once they are accounted for
+    unread: list[str] = field(default_factory=list)  # the log's fields that nothing has read
 
     @property
     def instance(self) -> Any:
@@ -117,7 +133,12 @@ class LogResult:
 
 
 class Validation(ABC):
-    """One spec, one binding, some logs. Each language has a subclass."""
+    """The validation of some logs against one spec, with one binding.
+
+    Each language, `.spec` and TLA+, has a subclass. It makes the searches, and supplies the parts
+    of the report by the `list_` methods. The attributes carry what one search has learnt to the
+    next.
+    """
 
     name: str  # of the spec
     instance: Any  # the spec with its sizes, as the language has it
@@ -199,6 +220,7 @@ class Validation(ABC):
         return Diagram(wrong=True, **fields)
 
     def _list_properties(self, names: Iterable[str], checked: Iterable[str]) -> list[NotChecked]:
+        """Returns an entry for each of the properties `names` that is not among `checked`."""
         account = Account()
         for name in names:
             is_skipped = name in self.binding.skip
@@ -263,25 +285,33 @@ class Validation(ABC):
         return self._search_completely(first)
 
     def _search_completely(self, first: LogResult) -> LogResult:
-        """Returns the result of a complete search, after the cheap one has failed.
+        """Returns the result of a complete search, after the cheap one, `first`, was not final.
 
-        The search is repeated if its footprints prove too small, or if a log that is followed has
+        `first` stands if the lookahead shows that there is nothing else to try. Otherwise the
+        deferring search runs, or the slower one if that gives no result. A rejection that may
+        depend on the order in which properties were checked is then searched again.
+
+        All this is repeated if the footprints prove too small, or if a log that is followed has
         grown beyond what the lookahead has seen.
         """
         while True:
             lookahead = self._lookahead(None)
+            # `restarts` has the events at which a killed process restarts, and before which it may
+            # have taken an unlogged step.
             has_choices = first.rules.silent_rules or first.search.reorders or lookahead.restarts
             if not (has_choices or first.search.order.gave_up_waiting):
                 return first
             growing = self._is_growing()
             deferred = None if growing else self._search_deferred(first, lookahead)
             result = deferred or self._search(True, lookahead)
-            # the first position at which a step was refused that another order might allow
+            # `doubt` is the first position at which a step was refused that another order might
+            # allow, or None.
             doubt = result.search.first_order_sensitive
             has_orders = result.search.reorders or lookahead.restarts
             if result.verdict == "reject" and doubt is not None and has_orders:
                 result = self._search_with_properties(doubt)
             footprints = (result.search.lookahead or lookahead).footprints
+            # A new refusal may depend on a variable that the footprints have left out.
             if result.verdict != "accept" and footprints.is_outdated(self.refusals):
                 continue
             if not growing or result.stopped is None or result.search.refuted:
@@ -292,10 +322,16 @@ class Validation(ABC):
                 return result
 
     def _search_deferred(self, first: LogResult, lookahead: Lookahead) -> LogResult | None:
-        """The result of the faster complete search; None if it does not apply or reaches a limit.
+        """Returns the result of the faster complete search, or None if the slower one is needed.
+
+        It is needed if the faster one does not apply, reaches a limit, or rejects after so few
+        steps that a better diagnosis is cheap. If the faster one only confirms the rejection of the
+        cheap search, `first`, or need not run at all, the result is `first`, marked as thorough.
 
         Properties take most of the time. They hold in some order of the events that the cheap
-        search has explained, so a rejection need not check them there again.
+        search has explained, so a rejection need not check them there again: they are checked from
+        the position `checked_from` on. After an acceptance or a refusal, a second run checks them
+        everywhere.
         """
         if not first.search.reorders or lookahead.restarts or self.needs_all_states:
             return None
@@ -329,7 +365,11 @@ class Validation(ABC):
         return self.following and not any(log.interrupted for log in self.logs)
 
     def _lookahead(self, checked_from: int | None) -> Lookahead:
-        """Reads the logs once more, to index their events. For `checked_from`, see `Lookahead`."""
+        """Reads the logs once more, to index their events.
+
+        If `checked_from` is None, footprints leave out what only properties read. Otherwise orders
+        that a property can tell apart are kept apart, from this position on.
+        """
         self.follow(False)
         search = self.search(True)
         search.order.max_read_ahead = inf
@@ -345,7 +385,7 @@ class Validation(ABC):
         return lookahead
 
     def search(self, thorough: bool) -> LogSearch:
-        """A search from the beginning."""
+        """Makes a search that starts at the beginning of the logs, without running it."""
         order = Ordering(self.binding, self.reader, len(self.logs))
         order.shared_ids = set(self.shared_ids)
         return self._make_search(order, thorough)
@@ -355,13 +395,17 @@ class Validation(ABC):
     ) -> LogResult:
         """Runs one search for an explanation of the log.
 
-        With `deferred`, events are deferred, and properties checked from this position on.
+        _search(False)                the cheap search
+        _search(True, lookahead)      the slower complete search
+        _search(True, lookahead, n)   the one that defers events, and checks properties from
+                                      the position n on
         """
         search = self.search(thorough)
         search.can_start_again = True
         search.kept_from = self.kept_from
         search.refusals = self.refusals
         has_hidden_steps = bool(search.rules.silent_rules)
+        # States that differ only in variables that decide nothing may count as one.
         search.merges_unread = not self.needs_all_states and bool(lookahead or has_hidden_steps)
         if lookahead:
             search.look_ahead(lookahead, self._is_growing(), self.unexplained)
@@ -378,7 +422,11 @@ class Validation(ABC):
         return result
 
     def _explain_events(self, search: LogSearch) -> LogResult:
-        """Explains all events in turn."""
+        """Advances the frontier event by event, and returns the result of this one search.
+
+        It ends at the end of the log, after `last_line`, or when the frontier is empty. The result
+        of a void search (see `outside`) says "accept" but means nothing, and `_search` discards it.
+        """
         search.survey = FieldSurvey(search.rules, search.list_uses)
         result = LogResult("accept", self, self.binding, search.rules, search, search.survey)
         result.thorough = search.thorough
@@ -387,6 +435,7 @@ class Validation(ABC):
         events = self.events(search, result)
         for e, kind in events:
             if self.last_line is not None and e.lines[-1].number > self.last_line:
+                # Only configurations in which the same events have happened are reported.
                 search.frontier = [c for c in frontier if c.waiting == frontier[0].waiting]
                 return result
             successors = search.advance(frontier, e, kind)
@@ -400,6 +449,7 @@ class Validation(ABC):
             # Any event from `first_open` on may yet be blamed, so the context before that is kept.
             while len(past) > DIAGNOSIS_EVENTS and past[DIAGNOSIS_EVENTS].event.seq <= first_open:
                 past.popleft()
+            # Once a node has taken a step, no later line may set its initial state.
             if kind.acts:
                 search.acted.setdefault(e.node, e.seq)
             if len(successors) >= max(MANY_CANDIDATES, 10 * self.reported_candidates):
@@ -408,6 +458,8 @@ class Validation(ABC):
             result.explained += 1
             result.last_explained = e
             frontier = successors
+        # Only the configurations in which no event waits explain the whole log. If there is none,
+        # the last event is no longer counted as explained, as `_reject` expects.
         search.frontier = search.finish(frontier)
         if not search.frontier:
             result.explained -= 1
@@ -451,8 +503,10 @@ class Validation(ABC):
             event, kind, search.frontier, past, ahead + unread, later + unread, search
         )
         result.last_explained = past[-1].event if past else None
+        # The blamed event and those read after it do not count as explained.
         result.explained -= len(read) - 1 - len(past)
         result.explanations = len(configs)
+        # `cut` names the limit that has left out configurations, if one has.
         if search.statistics.cut and not search.refuted:
             result.verdict = "inconclusive"
             result.why = search.statistics.cut
@@ -466,6 +520,7 @@ class Validation(ABC):
         If all initial states violate a property, they are kept and marked, since a line may yet set
         them.
         """
+        # `used` counts the steps that each `[[silent]]` rule has taken, against its budget.
         used = (0,) * len(search.rules.silent_rules)
         initial = [replace(config, used=used) for config in self._list_initial(search)]
         valid = [c for c in initial if search.machine.find_violation(None, c.state) is None]
@@ -503,6 +558,7 @@ def _is_final(search: LogSearch) -> bool:
     """Would a complete search stop where this cheap one did?"""
     if search.order.gave_up_waiting:
         return False
+    # A refuted event fails in every search, but another may be to blame if one before it is open.
     if search.refuted and (not search.reorders or search.failures.first_open >= search.position):
         return True
     return not (search.rules.silent_rules or search.reorders or search.rules.unlogged)

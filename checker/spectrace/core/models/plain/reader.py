@@ -51,7 +51,12 @@ class UnreadableValue(Exception):
 
 
 class _WrongType(ConversionError):
-    """A ConversionError that knows the type of the wrong part."""
+    """A ConversionError that knows the type of the wrong part.
+
+    `wanted` says in words what the value should have been. `has_shape` means that it is of the
+    right kind, as a misspelt name is, so that the code under test may be at fault and not its
+    driver.
+    """
 
     def __init__(self, given: object, t: types.Type, wanted: str, has_shape: bool = False) -> None:
         super().__init__(given, wanted, has_shape)
@@ -61,7 +66,8 @@ class _WrongType(ConversionError):
 class PlainReader:
     """Makes a converter for each type of one instance. These raise ConversionError.
 
-    Subclasses say which identities there are, and add the notations of their own source.
+    A *sort* is a type such as `Node`, whose members are its *identities*. Subclasses say which
+    identities there are, and add the notations of their own source, such as a log or a driver.
     """
 
     is_strict = False
@@ -106,7 +112,10 @@ class PlainReader:
         raise _WrongType(given, t, f"a dict with the value of all other keys under `{REST}`")
 
     def of_part(self, t: types.Type) -> Converter:
-        """The converter for a field, an item or an entry."""
+        """Builds the converter for a field, an item of a tuple or sequence, or a value of a map.
+
+        It is separate from `of` so that a driver's reader can accept `...` there, as unknown.
+        """
         return self.of(t)
 
     def of(self, t: types.Type) -> Converter:
@@ -149,6 +158,7 @@ def is_collection(given: Any) -> bool:
 
 
 def _refuse(t: types.Type, given: Any) -> Value:
+    """Rejects every value. It is the converter for a type that has no plain form."""
     raise _WrongType(given, t, "absent", has_shape=True)
 
 
@@ -182,6 +192,7 @@ def _convert_name(t: types.Type, named: Mapping[str, Value], given: Any) -> Valu
 
 
 def _convert_part(convert: Converter, given: Any, part: str) -> Value:
+    """Converts a part of a value. An error gets `part`, such as `[2]`, put before its location."""
     try:
         return convert(given)
     except ConversionError as error:
@@ -191,7 +202,13 @@ def _convert_part(convert: Converter, given: Any, part: str) -> Value:
 def split_tagged(given: Any, names: Collection[str]) -> tuple[Any, Any]:
     """Splits a message or a variant of a union into its name and the value that has its fields.
 
-    The name is under "type", first in a list, or that of the class. It may be none of `names`.
+        {"type": "Vote", "term": 1}    "Vote" and the same dict
+        ["Vote", 1]                    "Vote" and [1]
+        "Stop"                         "Stop" and ()
+        Vote(term=1)                   its attribute `type` or else its class name, and the object
+
+    The caller must check the name, which may be None or not among `names`. These serve only to find
+    the name for a member of an `Enum`.
     """
     if type(given) is dict and type(name := given.get(TYPE)) is str:  # the usual case
         return name, given
@@ -244,7 +261,8 @@ def _list_fields(fields: Collection[str], given: Any) -> Sequence[Any] | None:
             return None
         return [getattr(given, field) for field in fields]
     except (KeyError, AttributeError):
-        # A named tuple with other names, unless one of them is at another position in the spec.
+        # A named tuple with other names is read by position, unless one of its names is at another
+        # position in the spec: `(dst, src)` must not be read as `(src, dst)`.
         pairs = zip(getattr(given, "_fields", ()), fields)
         is_misplaced = any(own != field and own in fields for own, field in pairs)
         return given if isinstance(given, list | tuple) and not is_misplaced else None
@@ -320,8 +338,10 @@ class _MapConverter:
         self.has_int_keys = isinstance(t.key, types.Int)
         self.is_sparse = types.is_sparse(t)
         self.wanted = f"a dict with one entry for each {types.show(t.key)}"
+        # Keys are remembered only if a plain key always stands for the same value.
         self.has_fixed_keys = self.has_int_keys or reader.list_names(t.key) is not None
-        self.usual_keys: list[tuple[Value, Any]] = []  # in order, as they were last written
+        # The pairs (key, its plain form in the last complete map), in the order of the key type.
+        self.usual_keys: list[tuple[Value, Any]] = []
 
     def __call__(self, given: Any) -> Map:
         usual = self.usual_keys
@@ -397,7 +417,8 @@ class _MapConverter:
     def _are_entries(self, pairs: Sequence[Any]) -> bool:
         """Returns whether a list of pairs has the entries [key, value] of a map with keys from 0.
 
-        It could also list the values of the keys 0, 1, …, and does if each pair is such a value.
+        `[[0, 5], [1, 7]]` is ambiguous: it may be {0: 5, 1: 7}, or {0: [0, 5], 1: [1, 7]}. The
+        second reading wins if each pair can be converted to a value of the map.
         """
         t = self.type.val
         if types.is_scalar(t.elem if isinstance(t, types.Option) else t):

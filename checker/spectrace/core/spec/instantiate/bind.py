@@ -1,14 +1,19 @@
 """Builds an Instance, the finite transition system that engines search, from a Model and sizes.
 
-A Model is a type-checked `.spec` whose sorts and parameters have no values yet. To *bind* it is to
-give them values: with `Node = 3`, the sort has three members, its *identities*, and `set[Node]`
-becomes a finite type. The network and the faults become further variables and actions, and the
-abstract spec of a refinement becomes an instance of its own. This module puts the pieces together;
-binder.py translates each expression.
+A Model is a type-checked `.spec` whose *sorts* (types such as `Node`) and parameters have no values
+yet. To *bind* it is to give them values: with `Node = 3`, the sort has three members, its
+*identities*, and `set[Node]` becomes a finite type. The values come from an `instance` declaration
+of the spec. The network and the *faults* (such as crashes and lost messages) become further
+variables and actions, and the abstract spec of a refinement becomes an instance of its own.
+
+This module puts the pieces together. A `Binder` (binder.py) holds the sizes: `binder.type(t)` binds
+a type, and `binder.expr(e, env)` an expression, where `env` has the types of its free names.
+`fit(e, t, ...)` converts an expression to the type t, if necessary by an `ir.Fit`, whose evaluation
+fails for a value outside t.
 
 All variables are declared before actions are bound, since these need their types. Where the spec
-leaves out a size, as in `seq[Entry]`, a guessed *capacity* is used. If a constant exceeds one,
-binding starts again with a larger one.
+leaves out a size, as in `seq[Entry]`, a guessed *capacity*, a largest number of elements, is used.
+If a constant exceeds one, binding starts again with a larger one.
 """
 
 from __future__ import annotations
@@ -81,7 +86,9 @@ def bind(
     largest: a sort with more identities is refused.
     """
     decl = find_declaration(model, name)
-    # `whole` has the instance's kind of network, and `model` also lacks the ghosts that it hides.
+    # An instance may choose another kind of network, and may hide *ghosts*, the variables that only
+    # serve properties. `whole` has the chosen network. `model` also lacks the hidden ghosts and the
+    # properties that read them; it is an error if the instance names such a property.
     whole = model.carried(decl)
     model = hide_ghosts(whole, decl.hidden)
     check_requests(whole, model, decl)
@@ -145,11 +152,13 @@ class InstanceBuilder:
         binder = self.binder
         for v in model.vars.values():
             self._declare(v)
+        # These two calls add the variables of the network and of the faults to `self.variables`.
         binder.messages = self.network().declare()
         self.faults.declare()
         binder.vars = {v.name: v.type for v in self.variables.values()}
         for name, var in list(self.variables.items()):
-            # Hidden variables are those of the network and the faults, which have their values.
+            # `var.hidden` marks the variables of the network and the faults, which have their
+            # initial values already. It has nothing to do with hidden ghosts.
             if not var.hidden:
                 self.variables[name] = self._initial(var, model.vars[name])
         actions = [*(self.actions.action(a) for a in model.actions), *self.more_actions()]
@@ -173,7 +182,10 @@ class InstanceBuilder:
             scenarios=self._scenarios(),
             view=tuple(binder.expr(e, {}) for e in self.decl.view),
         )
+        # A step that the declaration excludes is made to leave `instance.bound`, the state
+        # constraint, so that engines need only test states.
         instance = add_cuts(instance, binder, self.decl)
+        # Recursive definitions are unfolded up to a depth, which is a capacity too.
         depths = {depth.name: int(depth) for depth in binder.unfolding.depths.values()}
         return replace(instance, depths=depths)
 
@@ -209,6 +221,8 @@ class InstanceBuilder:
                     abstract = replace(
                         abstract, actions=tuple(replace(a, fair=()) for a in abstract.actions)
                     )
+                # For each abstract variable, the mapping has its value in terms of this spec's
+                # state.
                 mapping = {}
                 for name, e in r.mapping.items():
                     value = self.binder.expr(e, {})
@@ -226,11 +240,13 @@ class InstanceBuilder:
         try:
             binder = Binder(spec, sizes_of(spec, decl, sizes), sorts)
             check_assumptions(binder)
+            # It counts as overridden, so the scenarios of the abstract spec are dropped.
             builder = InstanceBuilder(binder, decl, True)
             builder.abstract = True
             abstract = builder.instance()
         except BindError as error:
             raise type(error)(f"{r.name}: {error.text}", r.span, error.hint) from None
+        # The mapping may read the abstract spec's parameters, so this spec's binder gets them.
         for name in spec.params:
             self.binder.abstract_params[abstract_name(name, r.name)] = binder.sizes[name]
         # The abstract types now mention this spec's sorts, so the instance must have their sizes.
@@ -241,6 +257,12 @@ class InstanceBuilder:
         return self.model.checks(name, self.decl)
 
     def _temporal(self, t: Temporal) -> Temporal:
+        """Binds a temporal property.
+
+        `t.binders` has the names and domains of its outer `forall`. A property of a usual form has
+        one or two conditions: `first`, which may lead to `then`. Any other has a `formula`, and its
+        `first` only evaluates all conditions of that, to show what they read and where they fail.
+        """
         env: dict[str, types.Type] = {}
         binders = []
         for name, domain in t.binders:
@@ -264,6 +286,7 @@ class InstanceBuilder:
         return self.binder.expr(formula, env)
 
     def _records(self) -> dict[str, types.Record]:
+        """Returns the bound types of the declared records and of the messages, by name."""
         declared = map(self.binder.type, self.model.types.values())
         records = {t.name: t for t in declared if isinstance(t, types.Record)}
         return records | {m.name: m.full for m in self.binder.messages.values()}
@@ -275,6 +298,7 @@ class InstanceBuilder:
     # variables
 
     def _declare(self, v: VarDecl) -> None:
+        """Adds a variable with its bound type. Its initial value is bound later, by `_initial`."""
         keyed = v.process is not None and self.model.processes[v.process].ident is not None
         durable = self.decl.keeps(v)
         t = self.binder.type(v.type)
@@ -292,12 +316,16 @@ class InstanceBuilder:
         """
         env = {"self": var.type.key} if var.keyed and isinstance(var.type, types.MapOf) else {}
         cell = self.binder.type(decl.cell)
-        # A `param` of a sort is a variable that never changes, and starts as one fixed identity. In
-        # an abstract spec it stays a choice, so that the mapping may give it any identity.
-        if decl.constant and not self.abstract:  # any will do: ../typed/symmetry.py
+        # A `param` of a sort is a variable that never changes. It starts as one fixed identity,
+        # since by symmetry any will do (../typed/symmetry.py). In an abstract spec it stays a
+        # choice, so that the mapping may give it any identity.
+        if decl.constant and not self.abstract:
             return replace(var, init=self.binder.identity(decl), choice=False)
         e = self.binder.expr(decl.init, env)
         if var.choice:
+            # For `var x: T in S`, the type checker's conversion of S is replaced by one to `t`: a
+            # set of cells with room for all elements of S. A set that is a whole type (`is_all`)
+            # stays as it is if its type is `t` already.
             e = self._as_constant(_without_capacity(e.value if isinstance(e, ir.Fit) else e), decl)
             t = trim_capacity(
                 cell, len(e.value) if isinstance(e, ir.Const) else max_elements(e.type)
@@ -329,10 +357,16 @@ class InstanceBuilder:
         """
         if is_all(e) or isinstance(e, ir.Const) or reads(e) or self._is_too_costly_to_build(e):
             return  # a value that reads other variables is checked when the initial states are made
+        # `env` is empty unless each process has a cell. Then the value is tried for each process.
         for me in types.values(env["self"]) if env else (None,):
             self._value(e, me, decl)
 
     def _value(self, e: ir.Expr, me: Value, decl: VarDecl) -> Value:
+        """Evaluates an initial value, with `me` as `self`; that is None if it is not needed.
+
+        Raises CapacityExceeded if only a capacity is too small, so that `bind` starts again, and
+        otherwise BindError or NoInitialValue.
+        """
         if (n := largest_listed_set(e)) > MAX_INITIAL_DOMAIN:
             raise BindError(
                 f"the initial value of `{decl.name}` is found among {n:,} values, "
@@ -350,13 +384,17 @@ class InstanceBuilder:
 
 
 def _without_capacity(e: ir.Expr) -> ir.Expr:
-    """Removes the capacity of S from `{x for x in S if P}`, since S is never stored in a state."""
+    """Lifts the capacity of S in `{x for x in S if P}`, since S is never stored in a state.
+
+    Only the elements that satisfy P are initial values, so S may be much larger than they are.
+    """
     if not isinstance(e, ir.SetOf):
         return e
     domain = e.domain
     if not (isinstance(domain, ir.Fit) and isinstance(domain.type, types.Set)):
         return e
-    # a small set over a huge type is stored as a list, which needs a capacity
+    # A small S keeps a capacity, its own size: a small set over a huge type is stored as a list,
+    # which needs one.
     size = max_elements(domain.value.type)
     capacity = size if size is not None and size <= MAX_BUILD_COST else None
     return replace(e, domain=replace(domain, type=trim_capacity(domain.type.elem, capacity)))

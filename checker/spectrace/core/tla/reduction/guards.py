@@ -59,7 +59,15 @@ _UNREACHABLE = make(Kind.FAIL, data="a guard of --reduce is false")
 
 
 class Guards:
-    """Guards the terms of a model. moved: the model values that the search permutes."""
+    """Guards the terms of a model. moved: the model values that the search permutes.
+
+    A term is guarded according to its role: by `_guard_claim` if it must be true, by
+    `_guard_action` if it is *solved* for the values of primed variables, and otherwise by `_guard`.
+    Each is the cached form of the method whose name ends in `_anew`, since terms share subterms.
+
+    A quantifier has the operands (set, body), and its bound name in `data`. `Kind.NEXT` is a primed
+    variable, and `term.free` has the variables and bound names that occur free in a term.
+    """
 
     def __init__(self, model: Model, constants: Constants, moved: ModelValues) -> None:
         self._model = model
@@ -113,6 +121,7 @@ class Guards:
         if term.kind is Kind.AND:
             return with_operands(term, map(self._guard_claim, term.operands))
         if term.kind in (Kind.FORALL, Kind.IMPLIES):
+            # `scope` is the set of the quantifier, or the premise.
             scope, claim = term.operands
             return with_operands(term, [self._guard(scope), self._guard_claim(claim)])
         return self._guard(term)
@@ -139,6 +148,7 @@ class Guards:
             scope, *actions = term.operands
             parts = [self._guard(scope), *(self._guard_action(x, unassigned) for x in actions)]
         elif term.kind is Kind.ACTION:
+            # This kind only labels an action with a name and arguments, to be shown in traces.
             action, *arguments = term.operands
             parts = [self._guard_action(action, unassigned), *map(self._guard, arguments)]
         else:
@@ -155,6 +165,7 @@ class Guards:
         if term.kind in (Kind.EXISTS, Kind.FORALL):
             return self._guard_quantifier(term)
         if term.kind is Kind.ENABLED and any(map(_chooses_next_value, walk([term]))):
+            # The `data` of ENABLED has the primed variables that it binds.
             action = self._guard_action(term.operands[0], frozenset(term.data))
             return _exhaust_before(with_operands(term, [action]), term)
         if term.kind is Kind.COMPOSE:
@@ -179,6 +190,10 @@ class Guards:
         return self._guard(term)
 
     def _guard_function(self, old: Function) -> Function:
+        """Returns the guarded copy of a called definition.
+
+        The copy is registered before its body is guarded, since the body may call it again.
+        """
         if old not in self._functions:
             new = Function(old.name, old.parameters, old.free, old.level, old.has_effects)
             self._functions[old] = new
@@ -199,6 +214,8 @@ class Guards:
         if field:
             name = new_bound("candidate")
             outcomes = make(Kind.MAP, candidates, make(Kind.APPLY, name, field), data=name)
+        # The guard is `Cardinality(outcomes) <= 1 \/ no candidate has a moved value`, where the
+        # second disjunct raises the error instead of being false.
         has_no_choice = _call("Naturals!<=", _call("FiniteSets!Cardinality", outcomes), number(1))
         return _precede(make(Kind.OR, has_no_choice, self._require_unmoved(candidates)), term)
 
@@ -213,6 +230,8 @@ class Guards:
         if original in self._in_actions and not {Kind.OR, Kind.NEXT}.isdisjoint(kinds):
             search = make(Kind.EXISTS, domain, body, data=term.data, location=term.location)
             return _exhaust_before(search, original)
+        # `Quantify(S, P)` counts the elements that satisfy P. So `\E` becomes `Quantify(S, P) # 0`,
+        # and `\A` becomes `Quantify(S, ~P) = 0`.
         is_universal = term.kind is Kind.FORALL
         test = make(Kind.LAMBDA, make(Kind.NOT, body) if is_universal else body, data=(term.data,))
         count = _call("FiniteSetsExt!Quantify", domain, test)
@@ -251,6 +270,7 @@ def _precede(guard: Term, term: Term) -> Term:
 
 
 def _is_field_of_choice(term: Term) -> bool:
+    """Is the term like `(CHOOSE x : P).f`, or such a choice applied to another literal?"""
     if term.kind is not Kind.APPLY:
         return False
     function, key = term.operands

@@ -84,6 +84,18 @@ class Encoding:
     """The queries about one model, with the bool and enum parameters of one of its instances.
 
     numbers: whether to encode ranges as integers. Raises NotEncodable and NeedsIntegers.
+
+        theory      the Z3 sorts and operations for the model's types
+        steps       the actions, and the faults such as crashes; `query.action` is an index into it
+        paths       for each step, the paths that complete and those that end in an error
+        state, net  the symbols of an arbitrary state, and of its network
+        here        translates expressions in that state: `formula` gives the truth of one, and
+                    `defined` the condition that it has no evaluation error
+        initially   such a translator for the initial state, and the conditions on its choices
+
+    In `start_faults`, `_step_bound_faults` and the query FAULT, a *fault* is an evaluation error,
+    such as a division by zero, and not a crash. A *cell* is the value of a variable for one
+    process.
     """
 
     def __init__(
@@ -103,8 +115,9 @@ class Encoding:
         self.net = symbolic_network(self.theory.relations)
         self.here = UnboundedExpressions(self.theory, self.state, self.net)
 
-        # By name, the conditions that other expressions than invariants and lemmas are defined, and
-        # the names of the expressions for which that cannot be encoded.
+        # `defined` has, by name, the condition that an expression such as the bound has no
+        # evaluation error; invariants and lemmas have theirs in `good`. `unencoded` names the
+        # expressions for which that condition cannot be encoded, and so is not proved.
         self.defined, self.unencoded = self._definedness_conditions()
         self.start_faults: list[list[Formula]] = []  # the cases of the query START
         self.initially = self._initially()
@@ -158,11 +171,16 @@ class Encoding:
         return StepPaths(completed, _satisfiable(failing) + self._step_bound_faults(completed))
 
     def _step_bound_faults(self, ends: list[ActionPath]) -> list[ActionPath]:
-        """The paths after which a bound with primes has an error."""
+        """Returns the paths after which `decl.steps`, the bound with primes, has an evaluation
+        error.
+
+        If that cannot be encoded, STEP_BOUND is added to `unencoded`.
+        """
         if self.decl.steps is None:
             return []
         faults = []
         for path in ends:
+            # The last argument is the state in which primed variables are read.
             step = UnboundedExpressions(self.theory, self.state, self.net, (path.state, path.net))
             try:
                 defined = step.defined(self.decl.steps, {})
@@ -215,6 +233,7 @@ class Encoding:
             if not is_true(defined):
                 self.start_faults.append([*conditions, negation(defined)])
             if var.choice:
+                # A chosen value is the variable's arbitrary symbol, restricted by a condition.
                 state[var.name] = self.state[var.name]
                 conditions.append(self._choice_condition(var, earlier))
             elif self._has_cell_per_process(var):
@@ -302,6 +321,8 @@ class Encoding:
 
     def cases(self, query: Query) -> Iterator[list[Formula]]:
         """The cases of a query. It is proved if the formulas of each case are unsatisfiable."""
+        # Without `given`, all lemmas and invariants are assumed. In `target or ""` and `action or
+        # 0`, the defaults are only for the type checker.
         hypothesis = [self.good[name] for name in query.given or self.good]
         match query.kind:
             case p.START:
@@ -317,6 +338,8 @@ class Encoding:
             case p.PRESERVED | p.STEP:
                 step = self.steps[query.action or 0]
                 for path in self.paths[query.action or 0].completed:
+                    # A path needs no case for an invariant or lemma if it changes nothing that this
+                    # reads.
                     if self.footprints.may_falsify(self._target(query), step, path):
                         goal = self._afterwards(query.target or "", path)
                         yield [*hypothesis, *path.guards, negation(goal)]
@@ -352,7 +375,11 @@ class Encoding:
 
     @property
     def keeps_order(self) -> bool:
-        """Do the channel ghosts mirror the channels? The queries of an instance do not know it."""
+        """Does the proof take channels to deliver in the order of sending?
+
+        It does if the ghost variables that log each channel mirror it (channels.py). The queries of
+        an instance do not know that.
+        """
         return keeps_order(self.model, self.decl)
 
     def formulas(self, case: list[Formula]) -> list[Any]:
@@ -363,13 +390,19 @@ class Encoding:
         # A case of the query START is recognised by its last formula.
         start = any(f is fault[-1] for f in case for fault in self.start_faults)
         asserted = [skolem(f.pos) for f in case]
-        # The last formula is the negated goal. Instances of its `forall x. exists y` give each y a
-        # constant, at which maps are then total too.
+        # The last formula is the negated goal, if the case has one. Instances of its `forall x.
+        # exists y` give each y a constant, at which maps are then total too. The slices allow for
+        # an empty case.
         asserted[-1:] = [instantiate_alternations(f, constants(asserted)) for f in asserted[-1:]]
         return [*asserted, *self._local_totality(asserted), *self.background(asserted, start)]
 
     def _local_totality(self, asserted: list[Any]) -> list[Any]:
-        """The axioms of `last_axioms`, instantiated only at the constants of a query."""
+        """The axioms of totality in `last_axioms`, instantiated only at the constants of a case.
+
+        A *lookup* is a map that is encoded as a relation, and `lookup.at(keys, x)` says that its
+        value at `keys` is x. With a fresh constant x, that says that there is a value. The network
+        has such an axiom for each pattern of a message that has wildcards.
+        """
         by_sort = constants(asserted)
         axioms = []
         for lookup in self.symbols.lookups:
@@ -484,6 +517,7 @@ def _conditions(temporal: Temporal) -> ir.Expr:
     """An expression that has an error wherever a condition of a temporal property has one."""
     expr = temporal.first
     if temporal.then is not None:
+        # The `let` serves only to evaluate both conditions; `and` might skip the second.
         expr = ir.Let(types.BOOL, "#first", expr, temporal.then)
     for name, domain in reversed(temporal.binders):
         expr = ir.Quant(types.BOOL, "forall", name, domain, expr)

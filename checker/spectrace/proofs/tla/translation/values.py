@@ -1,20 +1,29 @@
-"""Writes a TLA+ term as text of the typed language, as a value of the type that its place needs.
+r"""Writes a TLA+ term as text of the typed language, as a value of the type that its place needs.
 
-TLA+ has one value `<<1, 2>>`, but the typed language has three: the tuple `(1, 2)`, the sequence
+`prove` translates a TLA+ module into the typed language of `.spec` files, and proves that. TLA+
+has one value `<<1, 2>>`, but the typed language has three: the tuple `(1, 2)`, the sequence
 `[1, 2]`, and a map over `1..2`. So a term has no translation by itself, and `value` takes the
-wanted type too. A type is a set of disjoint *cases*, such as a sort and the literal `Nil`
-(types.py, here `t`). Each wanted type has a layout, such as an option whose `none` stands for `Nil`
-(declarations.py).
+wanted type too.
 
-1. A *leaf* is a term that is translated already (access.py). If both types are stored alike, its
-   text is the result.
-2. Otherwise a leaf with several cases becomes an IF over them, and each branch is written alone.
+A type is a frozenset of disjoint *cases* (types.py, here `t`): `Node \cup {Nil}` has two, a sort
+and a literal. `case.type` is the type with that case alone. Each wanted type has a layout, here an
+option whose `none` stands for `Nil` (declarations.py).
+
+A *leaf* is a term that stands for text that is translated already (access.py).
+`self.leaf(text, type)` makes one, and `self.leaves` has their texts. `value` first *resolves* its
+term, which turns variables and their parts, such as `f[x]`, into leaves and IFs that test a leaf.
+Then:
+
+1. If the term is a leaf and both types are stored alike, its text is the result.
+2. Otherwise `split` makes a leaf with several cases an IF over them. Each branch of an IF is
+   written alone.
 3. A term of one case is tested against the cases of the wanted type that it may overlap. It is
    built as the first that it fits, and its parts are written in the same way.
 
-Invariant: the text has the value of the term, or else an evaluation error. A term that does not fit
-is thus never stored as some other value, and the prover has to show that the error cannot occur.
-Where the error is certain, there is no text, and `NoValue` is raised.
+Invariant: the text has the value of the term, or else an evaluation error. A term that does not
+fit is thus never stored as some other value, and the prover has to show that the error cannot
+occur. For example, a `Node \cup {Nil}` called x becomes `the(x)` where a `Node` is wanted, which
+fails for `none`. Where the error is certain, there is no text, and `NoValue` is raised.
 """
 
 from __future__ import annotations
@@ -35,11 +44,17 @@ ARITHMETIC = {"+": "+", "-": "-", "*": "*", "\\div": "//", "%": "%"}
 
 
 class ValueWriter(Accessor):
-    """Writes values. Subclasses supply sets, sums and formulas."""
+    """Writes values. Subclasses supply sets, sums and formulas.
+
+    All results of type `str` are text of the typed language, also conditions: `formula(term)` is
+    the text of a Boolean term, and `fits(term, type)` that of the test whether a term is of a type.
+    The module `code` puts texts together, and `forms` builds TLA+ terms. `self.types` infers types,
+    and `self.declared` writes their names and declarations.
+    """
 
     @abstractmethod
     def fits_case(self, term: Term, case: Case) -> str:
-        """Like `fits`, for a resolved term whose one case may share values with this one."""
+        """Writes the test whether a resolved term, whose one case may overlap `case`, is of it."""
 
     @abstractmethod
     def set_value(self, term: Term, item: Type) -> str: ...
@@ -48,6 +63,7 @@ class ValueWriter(Accessor):
     def sum_value(self, function: Term) -> str: ...
 
     def value(self, term: Term, type: Type) -> str:
+        """Writes a term as a value of `type`, by the steps at the top of this file."""
         with forms.locating(term.location):
             term = self.resolve(term)
             if term in self.leaves and self.is_stored_as(self.type_of(term), type):
@@ -72,9 +88,11 @@ class ValueWriter(Accessor):
         """Can text of the type `own` be used as it is where the typed language expects `type`?"""
         if own == type:
             return True
+        # These are the literals that `none` stands for in each type, or None if it is no option.
         none = layout_of(type).none
         own_none = layout_of(own).none
-        # In `Nat \cup {-1}`, -1 is stored as `none`, so only a natural number needs no conversion.
+        # In `Nat \cup {-1}`, -1 is stored as `none`. A range stores it as a number, so only text
+        # of the type `Nat` needs no conversion.
         if none == t.MINUS_ONE:
             return own == t.NAT.type == type - {none}
         # The language converts a value to an option, unless it may be what `none` stands for.
@@ -91,7 +109,11 @@ class ValueWriter(Accessor):
         return False
 
     def _choose(self, condition: str, then: Callable[[], str], otherwise: Callable[[], str]) -> str:
-        """The text of an `if`. A branch that has no value becomes a requirement on the other."""
+        """Writes an `if`. The branches are functions that write their text, or raise NoValue.
+
+        If one branch has no value, the result is the other one, made to fail where the first would
+        have been taken. If neither has, NoValue is passed on.
+        """
         if condition in (code.TRUE, code.FALSE):
             return then() if condition == code.TRUE else otherwise()
         # `assuming` is used as a decorator: each branch is written with its condition known.
@@ -107,14 +129,23 @@ class ValueWriter(Accessor):
             return self.require(condition, first)
 
     def require(self, condition: str, text: str) -> str:
-        """Wraps the text of a value so that it is an error unless a condition holds."""
+        """Wraps the text of a value so that it is an error unless a condition holds.
+
+        The result is `if condition or ERROR then text else text`, where evaluating ERROR always
+        fails. The text stays as it is if the condition is known here, or if it fails by itself
+        without it.
+        """
         if self.is_checked(condition, text):
             return text
-        # Both branches are the same. The test is there only to fail if the condition is false.
         return code.choose(code.any_of([condition, code.ERROR]), text, text)
 
     def _convert(self, term: Term, cases: list[Case], type: Type) -> str:
-        """The term as a value of the first case that it fits."""
+        """Writes a term as a value of `type`, by a chain of `if`s that finds the first case it
+        fits.
+
+        `_build` writes it as a value of that case alone, and `inject` wraps this as `type` stores
+        it. The last case needs no test if building it fails anyway for a term that does not fit.
+        """
         if not cases:
             raise NoValue
         case, *others = cases
@@ -146,6 +177,7 @@ class ValueWriter(Accessor):
         return ""
 
     def _build_product(self, term: Term, case: t.Product) -> str:
+        """Writes a tuple or a record from its components, each of which is `term[key]`."""
         items = {key: apply(term, literal(key)) for key in case.keys}
         if case.is_tuple:
             return f"({', '.join(map(self.value, items.values(), case.items))})"
@@ -155,6 +187,7 @@ class ValueWriter(Accessor):
         return self.require(has_tags, f"{self.declared.record(case.type)}({', '.join(stored)})")
 
     def _build_number(self, term: Term) -> str:
+        # A term that is linear in the constants, such as `N - 1`, is written like a range's bound.
         if bound := self.types.bounds.read(term):
             return self.declared.bound(bound)
         name = operator(term)
@@ -164,7 +197,7 @@ class ValueWriter(Accessor):
             item = self.types.element_of(term.operands[0]) or t.BOOL
             return f"len({self.value(term.operands[0], t.set_of(item))})"
         operands = [self.value(operand, INT) for operand in term.operands]
-        if name == "-.":
+        if name == "-.":  # the unary minus
             return code.infix("-", "0", *operands)
         text = code.infix(ARITHMETIC[name], *operands)
         # TLA+ defines these only for a positive divisor.
@@ -178,7 +211,8 @@ class ValueWriter(Accessor):
         if term.kind is Kind.TUPLE:
             return f"[{', '.join(self.value(operand, item) for operand in operands)}]"
         name = self.new_name("i")
-        # It becomes a comprehension over the positions from 1 to `last`.
+        # A function, or a leaf of another type, becomes a comprehension over the positions from 1
+        # to `last`. That is the n of a domain `1..n`, and otherwise the size of the domain.
         if term.kind is not Kind.BUILTIN:
             positions = self.resolve(domain(term))
             if operator(positions) == "..":
@@ -200,7 +234,9 @@ class ValueWriter(Accessor):
                 return code.infix("+", first, self.value(operands[1], t.seq_of(item)))
             case "Tail":
                 return f"{first}[1:]"
-        part = f"{first}[{self.position(operands[1])}:{self.value(operands[2], INT)}]"  # SubSeq
+        # The operator that remains is `SubSeq(s, m, n)`, which is empty if m > n. `position` turns
+        # an index that counts from 1 into one that counts from 0.
+        part = f"{first}[{self.position(operands[1])}:{self.value(operands[2], INT)}]"
         return code.choose(self.formula(call("<=", *operands[1:])), part, "[]")
 
     def _select_items(self, term: Term, name: str, item: Type) -> str:
@@ -217,9 +253,11 @@ class ValueWriter(Accessor):
         return f"[{kept} for {name} in {source} if {is_kept}]"
 
     def _build_map(self, term: Term, case: t.Function) -> str:
-        """Writes a function as a set of pairs if its keys are unbounded, and otherwise as a map.
+        r"""Writes a function as a set of pairs if its keys are unbounded, and otherwise as a map.
 
-        The map has the marker ABSENT outside the domain, which is an error for a total function.
+        A map has a value for every key of its type, so it is written as `{k: IF k \in DOMAIN f
+        THEN f[k] ELSE ABSENT for k in Key}`. Only the type of a partial function has the marker
+        ABSENT among its values. For a total one, a missing key is thus an error.
         """
         item_at = partial(forms.body_at if term.kind is Kind.FUNCTION else apply, term)
         if t.is_table(case):

@@ -87,6 +87,14 @@ class ActionEmitter:
 
     The function appends its successors to the `count` rows at `out`, and returns the new count.
     Those beyond `cap` are counted, but all written to one spare row.
+
+    `gen` emits expressions, and `fn` single LLVM instructions. `state` says which bits of a row
+    hold each variable, and `sites` numbers the places at which an evaluation error can occur.
+    `fn.label` starts a block, into which the previous one falls unless it has ended with a jump.
+
+    `gen.row` and `_writable` describe the point of the code that is being emitted, and not a run of
+    it. So whatever emits several continuations of one point, as a branch or a loop does, must reset
+    both with `_use_row` after each.
     """
 
     def __init__(
@@ -101,6 +109,7 @@ class ActionEmitter:
         self._count = gen.fn.alloca()  # the number of successors so far
         self._writable = False  # `gen.row` is the copy in the output buffer, which may be changed
         self._written_by_others: dict[str, set[str]] = {}  # see `_get_other_writes`
+        # A long loop leaves the function in this way if the search is halted, or at `must_stop`.
         gen.return_early = self._return_count
         if options.is_initial:
             gen.must_stop = self._is_buffer_full  # the caller then retries with a larger buffer
@@ -112,6 +121,7 @@ class ActionEmitter:
             self.gen.row = fn.alloca(self.state.words)
             fn.zero(self.gen.row, self.state.words)
         elif self.gen.module.shortcuts.repeats:
+            # These tables cache the values of expressions that the action evaluates repeatedly.
             self.gen.tables = repeats.open_tables(self.gen, self.body, "%src")
         fn.store("%count", self._count)
         end = fn.fresh("end")
@@ -144,8 +154,9 @@ class ActionEmitter:
                     emit_runtime_check(gen, self.sites, s, env, backtrack)
                 case ir.LetStmt():
                     value = gen.value(s.value, env)
-                    # The value may point into a row that a later assignment changes.
                     may_change = self._writable or assigned_variables(rest)
+                    # The value may point into a row that a later assignment changes, so it is
+                    # copied.
                     value = snapshot(gen, value) if may_change else load_if_small(gen, value)
                     env = {**env, s.name: value}
                 case ir.Assign():
@@ -172,6 +183,7 @@ class ActionEmitter:
         self.fn.jump(backtrack)
 
     def _emit_guard(self, cond: ir.Expr, env: Env, backtrack: str) -> None:
+        """Emits a jump to `backtrack` if the guard is false. A costly one may use the memo."""
         bit = memoise_guard(self.gen, cond, env) if self.options.has_memo else None
         if bit is None:
             self.gen.continue_if(cond, backtrack, env)
@@ -277,7 +289,14 @@ class ActionEmitter:
         return self._find_words(v for v in variables if not layout(self.state.types[v]).wide)
 
     def _emit_assignment(self, s: ir.Assign, env: Env) -> None:
-        """Emits an assignment. Filters and changes of a few elements are done in place."""
+        """Emits an assignment in one of three ways.
+
+        An update like `x := x | {e}` inserts or removes single elements in place. A filter calls a
+        function that changes the set in place. Any other value is computed and then stored.
+
+        In this and the next methods, `path` is not a way through the action, but the selectors on
+        the left of the assignment: `i` and `term` in `log[i].term := t`.
+        """
         gen = self.gen
         update = _match_update(s)
         if update:
@@ -368,6 +387,8 @@ class ActionEmitter:
             fn.jump(done)
             fn.label(keep)
 
+        # `is_kept` is Python's True if every successor is kept, and otherwise an LLVM bit. A row
+        # that is not counted is overwritten by the next successor.
         new = fn.fresh("new")
         is_kept: Bit = True
         if self.options.walking or self.options.has_memo:  # self-loops are counted, but dropped
@@ -426,6 +447,8 @@ class ActionEmitter:
                 name = gen.module.step_function
                 fn.emit_void(f"call void @{name}(ptr %src, ptr {successor}, ptr %event)")
             return
+        # For the inlined properties, unprimed variables are read from the source and primed ones
+        # from the successor. `state_known` tells `gen` that LLVM can remove most branches.
         tables = gen.tables
         gen.tables = {}  # the properties lie outside the scope of the action
         gen.row = "%src"

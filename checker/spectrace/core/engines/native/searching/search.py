@@ -1,23 +1,30 @@
 """The breadth-first search in memory: drives the kernels level by level, within the limits.
 
-The search knows a spec only as a `Kernel`, the addresses of its compiled functions, and a state
-only as a *row* of words. The rows, their parents and their hash table are in one `Partition`. The
-inner loops are machine code (../kernels/search/), which returns often, so that this class can check
-the limits, report progress, save, compress old rows, and switch to optimised code.
+A *level* is the states at one depth. The search knows a spec only as a `Kernel`, the addresses of
+its compiled functions, and a state only as a *row* of words. The inner loops are machine code too
+(`KERNELS`, from ../kernels/search/). They return often, so that this class can check the limits,
+report progress, save, compress old rows, and *upgrade* to optimised code.
 
 That work comes in *slices* of one thread, or in *rounds* of several (parallel.py) if a level has
 enough of it. Both number the states in the same order.
 
+One `Partition` holds the rows (in its *arena*), their parents and their hash table. A state's id is
+its index there, so the arena is also the queue:
+
+    ids    0 ......... source ............... end .............. count
+           expanded    rest of this level     next level so far
+
 Invariant: the `SearchOutcome` is the same for any number of threads, unless a limit ended a level
 early. *Events* (violations, evaluation errors and deadlocks) are handled at the end of a level, and
-of equal events the one with the least row is reported.
+of equal events the one with the least row, compared word by word, is reported.
 
 A counterexample must also be the same as in the searches that store no parents, such as the one
-from disk. So in the first, *narrow* levels a path follows the stored parents, which those can find
-by a small search of their own. From the first wide level on, it takes the predecessor with the
-least row.
+from disk. A level is *wide* if it has at least PARALLEL_LEVEL states. In the *narrow* levels before
+the first wide one, a path follows the stored parents, which those searches can find by a small
+search of their own. From the first wide level on, it takes the predecessor with the least row.
 
-The first levels may be *carried* over from a search whose rows had too little room (finished.py).
+The first levels may be *carried* over from a search in whose rows a set or sequence had too little
+room, or *capacity* (finished.py).
 """
 
 from __future__ import annotations
@@ -55,22 +62,24 @@ PARALLEL_LEVEL = 1 << 14  # least states of a level for which several threads ar
 SERIAL_LEVELS = 16  # a search that is limited to so many such levels keeps to one thread
 SLICE_SECONDS = 0.04  # about how long a kernel runs before it returns
 ROUND_SECONDS = 0.15  # the same for a round, at most
-FIRST_SLICE = 1 << 14  # transitions
+FIRST_SLICE = 1 << 14  # the transitions of the first slice
 MAX_RETRACED = 1 << 20  # most states that are searched again to find a path through carried levels
 THREAD_SECONDS = 0.002  # the least work for which another thread is woken
-NARROW_SECONDS = 0.3  # of a search, after which costly narrow levels get threads, too
+NARROW_SECONDS = 0.3  # after so much CPU time, costly narrow levels get threads, too
 SCANNED_ROWS = 1 << 17  # the least rows that a thread gets when all are read
-COMPRESS_FROM_BYTES = 1 << 23  # of rows
-COMPRESSED_BYTES = 1 << 22  # that are compressed at once, at least, so that threads can share them
-COMPRESSION_SHARE = 0.2  # of the time, at most, while memory is ample
-NEWEST_SHARE = 1 / 8  # of the queue, which stays as it is, since many duplicates are found there
-READ_COST = 0.3  # of a compressed row, relative to compressing it
+COMPRESS_FROM_BYTES = 1 << 23  # compression starts once the rows take so many bytes
+COMPRESSED_BYTES = 1 << 22  # the least bytes compressed at once, so that threads can share the work
+COMPRESSION_SHARE = 0.2  # the largest share of CPU time for compression, while memory is ample
+NEWEST_SHARE = 1 / 8  # this end of the queue is not compressed, as many duplicates are found there
+READ_COST = 0.3  # the cost of reading a compressed row, relative to that of compressing it
 PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits to be expanded
 
 
 def memory_budget(limits: Limits, freed: int = 0) -> int:
     """How many bytes a search may use, if `freed` bytes are about to become available."""
-    if pager := PAGER.get():  # more than there is: the pager notices when the disk is full
+    # A pager backs the memory by a disk, and notices by itself when that is full. So the budget is
+    # then more than there is.
+    if pager := PAGER.get():
         return 4 * (pager.memory + pager.room)
     if limits.max_memory is not None:
         return limits.max_memory
@@ -122,11 +131,26 @@ class MemorySearch(MemoryLevels):
     """A search that keeps its states in memory.
 
     checkpoint: where finished levels are saved. If it has some, the search resumes from them.
+
     carried: the levels of an earlier search to continue from, if they fit into memory.
+
+    These attributes come from the base classes:
+
+        _ends       for each level that is stored completely, the id after its last state: levels
+                    of 1, 3 and 5 states give [1, 4, 9]
+        _end        the deadline, as a time of `perf_counter`, or None
+        _halt       a flag that stops the kernels. Within `with self._halt(end)`, the deadline or
+                    Ctrl-C sets it (halt.py)
+        _findings   the events so far, and the first state in which each watched predicate is true
+        _parts      a list with the partition, which is empty after `close`
+
+    `partition.put(NAME=...)` sets a field that the kernels read (../kernels/fields.py). WANT is the
+    mask of the predicates still to look for, QUOTA the limit on states, and LAST the last level to
+    expand. A method that returns `StopCause | None` returns None if the search can go on.
     """
 
     may_compress = False
-    """Will no kernel read the arena after the search? Set it before `run`."""
+    """Allows compressing old rows. Set it before `run`, if no kernel reads the arena afterwards."""
 
     def __init__(
         self,
@@ -152,8 +176,8 @@ class MemorySearch(MemoryLevels):
         KERNELS.load("absorb", "explore")  # now, not within the time limit
         TABLE_KERNELS.load()
         self._checkpoint = checkpoint
-        self._slice = FIRST_SLICE  # adapted to SLICE_SECONDS
-        # for each state that the last slice or round has expanded
+        self._slice = FIRST_SLICE  # the transitions of a slice, adapted to take SLICE_SECONDS
+        # The CPU time and the new states per expanded state, in the last slice or round.
         self._seconds_per_state = 0.0
         self._new_per_state = 1.0
 
@@ -176,7 +200,7 @@ class MemorySearch(MemoryLevels):
     def run(self) -> SearchOutcome:
         """Explores. Never raises for a limit or Ctrl-C: the outcome says what stopped it.
 
-        Raises CarryFailed.
+        Raises CarryFailed if the carried levels do not fit after all; the caller must start over.
         """
         self._began = self._reported = perf_counter()
         self._cpu = time.process_time()
@@ -191,7 +215,8 @@ class MemorySearch(MemoryLevels):
                 if not self._checkpoint:
                     raise
                 stopped = StopCause.DISK
-        # events of an unfinished level are valid, too
+        # After a limit or Ctrl-C, the finished levels are saved. The events found in the unfinished
+        # level are real, so they are reported too.
         if stopped not in (StopCause.DONE, StopCause.EVENT):
             if stopped != StopCause.DISK:
                 self._save_all()
@@ -225,10 +250,15 @@ class MemorySearch(MemoryLevels):
         if rows is None:
             return self._halt_reason() or StopCause.MEMORY
         part.put(WANT=self._findings.want, LAST=self._last_level, QUOTA=self._quota)
+        # `event` is the array in which the compiled code reports: how many initial states the
+        # spec's bound has excluded, and 1 plus the number of the place of an evaluation error. Such
+        # an error, a "fault", has no state, and so gets the id -1.
         self._outside = int(event[CUT])
         if event[ERROR_SITE]:
             self._findings.events.append(SearchEvent("fault", int(event[ERROR_SITE]) - 1, -1, 0))
         parents = np.full(len(rows), k.NO_PARENT, np.uint32)
+        # `absorb` stores the rows that are new. The initial states count as the successors of a
+        # level -1, so ending that one starts level 0.
         return self._explain(part.absorb(rows, parents)) or self._end_level(-1)
 
     def _explain(self, status: int) -> StopCause | None:
@@ -262,13 +292,16 @@ class MemorySearch(MemoryLevels):
         return stopped
 
     def _take_loaders(self, saved: SavedLevels) -> list[Worker]:
+        """Returns the workers that insert these levels: several only if there are many states."""
         is_large = saved.ends[-1] > SERIAL_LEVELS * PARALLEL_LEVEL
         return self._rounds.take_workers(self.kernel, self.threads if is_large else 1)
 
     def _load(self, pieces: Iterable[tuple[Rows, Ids]], saved: SavedLevels) -> StopCause | None:
+        """Stores the rows and parents of saved or carried levels, which come in pieces."""
         part = self.partition
         workers = self._take_loaders(saved)
         insert = partial(self._rounds.append, workers) if len(workers) > 1 else part.absorb
+        # All levels but the last have been expanded, so this is where the last one starts.
         expanded = [0, *saved.ends][-2]
         for rows, parents in pieces:
             if stopped := self._explain(insert(rows, parents)) or self._halt_reason():
@@ -279,7 +312,8 @@ class MemorySearch(MemoryLevels):
     def _explore_levels(self) -> StopCause:
         part = self.partition
         part.put(QUOTA=self._quota)
-        # A successor in the cache `recent` is dropped as known, and its zeros might be a new state.
+        # Each worker drops the successors that it finds in its cache `recent`. The cache is filled
+        # with a stored state, since the row of zeros that it starts with might be a new one.
         for worker in self._workers:
             worker.recent[:] = self.row(0)
         while True:
@@ -343,7 +377,7 @@ class MemorySearch(MemoryLevels):
     # -- the end of a level
 
     def _end_level(self, level: int) -> StopCause | None:
-        """Handles the events of the level, and starts the next one.
+        """Handles the events of the level that has been expanded, and starts the next one.
 
         Returns what stopped the search, or None.
         """
@@ -361,6 +395,7 @@ class MemorySearch(MemoryLevels):
             return StopCause.DONE
         part = self.partition
         part.put(END=part.count, DEPTH=level + 1)
+        # A checkpoint needs the counters as they were between two levels.
         part.level_counters[:] = part.counters
         last = level + 1 == self.limits.max_depth
         self._save()
@@ -368,6 +403,8 @@ class MemorySearch(MemoryLevels):
 
     def _collect_events(self, level: int) -> None:
         """Turns the events that the kernels recorded in `level` into events and witnesses."""
+        # An index names one event, such as the violation of one invariant. Each worker gives the id
+        # of at most one state for it.
         by_index: dict[int, list[int]] = {}
         for worker in self._workers:
             for index, state in worker.take_events().items():
@@ -377,7 +414,7 @@ class MemorySearch(MemoryLevels):
         self.partition.put(WANT=self._findings.want)
 
     def _choose_state(self, states: list[int]) -> int:
-        """The one to report, of the states in which the threads have found the same event."""
+        """Returns, of these ids, that of the state with the least row."""
         return min(states, key=lambda state: self.row(state).tolist())
 
     # -- slices and rounds: each returns LEVEL_DONE (the level is finished), BUDGET_SPENT (it is
@@ -433,6 +470,7 @@ class MemorySearch(MemoryLevels):
         It returns at the end of the level LAST, and before one that has WIDE_LEVEL states.
         """
         part = self.partition
+        # With an event to handle or a checkpoint due, the kernel must stop after this level.
         has_event = any(worker.has_event for worker in self._workers)
         must_return = has_event or (self._checkpoint and self._checkpoint.due())
         part.put(LAST=part.depth if must_return else self._last_level)
@@ -455,6 +493,8 @@ class MemorySearch(MemoryLevels):
     # -- reading the states
 
     def _scan(self, function: Callable[[Iterable[Rows]], T]) -> list[T]:
+        """Splits the rows among the threads, and returns the result of `function` for each
+        share."""
         part = self.partition
         shares = part.pool.split(range(part.count), SCANNED_ROWS)
         return part.pool.map(function, map(part.arena.read_pieces, shares))
@@ -484,13 +524,15 @@ class MemorySearch(MemoryLevels):
         """
         depth = self.depth_of(state_id)
         first = min(depth, narrow_levels(self.finished_levels))
+        # The path is built backwards, so `path[depth - first]` is the state at the depth `first`.
         path = []
         with self.halting() if depth > first else nullcontext():
             for level in reversed(range(first, depth)):
                 path.append(self.row(state_id))
                 state_id = self._find_least_predecessor(state_id, level)
         path.extend(self.follow_parents(state_id)[::-1])
-        self._halt.clear()  # a replay needs `canonical` to run, also after a limit
+        # Replaying the path needs the compiled function `canonical`, which must run after a limit.
+        self._halt.clear()
         if self.carried_states and self._ends[min(first, len(self._ends) - 1)] <= MAX_RETRACED:
             # These parents come from the earlier search, which had another layout and so another
             # order of states.
@@ -512,7 +554,8 @@ class MemorySearch(MemoryLevels):
             for rows in part.arena.read_pieces(share):
                 least = self.row(best)
                 arguments = address_of(rows), len(rows), address_of(target), address_of(least)
-                # -2 means that the buffer for successors is too small.
+                # The kernel returns the index in `rows` of a predecessor that improves on `least`,
+                # or a negative number. -2 means that the buffer for successors is too small.
                 while (position := KERNELS.least_predecessor(worker.p, *arguments)) == -2:
                     if not worker.enlarge_within(self.memory // 2):
                         break
@@ -521,6 +564,7 @@ class MemorySearch(MemoryLevels):
                 first += len(rows)
             return best
 
+        # The range has the ids of the level: from the end of the previous one to its own end.
         shares = part.pool.split(range(*[0, *self._ends][level : level + 2]), PARALLEL_LEVEL)
         workers = self._rounds.take_workers(self.kernel, len(shares))
         return self._choose_state(part.pool.map(scan, workers, shares))

@@ -11,6 +11,10 @@ range over a set, so everything else is translated:
 
 A `for` over a sequence q ranges over its indices, and x stands for `q[i]`. So duplicates count.
 Names that unpack a tuple likewise stand for its components.
+
+In this file the module `s` is the untyped syntax, in which a *generator* is one `for x in S if c`.
+`checker.expr` types a subexpression. Errors are reported and not raised: the faulty expression gets
+the type `Unknown`, for which no further error is reported.
 """
 
 from __future__ import annotations
@@ -38,7 +42,11 @@ RANGES = ("range", "span", "indices")
 
 @dataclass
 class ComprehensionLoop:
-    """A typed `for` of a comprehension."""
+    """A typed `for` of a comprehension.
+
+    For `for x in q` over a sequence, `name` is a fresh index and `domain` is `indices(q)`. If q
+    must be evaluated only once, `wrap` puts `let sequence_name = q` around the loop.
+    """
 
     name: str  # the bound name
     domain: ir.Expr
@@ -123,6 +131,7 @@ def fold_generators(
     # values are collected first.
     if rest and kind != "sum":
         values = collect_set(checker, generators, body, at)
+        # The name `_` is a dummy that only carries the type of the values to the check.
         _check_operand(checker, kind, ir.Local(element(values.type), "_"), body)
         return ir.Apply(element(values.type), f"{kind}set", (values,), span=at)
     with _generator_scope(checker, g) as loop:
@@ -169,7 +178,11 @@ def _generator_scope(checker: TypeChecker, g: s.Generator) -> Iterator[Comprehen
 def _make_loop(
     checker: TypeChecker, items: s.Expr, first: s.Ident
 ) -> tuple[ComprehensionLoop, ir.Expr]:
-    """Returns a loop over a set or sequence, and the expression for its current element."""
+    """Returns a loop over a set or sequence, and the expression for its current element.
+
+    `first` is the first name of the `for`. It gives the bound name its location and, over a set,
+    its spelling. No name is brought into scope here.
+    """
     collection = checker.expr(items)
     if isinstance(collection.type, types.Seq):
         sequence = collection
@@ -232,6 +245,8 @@ def check_map_comprehension(checker: TypeChecker, e: s.Mapping) -> ir.Expr:
     The IR binds one name, the key. Several names stand for the components of that tuple.
     """
     parts = list[types.Type]()
+    # `total` stays true while each domain is a whole type, which the IR writes as the operator
+    # "all". Otherwise the rest is still checked for errors, but the result is a placeholder.
     total = True
     names = [n for g in e.generators for n in g.names]
     for g in e.generators:
@@ -271,6 +286,7 @@ def _check_keys(checker: TypeChecker, e: s.Expr) -> ir.Expr:
     ):
         return domain
     low, high = domain.args
+    # "span" includes its upper bound, as a range type does, but "range" does not.
     if domain.op == "range":
         high = ir.Apply(types.INT, "sub", (high, ir.Const(types.INT, 1)), span=high.span)
     t = types.Int(_range_bound(low), _range_bound(high))
@@ -318,5 +334,6 @@ def _check_key(checker: TypeChecker, key: s.Expr, names: list[s.Ident]) -> None:
             expected,
         )
         return
+    # The key is not typed as an expression, so its uses of the names are recorded here.
     for x, n in zip(items, names, strict=True):
         checker.names.uses.refer(x.place, n.span)
