@@ -12,6 +12,11 @@ one false query can keep the solver busy for a minute, and a missing lemma often
 The stages are those of `Attempt` in induction.py: `encode` builds the queries, `solve` asks them,
 `explain` looks for a counterexample, and `settle` corrects the answers by what was confirmed.
 
+All of them work by changing the `Proof`. The solver's answers go to `proof.answered`. The methods
+of `CtiSearch` add each query that a finite instance refutes to `proof.confirmed`, and store a CTI
+in `proof.cti`. `proof.counterexample` is a real one, from an initial state. `settings.end` is the
+deadline, or None, and `proof.stopped` says that a limit has cut a stage short.
+
 Invariant: the final answer "refuted" means that there is a counterexample at the reported sizes. If
 no finite instance confirms a model of the solver, the answer is "unknown".
 """
@@ -58,8 +63,8 @@ from spectrace.proofs.smt.unbounded.small import Small
 from spectrace.proofs.smt.unbounded.theories.defaults import assume_default_thresholds
 
 TIMEOUT = 10.0  # seconds for one attempt at a query
-# An undecided query may yet be proved. So the configured size then gets only these seconds, or this
-# share of the time that has passed.
+# An undecided query may yet be proved. So during `solve`, a search at the configured size gets only
+# these seconds, or this share of the time since the last such search if that is more.
 QUICK_SECONDS = 2.0
 QUICK_SHARE = 0.15
 SOLVER_SHARE = 0.6  # of a time limit; then the solver pauses for a look at the configured size
@@ -89,6 +94,11 @@ class UnboundedAttempt(Attempt):
         self.last_search = perf_counter()
 
     def solve(self) -> None:
+        """Asks the queries that have no answer yet. It runs again when a stopped proof is resumed.
+
+        Errors in initial values come first, then whether there is an initial state at all. Once the
+        configured size has refuted a query, the remaining ones get only a quick try.
+        """
         self.encoded.end = self.proof.settings.end
         if self.encoded.small is not None:
             self.encoded.small.end = self.proof.settings.end
@@ -108,8 +118,11 @@ class UnboundedAttempt(Attempt):
     def _prove_easy_invariants(self) -> None:
         """Tries quick queries on the invariants that nothing has been asked about.
 
-        If they are the parts of an inductive invariant, few are implied by the others. To find that
-        out may take far longer than to prove that they are preserved.
+        An invariant needs no queries for the actions if the others imply it, so `ask_all` asks that
+        first. But if they are the parts of an inductive invariant, few are implied, and to find
+        that out may take far longer than to prove that they are preserved. So if a quick try leaves
+        the implication undecided, the actions are tried. If all preserve the invariant, the
+        undecided answer is recorded, and `ask_all` does not ask again.
         """
         proof = self.proof
         asked = {answer.query.target for answer in proof.answered}
@@ -118,19 +131,24 @@ class UnboundedAttempt(Attempt):
             for action in proof.plan.actions if answers[0].status == "unknown" else ():
                 answers.append(self.encoded.ask_quickly(Query(PRESERVED, name, action)))
                 if answers[-1].status != "proved":
-                    # The first and the last are not proved. `ask_all` gives them more time.
+                    # Drop the undecided implication and this action's answer, so that `ask_all`
+                    # asks them again with more time.
                     answers = answers[1:-1]
                     break
             proof.answered += answers
 
     def _refute(self, query: Query) -> None:
-        """Raises _Refuted if the configured size refutes an undecided query."""
-        # The finite instance would cost too much, or the proof relies on the order in fifo channels
-        # (see `explain`).
+        """Raises _Refuted if the configured size refutes a query that the solver left undecided.
+
+        It also asks the first query for which the solver has found a model.
+        """
+        # A finite instance is too slow for a spec that `is_large` (it has integers and hints). And
+        # it is of no use if the proof relies on the order in fifo channels (see `explain`).
         is_unfit = self.encoded.is_large or self.encoded.keeps_order
         if is_unfit or not self.refutes_early or query.kind in (START, POSSIBLE):
             return
         seconds = max(QUICK_SECONDS, QUICK_SHARE * (perf_counter() - self.last_search))
+        # The block ends quietly after `seconds`, or after half of the remaining time.
         with self.search.within(seconds, 1 / 2):
             refuted = [x.query for x in self.proof.status("refuted") if x.query.kind != START]
             self.search.ask(self.search.configured, [*refuted[:1], query])
@@ -155,8 +173,8 @@ class UnboundedAttempt(Attempt):
 
     def _ask_cheapest(self) -> None:
         """Looks for a CTI in the small instance that is encoded, then at the configured size."""
-        # `induction` is a cached property that can take long to compute, so it is used only if it
-        # is there already.
+        # `small.induction` is the encoding of the small instance. It is a cached property that can
+        # take long to compute, so it is used only if it is there already.
         guide = vars(self.encoded.small).get("induction")
         if guide and self.proof.status("refuted") and not self.proof.confirmed:
             with self.search.within(SECONDS, 1 / 4):
@@ -167,7 +185,9 @@ class UnboundedAttempt(Attempt):
     def explain(self) -> None:
         """Looks for a CTI of an unproved query, and then for a real counterexample.
 
-        The fractions are the shares of the remaining time that each search may take.
+        The search for a CTI tries small instances briefly, then the configured size, and then, if
+        there is still no CTI and more time could help, small instances again. The fractions are the
+        shares of the remaining time that each search may take.
         """
         proof = self.proof
         if not self.search.list_open():
@@ -181,7 +201,9 @@ class UnboundedAttempt(Attempt):
             if not (proof.cti or is_finished):
                 self.search.ask_small(self.small_seconds, 2 / 3)
         settings = proof.settings
-        if proof.cti and settings.end:  # the other half is for sampling, which gives the hint
+        # Half of the remaining time is kept for sampling reachable states, from which the report
+        # tells which values of the CTI are suspect.
+        if proof.cti and settings.end:
             settings = replace(settings, end=(perf_counter() + settings.end) / 2)
         if proof.cti:
             examine_counterexample(proof, settings)
@@ -253,6 +275,7 @@ def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     settings = replace(settings, timeout=settings.timeout or TIMEOUT, deadlock=False)
     decl = instance.model.instances.get(instance.name, InstanceDecl(instance.name))
     encoded = encode(instance.model, decl, find_switches(instance))
+    # `good` has the formula of each lemma and invariant, whose weight is the length of its text.
     weights = {name: len(formula.pos.sexpr()) for name, formula in encoded.good.items()}
     encoded.small = Small(instance, encoded.steps, weights, settings.end)
     encoded.end = settings.end

@@ -4,6 +4,10 @@
 ids of messages connect a receipt to the step that sent it. The spec is not needed, as the lines
 name their actions, messages and changed variables.
 
+The field `event` says what a line is. "run" is a header with the nodes, and no step. "step" is an
+action of a node, with the message that it `received`, those that it `sent`, and its `state`.
+"invoke" and "return" are a client's request and its reply. The others are starts and faults.
+
 Records come from files and may be invalid, so any field may have any JSON type.
 """
 
@@ -42,10 +46,15 @@ class RecordDiagramBuilder:
         self.nodes: list[str] = []
         self.step_count = 0
         self.steps: deque[DrawnStep] = deque()
-        self.first_values: dict[str, str] = {}  # before the steps that are kept
+        # Both have the text of each variable's value by a path such as `term[n1]`: before the steps
+        # that are kept, and after the last one.
+        self.first_values: dict[str, str] = {}
         self.current_values: dict[str, str] = {}
-        self.messages: dict[str, TakenMessage] = {}  # by id
-        self.request_steps: dict[tuple[str, str], int] = {}  # by client and request number
+        # The messages sent so far, by id. `at` is the number of the sending step, counted from 1
+        # over the whole record.
+        self.messages: dict[str, TakenMessage] = {}
+        # The number of the step that made each request, by client and request number.
+        self.request_steps: dict[tuple[str, str], int] = {}
 
     def add_line(self, line: RecordLine) -> None:
         """Adds the step that a line describes."""
@@ -59,7 +68,11 @@ class RecordDiagramBuilder:
             self.first_values |= {change.path: change.new for change in dropped.changes}
 
     def build(self, **fields: Any) -> Diagram:
-        """Builds the diagram of the steps that were kept, numbered from 1."""
+        """Builds the diagram of the steps that were kept, numbered from 1.
+
+        fields: further fields of the `Diagram`. If `wrong` is set, the last step is marked as the
+        failure.
+        """
         dropped = self.step_count - len(self.steps)
         steps = [replace(step, event=_renumber(step.event, dropped)) for step in self.steps]
         return Diagram(
@@ -123,6 +136,7 @@ class RecordDiagramBuilder:
             label = f"{node} receives {taken.text} from {taken.sender}"
             arguments = ""  # the diagram shows those of the message
         elif isinstance(cause, list) and len(cause) == 2:
+            # The cause [client, number] is a request, which is drawn as a message from that client.
             client, number = map(str, cause)
             taken = TakenMessage(action, client, node, self.request_steps.get((client, number)))
 
@@ -161,7 +175,10 @@ class RecordDiagramBuilder:
 
 
 def _renumber(event: TraceEvent, dropped: int) -> TraceEvent:
-    """Adjusts the step that sent an event's message, after the first steps were dropped."""
+    """Adjusts the number of the step that sent an event's message to the steps that are kept.
+
+    It becomes None if that step is among the first `dropped` ones.
+    """
     if event.message is None or event.message.at is None:
         return event
     sent_at = event.message.at - dropped

@@ -4,6 +4,10 @@ It keeps the texts of the open files, and publishes their errors when typing pau
 have all features, through `Specs`. TLA+ modules have only errors, an outline and definitions
 (tla.py). A code lens above each instance of a spec starts a check, and shows its verdict
 (verdicts.py).
+
+The editor names a file by its URI, while all tables here but `published` use its resolved path.
+`path` and `uri` convert between them. A `Document` is the analysed text of a `.spec` file, which
+`Specs` caches, and a name in it is given by its `Span`.
 """
 
 from __future__ import annotations
@@ -134,6 +138,8 @@ class SpecServer(LanguageServer):
         if path in self.tla_texts:
             self._diagnose_tla(path)
             return
+        # `collect_texts` has a spec's own text, and those that it imports or refines, also
+        # indirectly. So `path` is among its dependents, and is sorted first.
         dependents = [name for name in self.specs.texts if path in self.specs.collect_texts(name)]
         for name in sorted(dependents, key=lambda name: name != path):
             diagnostics = self._list_diagnostics(self.specs.document(name))
@@ -145,7 +151,7 @@ class SpecServer(LanguageServer):
         Any module that mentions its name counts as importing it, also indirectly.
         """
         texts = self.tla_texts
-        importers = [path]
+        importers = [path]  # a work list: the loop also visits those that it appends
         for name in importers:
             word = re.compile(rf"\b{re.escape(Path(name).stem)}\b")
             importers += [x for x in texts if x not in importers and word.search(texts[x])]
@@ -164,6 +170,7 @@ class SpecServer(LanguageServer):
             return None
         if method not in (lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL, lsp.TEXT_DOCUMENT_DEFINITION):
             return None
+        # The document is analysed only along with its diagnostics, so pending ones are run now.
         if handle := self.pending_diagnostics.get(path):
             handle.cancel()
             self.diagnose(path)
@@ -172,6 +179,8 @@ class SpecServer(LanguageServer):
             return document.list_symbols()
         if (found := document.find_definition(params.position)) is None:
             return None
+        # The definition may be in a module that is not open and has no document. `to_range` needs
+        # only the `places` of one.
         target = SimpleNamespace(
             places=PositionConverter(found.source.text, self.specs.encoding, is_verbatim=True)
         )
@@ -261,7 +270,10 @@ def register_handlers(server: SpecServer) -> None:
     specs = server.specs
 
     def request(method: str, *options: Any) -> Callable[[Handler], Handler]:
-        """Registers the handler of a request about a `.spec` file."""
+        """Registers the handler of a request about a `.spec` file.
+
+        For a TLA+ module, the request goes to `answer_for_tla` instead.
+        """
 
         def register(handler: Handler) -> Handler:
             def dispatch(params: Any) -> Any:
@@ -326,6 +338,7 @@ def register_handlers(server: SpecServer) -> None:
     def definition(params: lsp.DefinitionParams) -> lsp.Location | None:
         document, name = server.find_name(params)
         origin = specs.origin(document, name) if name else None
+        # `origin` is the document and span of the name's declaration, perhaps in another file.
         return lsp.Location(server.uri(origin[0].path), to_range(*origin)) if origin else None
 
     @request(lsp.TEXT_DOCUMENT_REFERENCES)

@@ -9,10 +9,22 @@ mistake, and gives them a warning with a specific remedy. There are three kinds:
     {"op": "dequeue", "arg": "jobs"}               an argument that the object's action lacks
     {"op": "get", "key": 1, "table": "users"}      a part of the key: two tables count as one
 
-Nothing here changes a verdict. In the code, `kind(f)` is "r", "w", "append", "cas" or "txn" for the
-operations of a key-value store, and `at` and `done` are the lines of a call and of its reply.
-`given` is the argument, and `answer` the result, which is `explicit` if a field such as `result`
-had it. `parameters` names what the object's action has used, with "result" if that was compared.
+Nothing here changes a verdict: `doubt` makes an entry of the report's `not_checked` that is also a
+warning. The *object* is the sequential model that the history is checked against, such as a queue,
+and it has an *action* for each operation. The code uses these parts of a `ClientOperation`:
+
+    f, title     its name, and that name as the history writes it. `kind(f)` is "r", "w", "append",
+                 "cas" or "txn" for the operations of a key-value store, and else None
+    at, done     the lines of the call and of the reply, which may be the same line
+    known        it has a reply that says that it took effect; `ret` is NEVER otherwise
+    given        the argument
+    answer       the result. It is `explicit` if a field such as `result` had it, and `envelope` is
+                 the JSON object from which it was taken, if any
+    parameters   what its action has used, with "result" if that was compared
+
+The constants of `fields` are groups of synonymous field names: KEYS (`key`, `path`), NAMES (`f`,
+`op`), ANSWERS (`result`, `output`), CHANGED (`applied`, `success`), OUTCOMES (`type`, `status`) and
+ERRORS. OTHER_FIELDS has all these and the names of arguments. The outcome "info" means unknown.
 """
 
 from __future__ import annotations
@@ -36,14 +48,14 @@ from spectrace.histories.objects.transactions import from_micro_operations, kind
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.look_alikes import is_same
 
-# names that suggest a result, and an outcome
+# A field whose name matches REPLY may hold a result, and one that matches STATUS an outcome.
 REPLY = re.compile(r"(res|resp|results|ret|retval|returns?|rv|out|got|reads?|observed)$")
 STATUS = re.compile(r"(^|_)(status|code)$")
 # fields that tell keys of the same name apart
 SCOPES = ("table", "bucket", "namespace", "collection", "database", "db", "tenant", "topic")
 # fields that say where an operation ran, and not what it was about
 PLACES = ("node", "host", "server", "replica", "region", "leader", "pid", "level", "logger", "term")
-# fields whose names rule out that they hold a reply, and a key
+# These fields are never suspected of holding a reply, and those in WITHOUT_KEY of holding a key.
 WITHOUT_REPLY = {*fields.NAMES, *fields.CLIENTS, *fields.CALL_IDS, *fields.STAMPS, *PLACES}
 WITHOUT_REPLY |= {"type", "ok", "index", "number"}
 WITHOUT_KEY = {*fields.KNOWN, *fields.OTHER_FIELDS, *PLACES, "ok", "index", "number"}
@@ -66,6 +78,8 @@ def list_unread_fields(history: History, verdict: str) -> Iterator[NotChecked]:
                     item = Unchecked.RESULT, operation.title
                 yield doubt(*item, what, remedy, results.place_of(operation))
                 break
+    # The operations of a key-value store are left out; `_list_unread_keys` covers the arguments of
+    # reads. The reversal keeps the first operation of each name.
     others = select_named(operations, lambda f: not kind(f))  # reads have a warning of their own
     unread_by_name = {op.f: op for op in filter(has_unread_argument, reversed(others))}
     for unread in unread_by_name.values():
@@ -79,7 +93,13 @@ def list_unread_fields(history: History, verdict: str) -> Iterator[NotChecked]:
 def _list_unused(
     operations: list[ClientOperation], replies: Columns, name: str
 ) -> list[tuple[ClientOperation, Any]]:
-    """The values of a field, without those that are plainly the key, the argument or the result."""
+    """Returns the operations whose replies have a value in the field `name`, each with that value.
+
+    This is a quick filter before `_is_unread`. It drops a key field if the operation has a key, and
+    a value that is the operation's result if that was compared or only repeats the argument.
+
+    replies: the reply lines of `operations`, in the same order.
+    """
     pairs = zip(operations, replies.first([name]), strict=True)
     if name in fields.KEYS:
         return [(op, x) for op, x in pairs if op.key is None and x is not None]
@@ -101,6 +121,7 @@ def has_unread_argument(operation: ClientOperation) -> bool:
         return False
     if "process" in operation.parameters:  # `acquire` may name its own client, or give a flag
         return not (type(operation.given) is bool or is_same(operation.given, operation.process))
+    # An argument that equals the checked result is no news: one `value` may serve as both.
     return "result" not in operation.parameters or not is_same(operation.given, operation.answer)
 
 
@@ -120,9 +141,10 @@ def _is_answer(name: str, operation: ClientOperation) -> bool:
 
 
 def _is_unread(operation: ClientOperation, name: str, has_values: bool) -> bool:
-    """Does a field of a reply say something that the check has not used?
+    """Returns whether the field `name` of a reply says something that the check has not used.
 
-    `has_values`: some reads return values, so the field with those is known.
+    has_values: some read in the history has a result, so the field that holds results has been
+    recognised.
     """
     assert operation.done is not None
     value = operation.done.data[name]
@@ -174,11 +196,15 @@ def _has_unchecked_result(operation: ClientOperation, reply: dict[str, Any]) -> 
     ):
         if not isinstance(answer, list):  # a failure in another form than a number is an error
             return type(answer) is int and not only_acknowledges(answer)
+        # A reply that lists micro-operations, such as [["w", "x", 1]], raises no doubt. Any other
+        # list has one result for each step (kind, key, value), and that of a write must only
+        # acknowledge it.
         steps = () if from_micro_operations(answer) else zip(txn.steps, answer)
         return any(k != "r" and not only_acknowledges(x, value) for (k, _, value), x in steps)
     if operation.explicit:
         return not only_acknowledges(operation.envelope or answer, given)
-    # Jepsen's reply repeats the value, so another one contradicts the call.
+    # In Jepsen's format, which has the field `f`, the reply to a write repeats its value. So a
+    # different value contradicts the call.
     is_write = kind(operation.f) in ("w", "append")
     return is_write and "f" in reply and answer is not None and not results.is_echo(operation)
 
@@ -213,8 +239,10 @@ def _list_unread_keys(
         yield doubt(Unchecked.ARGUMENT, "key", what, place=keyless[0].at.place)
     names = all_names.intersection((*fields.KEYS, *SCOPES)) if has_keys else all_names
     names = {name for name in names if any(name in op.at.data for op in operations)}
-    for synonyms in (fields.KEYS, fields.NAMES):  # only the first is read
+    # Of several synonyms, such as `key` and `path`, the first that occurs is read, and no suspect.
+    for synonyms in (fields.KEYS, fields.NAMES):
         names.discard(next((name for name in synonyms if name in names), ""))
+    # A `likely` field is suspect by its name. Any other is suspect only if its values recur.
     likely = names.intersection((*fields.KEYS, *SCOPES, *(() if has_keys else ["name"])))
     for name in sorted(likely if has_keys else likely | (names - WITHOUT_KEY)):
         values = [(op.key, op.at.data.get(name)) for op in operations if name not in op.parameters]

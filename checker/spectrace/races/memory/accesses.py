@@ -62,11 +62,14 @@ Access = tuple[Any, object, bool]
 WHOLE = object()  # the key that overlaps with every other one
 ORDER = object()  # the key for the order of a dict, which each new item changes
 CLASSES = object()  # owns the attributes of all classes, so that inheritance need not be followed
-UNKNOWN: Access = (object(), WHOLE, False)  # it cannot be attributed, and so is always a switch
-CLOCK: Access = (sys.modules["time"], WHOLE, True)  # it matters who reads the time first
+# An access whose object cannot be told. No conflict would show, so threads always switch before it.
+UNKNOWN: Access = (object(), WHOLE, False)
+# Reading the time counts as a write, since it matters which thread does so first.
+CLOCK: Access = (sys.modules["time"], WHOLE, True)
 TOO_LARGE: Access = (object(), WHOLE, False)  # stands for the objects beyond `MAX_NESTED`
 MAX_NESTED = 5_000  # objects that are followed from one operand
 PROCESS = types.ModuleType("process")  # owns the settings of the process and its descriptors
+# The native functions that write PROCESS. Others that may depend on it only read it.
 PROCESS_WRITERS = {
     *("chdir", "fchdir", "umask", "setlocale", "tzset", "dup2", "lseek"),
     # These are patched, but `partial(os.remove, path)` may have kept the original.
@@ -74,20 +77,23 @@ PROCESS_WRITERS = {
 }
 STREAMS = types.ModuleType("streams")  # owns what each descriptor has left to read
 
-# These are not traced: the scheduler is built on them, and switches at their locks and waits.
+# Code in these packages is not traced: the scheduler is built on them, and switches threads at
+# their locks and waits.
 MACHINERY = ("spectrace.", "threading.", "asyncio.", "selectors.", "concurrent.", "coverage.")
-# Their classes whose methods may take no lock, and so count as native code. So do the methods of
-# files and sockets, which spectrace has replaced: even to read from one changes it.
+# The methods of these classes are not traced and may take no lock, so a call counts as a write of
+# the whole object. Files and sockets are here since spectrace has replaced their methods, and even
+# reading from one changes it.
 UNTRACED = (
     *(threading.Thread, asyncio.AbstractEventLoop, asyncio.Queue, asyncio.Event, asyncio.Lock),
     *(io.TextIOWrapper, io.BufferedReader, io.BufferedWriter, io.BufferedRandom, io.FileIO),
     socket.socket,
 )
-# Their methods take a lock, but their attributes, such as `Barrier.broken`, are read without it.
+# The methods of these classes take a lock. But their attributes, such as `Barrier.broken`, are read
+# without it, so such an access is UNKNOWN.
 SYNCHRONISED = (threading.Barrier, threading.Semaphore, threading.Event, Executor, Future)
 SCALARS = frozenset({str, int, float, bool, bytes, type(None)})
 CONTAINERS = (dict, list, set, deque, bytearray)
-# Their contents never change, or each thread has its own.
+# The contents of these classes' instances never change, or each thread has its own.
 CONSTANTS: tuple[Any, ...] = (
     *(*SCALARS, complex, range, slice, frozenset, type, BaseException, re.Pattern, re.Match),
     *(datetime.date, datetime.time, datetime.timedelta, datetime.tzinfo, decimal.Decimal),
@@ -109,23 +115,25 @@ READING_METHODS = {
     *("difference", "issubset", "issuperset", "isdisjoint", "__contains__", "__len__"),
     *("__getitem__", "__iter__"),
 }
+# These methods touch only the item that their first argument names.
 KEYED_METHODS = {"get", "pop", "setdefault", "__getitem__", "__setitem__"}
+# These methods compare their argument with the elements of the container.
 SEARCHING_METHODS = {"index", "count", "remove", "__contains__"}
 # The methods of constants and containers that look into the elements of their arguments.
 DEEP_METHODS = {"format", "format_map", "from_iterable", "join"}
 ATTRIBUTE_READERS = {"getattr", "hasattr", "__getattribute__"}
 ATTRIBUTE_WRITERS = {"setattr", "delattr", "__setattr__", "__delattr__"}
-# They look into no argument, and depend on nothing that another thread can change.
+# These functions look into no argument, and depend on nothing that another thread can change.
 INERT_FUNCTIONS = {
     *(isinstance, issubclass, id, type, callable, super, vars, threading.get_ident),
     *(os.fspath, os.getpid, sys.exc_info, sys.exception, sys.intern, sys._getframe),
     *(vars(abc)["_abc_instancecheck"], contextvars.copy_context),
 }
-# They look at their arguments, but not into the elements of those.
+# These functions look at their arguments, but not into the elements of those.
 SHALLOW_FUNCTIONS = {len, iter, next, hash}
-# Their functions only read their arguments.
+# The functions of these modules only read their arguments.
 PURE_MODULES = {"builtins", "math", "_abc", "_json", "_codecs", "binascii", "_hashlib", "_asyncio"}
-# Their functions may change their arguments, but nothing else.
+# The functions of these modules may change their arguments, but nothing else.
 STATELESS_MODULES = {
     "_operator",
     "_heapq",
@@ -155,7 +163,9 @@ class Nature(Enum):
 
 
 CONSTANT, INSTANCE, TUPLE, CONTAINER, VIEW, ITERATOR, NATIVE = Nature  # globals are faster
-_natures: dict[int, tuple[Nature, type]] = {}  # by id, since a metaclass may define `==`
+# The nature of each class, by its id, since a metaclass may define `==`. The entry also holds the
+# class, so that the id cannot be reused.
+_natures: dict[int, tuple[Nature, type]] = {}
 
 
 def forget_classes() -> None:
@@ -189,7 +199,11 @@ def _classify(kind: type) -> Nature:
 
 @lru_cache(maxsize=1_000)
 def _find_library(module: str) -> object:
-    """Returns the package that stands for the state which a native module's objects may share."""
+    """Returns the package that stands for the state which a native module's objects may share.
+
+    Returns None if the module is no extension, or one that is known to share nothing. Callers then
+    take the object itself as the owner of its state.
+    """
     name = "mmap" if module == "mmap" else find_extension(str(module))
     return sys.modules.get(name) if name and name not in PURE_EXTENSIONS else None
 
@@ -214,6 +228,8 @@ def sketch_value(access: Access) -> object:
     words are kept, since they may name a state. Times and ids would never repeat.
     """
     value, key, _ = access
+    # Get from the accessed object to the value in it. WHOLE serves as a marker for an empty cell or
+    # a missing key.
     if type(value) is types.CellType:
         value = next(iter(gc.get_referents(value)), WHOLE)
     elif issubclass(type(value), dict) and key is not WHOLE:
@@ -232,7 +248,8 @@ def touch_attribute(owner: Any, name: str, writes: bool) -> list[Access]:
     nature = _find_nature(owner)
     if nature is not INSTANCE:
         if issubclass(kind, type):
-            # A write is also seen by whoever reads `vars(owner)`.
+            # A write is also seen by whoever reads `vars(owner)`. That is a proxy, and its referent
+            # is the real dict of the class.
             dicts = gc.get_referents(vars(type)["__dict__"].__get__(owner)) if writes else []
             return [(each, name, writes) for each in (CLASSES, *dicts)]
         if kind in SCALARS or kind in CONTAINERS:
@@ -240,12 +257,15 @@ def touch_attribute(owner: Any, name: str, writes: bool) -> list[Access]:
         if issubclass(kind, threading.local):
             return [(CLASSES, name, False)]
         if kind in weakref.ProxyTypes:
+            # A weak proxy hides its target, but a method that is fetched through it is bound to
+            # that.
             with suppress(ReferenceError, AttributeError):
                 return [UNKNOWN, *touch_attribute(owner.__repr__.__self__, name, writes)]
     attributes = _find_attributes(owner)
     accesses: list[Access] = [
         (attributes, WHOLE if writes and name in ("__dict__", "__class__") else name, writes)
     ]
+    # A name that the instance lacks is looked up in its class.
     if not writes and not (type(attributes) is dict and name in attributes):
         accesses.append((CLASSES, name, False))
     if issubclass(kind, UNTRACED) and type(getattr(kind, name, None)) is property:
@@ -271,6 +291,7 @@ def touch_item(owner: Any, key: object, writes: bool) -> list[Access]:
         return [(owner, weakref.ref(key()), may_add)]
     if type(key) not in SCALARS:  # to compare it could run any code
         return [(owner, WHOLE, may_add)]
+    # Two threads that add different keys conflict by ORDER, since iteration shows who was first.
     if may_add and not dict.__contains__(owner, key):
         return [(owner, key, True), (owner, ORDER, True)]
     return [(owner, key, writes)]
@@ -296,7 +317,12 @@ def touch_by_search(container: Any, wanted: Any) -> list[Access]:
 def touch_contents(
     values: Sequence[Any], writes: bool = False, deep: bool = False, fields: bool = False
 ) -> list[Access]:
-    """The accesses of native code that uses these values.
+    """Returns the accesses of native code that uses these values.
+
+    By default it reads each container, advances each iterator, and reads the sources of views and
+    iterators. Further objects are found by `gc.get_referents`, which runs none of their code, and
+    are appended to the list `todo`. For `rows = [shop]`, it reads `rows`; with `deep` also
+    `vars(shop)`; and with `fields` too, the list `shop.orders`.
 
     writes: it changes the values themselves, but not what they contain.
     deep: it also reads their elements, at any depth, and the attributes of the objects among them.
@@ -332,6 +358,7 @@ def touch_contents(
                 accesses += touch_contents([value.obj], is_written)
         elif nature is NATIVE:
             accesses.append((_find_library(kind.__module__) or value, WHOLE, is_written))
+            # It may call a native method that it keeps, as a `csv.writer` calls `file.write`.
             if is_written or kind is partial:
                 todo += [part for part in gc.get_referents(value) if type(part) in BOUND]
         # The value's own access is noted. Now queue what native code reaches through it.
@@ -374,7 +401,10 @@ def _may_change_argument(function: Any) -> bool:
 
 
 def _touch_pairs(kind: type, arguments: Sequence[Any]) -> list[Access]:
-    """The rows that `dict(rows)` or `update(rows)` reads, if `kind` is a class of dicts."""
+    """Returns the reads of the lists [key, value] in `dict(rows)` or `update(rows)`.
+
+    kind: the class that is called, or whose method is. Only a class of dicts looks into the rows.
+    """
     if not issubclass(kind, dict) or not arguments or issubclass(type(arguments[0]), dict):
         return []
     sources = [arguments[0], *(owner for owner, _, _ in touch_contents(arguments[:1]))]
@@ -430,7 +460,12 @@ def touch_by_call(function: Any, arguments: Sequence[Any]) -> list[Access]:
 
 
 def _touch_by_method(owner: Any, name: str, arguments: Sequence[Any]) -> list[Access]:
-    """Returns the accesses of the native method `name` of `owner`."""
+    """Returns the accesses of the native method `name` of `owner`.
+
+    Methods that stand for an attribute access or another call come first. Then come those of
+    containers, whose effects the tables give. Any other method is taken to write its object, if
+    that can change, and to read its arguments.
+    """
     if arguments and (name in ATTRIBUTE_READERS or name in ATTRIBUTE_WRITERS):
         if not issubclass(type(arguments[0]), str):
             return []
@@ -458,7 +493,8 @@ def _touch_by_method(owner: Any, name: str, arguments: Sequence[Any]) -> list[Ac
         own.append((PROCESS, WHOLE, False))  # the time zone and the locale
     writes_argument = name.endswith("into") or type(owner) is methodcaller  # as `readinto` does
     deep = nature is not CONSTANT or name in DEEP_METHODS
-    # These keep or pass on their arguments, as a future, a queue and `lru_cache` do.
+    # The classes of these modules only keep or pass on their arguments, as a future, a queue and
+    # `lru_cache` do. So the attributes of the arguments are not followed.
     is_carrier = type(owner).__module__ in ("builtins", "_asyncio", "_queue", "functools")
     fields = nature is NATIVE and not is_carrier
     return own + touch_contents(arguments, writes_argument, deep, fields)

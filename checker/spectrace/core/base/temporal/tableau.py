@@ -96,7 +96,14 @@ class Ending:
 
 
 class Tableau:
-    """The tableau of a formula in normal form. Nodes are numbered as they are first returned."""
+    """The tableau of a formula in negation normal form (normal_form.py), built on demand.
+
+    Nodes are numbered as `start` and `step` first return them. So a caller explores the product
+    with the state graph first, and then asks for the `endings`.
+
+    `start` consumes no position: the first letter is passed to `start`, which decides the atoms
+    outside temporal operators, and then again to `step`.
+    """
 
     def __init__(self, formula: Formula) -> None:
         self.formula = formula
@@ -110,6 +117,7 @@ class Tableau:
         self._node_numbers: dict[Obligations, int] = {}
         self._obligations: list[Formula] = []
         self._obligation_numbers: dict[Formula, int] = {}
+        # These two cache `_advance` and `_list_choices`, by the number of the obligation.
         self._progress: dict[tuple[int, Letter], list[Obligations]] = {}
         self._choices: dict[int, list[Choice]] = {}
 
@@ -134,6 +142,8 @@ class Tableau:
         nodes_by_ending: dict[Ending, list[int]] = {}
         known: dict[frozenset[Formula], Ending] = {}
         for node, obligations in enumerate(self.nodes):
+            # An obligation has no atom outside a temporal operator, so the proposition of each of
+            # its choices is TRUE, and only the constraints matter.
             choices: list[Choice] = [(TRUE, ())]
             for number in sorted(obligations):
                 if number not in self._choices:
@@ -153,7 +163,10 @@ class Tableau:
         return [self._node_numbers[obligations] for obligations in alternatives]
 
     def _postpone(self, formula: Formula, _: Letter) -> list[Obligations]:
-        """Makes a formula an obligation."""
+        """Returns the formula as the only obligation, and numbers it if it is new.
+
+        The unused letter lets it serve as `expand_temporal` in `_expand`.
+        """
         if formula not in self._obligation_numbers:
             self._obligation_numbers[formula] = len(self._obligations)
             self._obligations.append(formula)
@@ -176,7 +189,12 @@ class Tableau:
         letter: Letter,
         expand_temporal: Callable[[Formula, Letter], list[Obligations]],
     ) -> list[Obligations]:
-        """The disjunctive normal form of a formula whose outer atoms have these values."""
+        """Returns a formula as alternative sets of obligations, given the letter of this position.
+
+        The letter decides the atoms outside temporal operators, and `expand_temporal` gives the
+        alternatives for each temporal subformula. With `_postpone`, `a and ([]b or <>c)` gives
+        `[{[]b}, {<>c}]` if a is in the letter, and else `[]`.
+        """
         match formula:
             case Atom():
                 return NO_OBLIGATION if formula in letter else []
@@ -186,6 +204,8 @@ class Tableau:
                 parts = (self._expand(part, letter, expand_temporal) for part in formula.operands)
                 return reduce(_combine, parts, NO_OBLIGATION)
             # A disjunction that only the cycle decides stays one obligation, and so adds no nodes.
+            # FALSE is the empty `Or`, which `ignores_prefix` accepts, but it must give no
+            # alternative.
             case Or() if formula == FALSE or not ignores_prefix(formula):
                 parts = (self._expand(part, letter, expand_temporal) for part in formula.operands)
                 return _minimize([obligations for part in parts for obligations in part])
@@ -214,7 +234,10 @@ def _temporal_parts(formula: Formula) -> Iterator[Formula]:
 
 
 def _atoms_read(formula: Formula, within_temporal: bool) -> Iterator[Atom]:
-    """The atoms whose values in a stem can matter."""
+    """Yields the atoms whose values in a stem can matter.
+
+    within_temporal: also look inside `[]` and `<>`, except where only the cycle decides.
+    """
     if isinstance(formula, Atom):
         yield formula
     elif isinstance(formula, Not | And | Or) or (within_temporal and not ignores_prefix(formula)):
@@ -277,7 +300,12 @@ def _choose_both(first: list[Choice], second: list[Choice]) -> list[Choice]:
 
 
 def _choose_either(first: list[Choice], second: list[Choice]) -> list[Choice]:
-    """The choices for a disjunction, which may be true by another operand at each position."""
+    """Returns the choices for a disjunction: those of either operand, and mixed ones.
+
+    In a mixed choice, the first operand is true at some positions and the second at the others, so
+    it needs the constraints of both. It is useless if one proposition is TRUE, as that operand then
+    suffices everywhere.
+    """
     _check_size(len(first) * len(second))
     mixed = [
         (disjoin([left, right]), left_constraints + right_constraints)

@@ -5,7 +5,7 @@ There are no types to say whether `["n1"]` is a set or a sequence, of a string o
 it cannot simply be converted. Instead a plain value is a *pattern*, which stands for every TLA+
 value that could be written so. The *meanings* of a scalar are those values: "7" may be the number 7
 or the string, and null may be a model value such as `Nil`. In a pattern, `...` stands for anything;
-`Exactly` and `Entries` are patterns that the solver makes.
+`Exactly` and `Entries` occur in no log, but are built by callers such as inversion.py.
 
 `PlainReader` does three things with a pattern, which is called `given` throughout:
 
@@ -80,7 +80,11 @@ class Entries(dict[Value, Any]):
 
 
 class Pattern:
-    """A plain value that equals the values of the spec for which it stands."""
+    """A plain value wrapped so that `==` with a value of the spec says whether it stands for it.
+
+    `meanings` is a tuple for a JSON scalar, and None for anything else. The hash agrees only with
+    that of other patterns, so a pattern cannot be looked up in a set of the spec's values.
+    """
 
     __slots__ = ("_converted", "meanings", "plain", "reader")
 
@@ -198,19 +202,25 @@ class PlainReader:
         if type(given) is int and not (self._is_strict or self._translations):
             return (given, *self._name(str(given)))
         if isinstance(given, enum.Enum):
-            # The member may name a string or model value. Its value may also be a number.
+            # A member of an enum stands for the strings or model values of the model that it names,
+            # and for its value if that is a number or Boolean. If it names none, it is read as its
+            # value.
             name = _find_string(given, self._strings)
             others = [x for x in self.list_meanings(given.value) if type(x) in (int, Boolean)]
             texts = [name] if name else [x for x in self._strings if find_name(given, [x])]
             meanings = [x for name in sorted(texts) for x in self._name(name)]
             return (*meanings, *others) if texts else self.list_meanings(given.value)
+        # Any other scalar has up to two readings: `text`, as a string or model value, and
+        # `numbers`, as an integer or Boolean. The rest decides which count, and in what order.
         text = given if isinstance(given, str) else None
         if text is None and not self._is_strict:
             with suppress(ConversionError):
                 text = "null" if given is None else name_of(given)
         number = read_integer(given) if self._is_strict else read_whole_number(given)
         numbers = [boolean(given)] if is_bool(given) else [] if number is None else [number]
-        if text in self._translations:  # with "0" for Nil, a count of 0 is still a number
+        # A translation replaces the meanings of its own type, and those as a text. So if "0" is
+        # translated to Nil, 0 may still be the number.
+        if text in self._translations:
             meaning = self._translations[text]
             return (meaning, *(x for x in numbers if type(x) is not type(meaning)))
         if given is None and not self._is_strict:
@@ -238,7 +248,16 @@ class PlainReader:
     # ── comparing ──
 
     def matches(self, given: Any, value: Value, may_omit: bool = False) -> bool:
-        """Does a pattern stand for a value? `may_omit`: also without some fields of records.
+        """Returns whether a pattern stands for a value. The form of the value decides how:
+
+            a scalar     it is among the meanings of the pattern
+            a set        the elements pair up with those of the pattern, in any order
+            a sequence   a list matches item by item, or as pairs [position, item]
+            a function   the entries match by key (`align`), or a list has its pairs [key, value]
+
+        A sequence is also tried as a function if the pattern is no list.
+
+        may_omit: the pattern may lack fields of records, at any depth.
 
         Raises ConversionError for an ambiguous member of an enum.
         """
@@ -296,7 +315,10 @@ class PlainReader:
         return _can_pair(given, value, fits)
 
     def read_numbered(self, given: Any) -> list[Any]:
-        """The values of a function over 1..n that is logged as pairs; empty if it is none."""
+        """Returns the items of a sequence that is logged as pairs, or [] for any other pattern.
+
+        For example, `[[2, "b"], [1, "a"]]` gives `["a", "b"]`.
+        """
         entries = {}
         for pair in given if is_sequence(given) and not self._is_strict else ():
             if not is_sequence(pair) or len(pair) != 2 or pair[1] is ...:
@@ -355,7 +377,12 @@ class PlainReader:
     # ── finding values ──
 
     def convert(self, given: Any, like: Value = None) -> Value:
-        """The most likely value, if possible of the form of `like`. Raises ConversionError."""
+        """Returns the most likely value of a pattern. Raises ConversionError.
+
+        like: a value whose form the result should have, or None. For example, `[1, 2]` becomes a
+        set if `like` is one, and else a sequence. A part of `like` guides each part of the pattern:
+        the entry with the same key if the keys agree, and else its first one.
+        """
         if meanings := self.list_meanings(given):
             # A meaning that the user has given with `translate` wins over the type of `like`.
             if like is not None and meanings[0] not in self._translations.values():
@@ -392,7 +419,8 @@ class PlainReader:
             collection = list(islice(self._build(given, collection), MAX_OPEN_VALUES))
             if len(collection) == MAX_OPEN_VALUES:
                 raise OpenPattern
-        # Filter records by their scalar fields first, which is much faster than `matches`.
+        # Filter records by their scalar fields first, which is much faster than `matches`. This
+        # needs a key that can mean nothing but that string.
         for field, item in given.items() if type(given) is dict else ():
             if type(item) in JSON_SCALARS and self.list_meanings(field) == (field,):
                 allowed = (None, *self.list_meanings(item))  # None: it lacks the field
@@ -411,9 +439,11 @@ class PlainReader:
         `factors`, the set for its key. The caller filters the result.
         """
         match collection:
+            # Without a key that is a number, the entries are not those of a sequence.
             case sets.SequenceSet() if type(given) is Entries and int not in map(type, given):
                 return []
-            # The pattern gives nothing to build from: it is `...`, or leaves a length open.
+            # The pattern gives nothing to build from: it is `...`, or it has some `Entries` of a
+            # sequence and so leaves the length open.
             case _ if given is ... or (type(given), type(collection)) == (
                 Entries,
                 sets.SequenceSet,
@@ -425,6 +455,7 @@ class PlainReader:
                 return [x for part in collection.sets for x in self.select(given, part)]
             case sets.Filter():
                 return filter(collection.test, self.select(given, collection.base))
+            # A log may write a set as an object, such as `{"a": true}`.
             case sets.PowerSet() if type(given) is dict and self._list_members(given) is not None:
                 return self._build(self._list_members(given), collection)
             case sets.PowerSet() | sets.SequenceSet() if is_collection(given):
@@ -444,14 +475,18 @@ class PlainReader:
                     meanings = self.list_meanings(given) or [self.convert(given)]
                     return [x for x in meanings if _is_member(x, collection)]
                 return []
-        # A list of pairs may be the values by position, or the entries [key, value].
+        # Only the cases that set `factors` get here. A list of pairs has two readings: its items
+        # are the values by position, or they are the entries [key, value].
         readings = [self.align(given, factors)]
         if is_sequence(given) and all(is_sequence(x) and len(x) == 2 for x in given):
             readings.append({self.find_key(key, factors): item for key, item in given})
         return (x for each in readings if each is not None for x in self._combine(each, factors))
 
     def _combine(self, entries: dict[Value, Any], factors: dict[Value, Value]) -> Iterator[Value]:
-        """The functions that have a value from the set of each key, and these entries."""
+        """Yields the functions that have, at each key of `factors`, an element of that key's set.
+
+        entries: the patterns for some of the keys. At any other key, every element is tried.
+        """
         known = {key: self.select(x, factors.get(key, frozenset())) for key, x in entries.items()}
         if all(known.values()):
             columns = [known.get(key) or self.select(..., part) for key, part in factors.items()]
@@ -512,6 +547,8 @@ def _find_string(member: enum.Enum, strings: frozenset[str]) -> str | None:
     value = member.value
     if not isinstance(value, str) or value not in strings:
         return member.name if member.name in strings else None
+    # If the value spells the name of a member, as in `A = "b"` beside `B`, it is in doubt which is
+    # meant. Then `find_name` sees all strings, and raises an error if several fit.
     names_another = any(value.lower() == name.lower() for name in type(member).__members__)
     return find_name(member, strings if names_another else strings & {member.name, value})
 
@@ -520,7 +557,7 @@ def _can_pair(given: Collection[Any], values: Collection[Value], fits: Callable[
     """Returns whether patterns and values can be paired one to one, by bipartite matching."""
     if len(given) != len(values):
         return False
-    partners: dict[Value, Any] = {}
+    partners: dict[Value, Any] = {}  # the pattern that each value is paired with so far
 
     def find_partner(element: Any, tried: set[Value]) -> bool:
         # With `...` inside, an element may fit several values, so earlier choices are revised.

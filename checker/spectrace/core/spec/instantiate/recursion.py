@@ -13,6 +13,11 @@ If that is too deep, as for `seq[T]` or `int`, the depth becomes a *capacity* (c
 guessed limit, which is raised when a search exceeds it. Code that does not pack states binds with
 UNLIMITED_CAPACITIES. Then such a definition is not unfolded, but becomes a `LazyFunction`
 (../semantics/functions.py): a map whose lookups evaluate the body on demand.
+
+To *bind* an expression (`binder.expr`) or a type (`binder.type`) is to give it the concrete sizes
+of the instance. Binding a body comes back to `Unfolding.call` for each recursive call in it, and
+that is how the unfolding proceeds. `fit` converts a value to a type, if necessary with an `ir.Fit`
+node, which fails at run time for a value outside the type.
 """
 
 from __future__ import annotations
@@ -94,7 +99,9 @@ class Unfolding:
     def __init__(self, binder: Any, defs: dict[str, Def]) -> None:
         self.binder = binder
         self.names = find_recursive_definitions(defs)
-        # for each definition: its current and its greatest possible depth
+        # For each definition that is being unfolded: how many of its calls are open, and the number
+        # of its different arguments, which bounds that (None if infinite). It is empty between
+        # outermost calls.
         self.active: dict[str, tuple[int, int | None]] = {}
         self.calls = 0  # how many were unfolded for the current outermost call
         self.in_dead_branch = False
@@ -115,7 +122,10 @@ class Unfolding:
     def call(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         """Returns the expression that replaces a call, whose `args` are already bound.
 
-        It tries to unfold the call completely, and else to a limited depth. Raises BindError.
+        A nested call continues what the outermost one has begun: a LazyFunction, or an unfolding.
+        An outermost call is unfolded completely if possible. Otherwise it becomes a LazyFunction if
+        capacities are unlimited, and else it is unfolded up to its depth capacity. Raises BindError
+        if that fails too.
         """
         if self.bodies is not None:
             return self._look_up(d, args)
@@ -152,6 +162,7 @@ class Unfolding:
         was_in_dead_branch = self.in_dead_branch
         with suppress(TooManyCalls, RecursionError):
             return self._unfold(e, d, args)
+        # The exception has skipped the code that restores these two.
         self.active = {}
         self.in_dead_branch = was_in_dead_branch
         return None
@@ -159,7 +170,9 @@ class Unfolding:
     def _unfold(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         """Replaces one call by its body, or by a stand-in where the unfolding ends.
 
-        Raises TooManyCalls.
+        It ends at a call that is never evaluated, at one so deep that some arguments must have
+        repeated, and at the depth capacity. A stand-in still evaluates the arguments, which may
+        fail. Raises TooManyCalls.
         """
         args = [
             _narrow(a, self.binder.type(t), n) for a, (n, t) in zip(args, d.params, strict=True)
@@ -170,6 +183,7 @@ class Unfolding:
         else:
             nesting = 0
             most = _argument_combinations([self.binder.type(t) for _, t in d.params])
+        # `t` is the type of a stand-in. The declared type may be infinite, but a bound one may not.
         result = types.default_value(self.binder.type(d.body.type))
         t = _smallest_type(self.binder.type(d.body.type), result)
         if self.in_dead_branch or any(_never_fits(a) for a in args):
@@ -202,8 +216,8 @@ class Unfolding:
 
     def _bind_body(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         """Binds the body for one call. Known arguments are substituted, so that conditions fold."""
-        # An argument that is a local keeps its name: process code recognizes its own variables by
-        # `self`.
+        # Parameters get fresh names, but an argument that is a local keeps its own. `self` needs
+        # that, since the code of a process recognises its own variables by this name.
         names = [
             a.name if isinstance(a, ir.Local) else fresh_name(ir.base_name(n))
             for a, (n, _) in zip(args, d.params, strict=True)
@@ -212,7 +226,8 @@ class Unfolding:
         for new, a, (n, t) in zip(names, args, d.params, strict=True):
             value = _known_value(a)
             replacements[n] = new if value is None else ir.Const(t, value)
-        # Binders get fresh names, because one unfolded call may be nested in another.
+        # `share_calls` makes equal recursive calls one, or each level would double the size. The
+        # locals of the body get fresh names, because one unfolded call may be nested in another.
         renamed = rename_locals(share_calls(d.body, self.names), replacements, fresh_name)
         env = {new: a.type for new, a in zip(names, args, strict=True)}
         body = self.binder.expr(renamed, env)
@@ -232,6 +247,10 @@ class Unfolding:
         ):
             return None
         bodies = self.bodies = {}
+        # This binds the bodies of `d` and of the recursive definitions that it calls into `bodies`.
+        # `inner` is the lookup `d[(args)]` in a local named after `d`. Below, that local is
+        # replaced by the LazyFunction, and the key is extended by `cells`, the values of the
+        # variables.
         inner = self._look_up(d, args)
         self.bodies = None
         me = dict(zip((n for n, _ in d.params), args, strict=True)).get("self")
@@ -250,8 +269,11 @@ class Unfolding:
         return replace(inner, args=(function, key))
 
     def _look_up(self, d: Def, args: list[ir.Expr]) -> ir.Apply:
-        """Returns a call within a LazyFunction as a lookup, and binds the body on the first
-        call."""
+        """Returns a call within a LazyFunction as a lookup: `f(a, b)` becomes `f[(a, b)]`.
+
+        There `f` is a local, which the LazyFunction binds to its table of results. The first call
+        of a definition also stores its parameter names and its bound body in `self.bodies`.
+        """
         assert self.bodies is not None
         params = {n: _with_unlimited_sizes(self.binder.type(t)) for n, t in d.params}
         result = _with_unlimited_sizes(self.binder.type(d.body.type))
@@ -286,7 +308,13 @@ def _with_lets(body: ir.Expr, names: list[str], args: list[ir.Expr], at: ir.Node
 
 
 def _narrow(a: ir.Expr, t: types.Type, name: str) -> ir.Expr:
-    """The argument converted to type t, keeping a tighter range or capacity where one is known."""
+    """Converts an argument to its parameter's type t, but keeps a tighter range or capacity.
+
+    This lets the unfolding end early. For a parameter in 0..5, the argument `n - 1` has the range
+    -1..4 and gets 0..4; the slice `s[1:]` gets a capacity that is one less than that of `s`.
+
+    name: the parameter's name, for the error if the value does not fit.
+    """
     if isinstance(a, ir.Fit) and a.type == t and isinstance(a.value.type, types.Int):
         a = a.value
     match a.type, t:

@@ -63,13 +63,18 @@ class ProofTooLong(Exception):
 
 @dataclass
 class KnownFacts:
-    """What is known at a position in a block."""
+    """What is known at a position in a block.
+
+    Lowering calls `learn` for each condition that execution has passed, `define` for each local,
+    and `forget` after each assignment. Each branch gets a `copy`.
+    """
 
     facts: list[tuple[frozenset[str], Facts]] = field(default_factory=list)
     """Facts, each with the variables that it depends on."""
     names: dict[str, Expr] = field(default_factory=dict)
     """The values of locals."""
     terms: LinearTerms = field(default_factory=lambda: LinearTerms())
+    """The numbers of the terms in `facts`. Copies share it, as it only grows."""
 
     def copy(self) -> KnownFacts:
         return KnownFacts(list(self.facts), dict(self.names), self.terms)
@@ -109,9 +114,10 @@ class KnownFacts:
 
 
 def substitute_names(e: Expr, names: dict[str, Expr]) -> Expr:
-    """The expression with names replaced by their values, and without Fits of integers.
+    """Returns the expression with locals replaced by their values, and without Fits of integers.
 
-    Raises ProofTooLong.
+    The locals are those in `names`, and those of a `Let` within the expression. Raises
+    ProofTooLong.
     """
     inside = dict(names)
     nodes = 0
@@ -139,6 +145,7 @@ def substitute_names(e: Expr, names: dict[str, Expr]) -> Expr:
         return map_parts(x, substitute)
 
     result = substitute(e)
+    # `nodes` has not counted the nodes of the values that were put in.
     if _has_more_nodes(result, MAX_NODES):
         raise ProofTooLong
     return result
@@ -173,6 +180,8 @@ class Prover:
             case Apply(op="not", args=(x,)):
                 return self.prove(x, not truth, facts)
             case If():
+                # Each branch must have the truth value, given that it is taken. So `a and b`, which
+                # is `If(a, b, false)`, needs b if a is true, and a contradiction if a is false.
                 return all(
                     side == Const(BOOL, truth)
                     or self.prove(side, truth, facts | self.assume(e.cond, holds, facts))
@@ -225,9 +234,11 @@ class Prover:
         return Facts(frozenset(rows)) if rows else self._atom(e, truth)
 
     def _assumed_if(self, e: If, truth: bool, facts: Facts) -> Facts:
-        """The facts that follow if a conditional has the value `truth`.
+        """Returns the facts that follow if a conditional has the value `truth`.
 
-        If one branch is the constant `not truth`, the other is taken and is `truth`.
+        A branch that is the constant `not truth` cannot have been taken. That fixes the condition
+        (`holds`), and the other branch has the value `truth`. So a true `a and b`, which is
+        `If(a, b, false)`, gives a and b. A true `a or b` is only kept as an atom.
         """
         for side, other, holds in ((e.then, e.orelse, False), (e.orelse, e.then, True)):
             if side == Const(BOOL, not truth):
@@ -272,7 +283,7 @@ class LinearTerms:
         return {self.number(e): 1}, 0
 
     def less(self, a: Expr, b: Expr, by: int) -> Row:
-        """Returns the inequality a + by <= b."""
+        """Returns the inequality a + by <= b. So `by` is 1 for a < b, and 0 for a <= b."""
         x, c = self.linear(a)
         y, d = self.linear(b)
         return frozenset(_plus(x, y, -1).items()), c - d + by
@@ -304,6 +315,7 @@ class LinearTerms:
         """Returns the cases in which a condition lacks the truth value; None if it is not linear.
 
         Each case is a set of inequalities. For `a == b` to be false, they are `a < b` and `b < a`.
+        An empty list means that there is no such case, as for `a == a`.
         """
         match e:
             case Apply(op="eq", args=(a, b)) if truth and a == b:
@@ -373,6 +385,8 @@ def _eliminate(t: int, system: set[Row]) -> set[Row]:
     """Returns the system without term t: each upper bound on t is added to each lower bound."""
     coefficients = {r: dict(r[0]).get(t, 0) for r in system}
     out = {r for r, k in coefficients.items() if k == 0}
+    # A positive coefficient makes a row an upper bound on t. Each pair is scaled so that t cancels:
+    # `2t - x <= 0` and `y - 3t <= 0` give `2y - 3x <= 0`.
     above = [(r, k) for r, k in coefficients.items() if k > 0]
     below = [(r, k) for r, k in coefficients.items() if k < 0]
     out.update(_combine(p, -b, q, a) for p, a in above for q, b in below)
@@ -387,9 +401,9 @@ def _combine(p: Row, m: int, q: Row, n: int) -> Row:
 
 
 def _normalize(r: Row) -> Row:
-    """Divides by the greatest common divisor of the coefficients.
+    """Divides a row by the greatest common divisor of its coefficients.
 
-    The constant is rounded up, since terms are integers.
+    The constant is rounded up, since terms are integers: `2x + 1 <= 0` becomes `x + 1 <= 0`.
     """
     g = gcd(*(k for _, k in r[0]))
     return (frozenset((t, k // g) for t, k in r[0]), -(-r[1] // g)) if g > 1 else r

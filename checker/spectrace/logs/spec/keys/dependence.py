@@ -21,6 +21,11 @@ instance of one key. An expression that fits no rule is refused, so a missing ru
 and never a verdict.
 
 Invariant: a value that belongs to one key contains no other key, since no expression can name two.
+
+key_types.py has the tests on types. A type *mentions* a key if a value of it can contain one, as a
+set of orders can, and *carries* one if every value does, as a record with an order does. It is
+*sliceable* if its values consist of independent slices: a map from orders is, but a sequence of
+orders is not.
 """
 
 from __future__ import annotations
@@ -86,11 +91,17 @@ class SharedStateError(UsageError):
 
 @dataclass(frozen=True)
 class Scope:
-    """The local names that an expression can use, and the context in which it is evaluated."""
+    """The local names that an expression can use, and the context in which it is evaluated.
 
-    names: dict[str, Dependence] = field(default_factory=dict)  # omits names of another key
-    has_key: bool = False  # one key is in scope
-    in_action: bool = False  # an evaluation error for another key would disable this key's step
+    names: the dependence of each local. One that belongs to another key than that in scope is left
+    out. has_key: one key is in scope. in_action: the expression is part of a step. An evaluation
+    error for another key would then disable this key's step, although the instance of this key
+    alone has no error.
+    """
+
+    names: dict[str, Dependence] = field(default_factory=dict)
+    has_key: bool = False
+    in_action: bool = False
 
     def bind(self, name: str, dependence: Dependence) -> Scope:
         return replace(self, names={**self.names, name: dependence})
@@ -105,11 +116,15 @@ class Scope:
 
 
 class Classifier:
-    """Finds the dependence of expressions. Its methods raise CouplingError."""
+    """Finds the dependence of expressions. Its methods raise CouplingError.
+
+    sort: the name of the sort of the keys, such as "Order".
+    """
 
     def __init__(self, model: Model, sort: str) -> None:
         self.model = model
         self.sort = sort
+        # The dependence of a definition's body, by the `signature` in `_call`.
         self._calls: dict[object, Dependence] = {}
         self._checked_types: set[types.Type] = set()
 
@@ -125,6 +140,7 @@ class Classifier:
         try:
             return self._classify(e, scope)
         except CouplingError as error:
+            # A generated node has no place in the source, so an enclosing one is blamed.
             if error.node.span is None:
                 error.node = e
             raise
@@ -170,6 +186,8 @@ class Classifier:
         return CouplingError(e, f"depends on more than one {self.sort}")
 
     def _apply(self, e: ir.Apply, scope: Scope) -> Dependence:
+        # "all" is the set of all values of the type in `attr`, as in the domain of `forall o:
+        # Order`.
         if e.op == "all" and key_types.mentions_key(e.attr, self.sort):
             if not key_types.has_one_key(e.attr, self.sort):
                 raise self._all_keys_error(e)
@@ -199,6 +217,7 @@ class Classifier:
             case "index" if rest_is_plain:
                 # In a map from another type, such as workers, each entry has slices again.
                 return OWN if self.is_map_of_keys(e.args[0].type) else SLICED
+            # "count" is how often one value occurs in a collection, and not its size.
             case "count" if rest_is_plain:
                 return OWN
             case "member" | "in_set" | "subset" | "diff" if first_is_plain:
@@ -226,12 +245,16 @@ class Classifier:
         then = self.classify(e.then, scope)
         orelse = self.classify(e.orelse, scope)
         if condition in PLAIN:
+            # A plain condition takes the same branch in the instance of one key. So the result is
+            # like the branch that is not plain, if any; EVERY beside SOME is refused below.
             results = {then, orelse} - PLAIN
             if len(results) < 2:
                 return results.pop() if results else _join(condition, then, orelse)
-        # One key can make an EVERY condition false, or a SOME condition true, for all keys. The
-        # branch that is then taken must be a constant, which that key decides for all as well. So
-        # `EVERY and EVERY` is EVERY, but `EVERY or EVERY` is refused.
+        # One key can make an EVERY condition false, or a SOME condition true, for all keys.
+        # `decided` is the branch that is then taken, and `rest` the dependence of the other one.
+        # `decided` must be a constant, so that this key decides the whole. So `a and b`, which is
+        # `If(a, b, false)`, is EVERY if a and b are. But `a or b`, which is `If(a, true, b)`, is
+        # refused: a may fail for one key and b for another.
         decided, rest = (e.orelse, then) if condition is EVERY else (e.then, orelse)
         if decided == FALSE and rest in (EVERY, FREE):
             return EVERY
@@ -240,6 +263,15 @@ class Classifier:
         raise self._all_keys_error(e)
 
     def _quantifier(self, e: ir.Quant, scope: Scope) -> Dependence:
+        """Classifies `forall` and `exists`. There are three cases:
+
+        - Over a plain domain, the body must be plain or of the same kind: EVERY below `forall`, and
+          SOME below `exists`.
+        - Over a SLICED domain with no key in scope, the variable brings its key into scope, and the
+          result is EVERY or SOME.
+        - Over a SLICED domain with a key in scope, the body must select that key, and the result is
+          OWN.
+        """
         domain = self.classify(e.domain, scope)
         combined = EVERY if e.kind == "forall" else SOME
         if domain in PLAIN:
@@ -283,8 +315,10 @@ class Classifier:
         return self._for_each_key(e, (e.where, e.body), scope)
 
     def _mapping(self, e: ir.Mapping, scope: Scope) -> Dependence:
+        """Classifies a map that is given by an expression for its entry at `e.name`."""
         if not self.is_map_of_keys(e.type):
             body = self.classify(e.body, scope.bind(e.name, FREE))
+            # The body is EVERY or SOME, and there is no dependence for a map of such conditions.
             if body in NEGATION:
                 raise self._all_keys_error(e)
             return body
@@ -308,6 +342,7 @@ class Classifier:
 
     def _let(self, e: ir.Let, scope: Scope) -> Dependence:
         value = self.classify(e.value, scope)
+        # A local may not be EVERY or SOME, and nor may an argument in `_call`.
         if value in NEGATION:
             raise self._all_keys_error(e.value)
         body = self.classify(e.body, scope.bind(e.name, value))
@@ -343,7 +378,10 @@ class Classifier:
         return value
 
     def _query(self, e: ir.Sent | ir.Enabled, scope: Scope) -> Dependence:
-        """Classifies `sent` and `enabled`: OWN if an argument names a key, and else SOME."""
+        """Classifies `sent` and `enabled`: OWN if an argument names a key, and else SOME.
+
+        An argument, sender or receiver that is None matches anything.
+        """
         for argument in parts(e):
             self.plain(argument, scope)
         matched = list(e.args)
@@ -359,7 +397,12 @@ class Classifier:
     # Filters by key
 
     def selects_own_key(self, condition: ir.Expr, name: str, scope: Scope) -> bool:
-        """Is the condition false, and defined, for each value of `name` that has another key?"""
+        """Returns whether a condition excludes each value of `name` whose key is not the one in
+        scope.
+
+        It must have a conjunct such as `l.job == j`, for the name `l` and the key `j`. No earlier
+        conjunct may be able to fail, since those are evaluated for the other keys too.
+        """
         for conjunct in conjuncts(condition):
             if self.compares_key(conjunct, "eq", name, scope):
                 return True
@@ -368,7 +411,10 @@ class Classifier:
         return False
 
     def compares_key(self, e: ir.Expr, op: str, name: str, scope: Scope) -> bool:
-        """Does `e` compare a key in the value of `name` with the key in scope?"""
+        """Returns whether `e` compares a key in the value of `name` with the key in scope.
+
+        op: the comparison, "eq" or "ne".
+        """
         if not (isinstance(e, ir.Apply) and e.op == op):
             return False
         if not all(key_types.carries_key(side.type, self.sort) for side in e.args):

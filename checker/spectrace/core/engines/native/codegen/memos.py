@@ -16,6 +16,12 @@ it says that a state with these bits had nothing to report. The function `screen
 if all its groups hit, and `suspects` does the look-ups for many states at once. An entry covers
 only the predicates that were wanted, so the search clears the memo when it wants more.
 
+The functions here run at compile time: `fn` appends LLVM instructions, and a `Num` or `Bit` is a
+word or a truth value of the generated code. A *row* is a state packed into 64-bit words. In a mask
+of predicates, such as `want`, bit k stands for predicate k. The generated `check(src, old, want)`
+evaluates without a cache: it returns the mask of the wanted predicates that are true in the row
+`src`. `old` is null, or a predecessor in which they were all false.
+
 Keys have at most 63 bits, because larger ones rarely repeat. The table for properties is the
 largest, since a miss evaluates all of them; short ones are cheaper to evaluate than to look up.
 """
@@ -49,7 +55,7 @@ MIN_COST = 150  # the least cost of a guard that is worth a look-up
 SCREEN_LINES = 100  # the least lines of code for properties that are worth a look-up in every state
 MAX_GROUPS = 100  # the most footprints that `screen` looks up
 MAX_CASES = 64  # the most combinations of the parameters of a guard
-MULTIPLIER = 0x9E3779B97F4A7C15
+MULTIPLIER = 0x9E3779B97F4A7C15  # 2**64 divided by the golden ratio, for Fibonacci hashing
 
 Footprint = tuple[int, ...]  # some bits of a state, as a mask for each word
 Groups = dict[Footprint, int]  # the mask of the predicates that have a piece within each footprint
@@ -115,13 +121,18 @@ def _is_small(state: StateLayout, masks: Footprint) -> bool:
 
 
 def memoise_guard(gen: ExpressionEmitter, cond: ir.Expr, env: Env) -> Bit | None:
-    """Memoises a costly guard if it reads few bits for each value of its parameters; else None."""
+    """Emits a cached evaluation of a guard, and returns its truth value.
+
+    Returns None, and emits nothing, if the guard is cheap, reads too many bits, has too many cases,
+    or no table is left. The caller must then emit the guard itself.
+    """
     # The tables of guards are numbered from 1, and must end before the table for properties.
     is_memo_full = (gen.module.memo_tables + 2) * TABLE_WORDS > MEMO_WORDS - SCREEN_WORDS
     if gen.costs(cond) < MIN_COST or is_memo_full:
         return None
     constants: dict[str, ir.Expr] = {}
     varying: dict[str, types.Type] = {}
+    # The free names are the guard's parameters, except for "", which stands for the state.
     for name in sorted(free_names(cond) - {""}):
         const = env[name].const
         if const is None:
@@ -142,6 +153,8 @@ def memoise_guard(gen: ExpressionEmitter, cond: ir.Expr, env: Env) -> Bit | None
     case: Num = 0
     for name, t in varying.items():
         case = fn.add(fn.mul(case, types.card(t)), to_rank(gen, env[name]))
+    # The key is the words of the state, each masked for this case by a table of constants, and then
+    # the case.
     key = [
         fn.and_(fn.load(gen.row, word), fn.load(gen.module.add_constant(masks), case))
         for word, masks in masks_by_word.items()
@@ -201,7 +214,8 @@ def group_by_footprint(state: StateLayout, predicates: list[ir.Expr]) -> Groups:
     """
     covered: list[tuple[Footprint, int]] = []  # each piece, with the bit of its predicate
     for k, predicate in enumerate(predicates):
-        # Take the coarsest split into pieces whose footprints are all small enough.
+        # Take the coarsest split, into at most 1, 4 or 8 pieces, whose footprints are all small
+        # enough.
         for granularity in (1, 4, 8):
             footprints = [
                 footprint(state, piece) for piece in split_disjunction(predicate, granularity)
@@ -212,7 +226,8 @@ def group_by_footprint(state: StateLayout, predicates: list[ir.Expr]) -> Groups:
 
     groups: Groups = {}
     for masks, bits in sorted(covered, key=lambda piece: -count_bits(piece[0])):
-        # A piece joins the first group that it hardly enlarges.
+        # The pieces come largest first. Each joins the first group to which it adds at most a third
+        # of its own bits, and the group is then stored under the enlarged footprint.
         for group in groups:
             union = tuple(map(or_, group, masks))
             growth = count_bits(union) - count_bits(group)
@@ -246,10 +261,11 @@ def _make_key(gen: Emitter, row: str, masks: Footprint) -> list[Num]:
 
 
 def _find_screen_entries(gen: Emitter, row: str, groups: Groups) -> list[MemoEntry]:
-    """The slots of a row, one for each footprint.
+    """Returns the slots of a row in the table for properties, one for each group.
 
-    All footprints share one large table. Each rotates the slots by its own number, so none finds
-    the key of another.
+    All groups share the table, and a key does not say which group it is from. So group i moves its
+    slot on by i: equal keys of two groups then lie in different slots, and neither can hit the
+    other.
     """
     keys = [_make_key(gen, row, masks) for masks in groups]
     key_words = max(map(len, keys))
@@ -274,12 +290,15 @@ def emit_screen(gen: Emitter, groups: Groups) -> None:
     want = fn.and_("%want", unknown)
     skip = fn.fresh("skip")
     fn.continue_if(fn.is_nonzero(want), skip)
-    # Of these, only those whose variables differ from the predecessor `old`, if there is one.
+    # A predicate whose variables are the same as in `old` is still false, so only those that
+    # `touched` returns are evaluated. Without `old`, `touched` compares `src` with itself, and its
+    # result is replaced by -1, the mask of all.
     old_is_null = fn.emit("icmp eq ptr %old, null")
     old = fn.emit(f"select i1 {old_is_null}, ptr %src, ptr %old")
     touched = fn.emit(f"call i64 @touched(ptr %src, ptr {old})")
     want = fn.and_(want, fn.select(old_is_null, -1, touched))
     result = fn.emit(f"call i64 @check(ptr %src, ptr %old, i64 {want}) noinline")
+    # Nothing is to be reported, so all groups remember the bits of this state.
     with fn.only_if(fn.is_zero(result)):
         for entry in entries:
             entry.fill()
@@ -298,7 +317,8 @@ def emit_suspects(gen: Emitter, groups: Groups, row_words: int) -> None:
     fn = gen.fn
     with fn.loop("%n") as (i, _, _):
         entries = _find_screen_entries(gen, fn.word("%rows", fn.mul(i, row_words)), groups)
-        # For each row and footprint, a record with the address of the slot and the key.
+        # For each row and group, the stack gets a record with the address of the slot and the key.
+        # There is room for WORD rows, one for each bit of the result.
         record_words = 1 + len(entries[0].key)
         records = fn.alloca(WORD * record_words * len(entries))
         row_records = fn.word(records, fn.mul(i, record_words * len(entries)))
@@ -307,8 +327,12 @@ def emit_suspects(gen: Emitter, groups: Groups, row_words: int) -> None:
             for offset, word in enumerate((address, *entry.key)):
                 fn.store(word, row_records, k * record_words + offset)
         for entry in entries:
+            # The arguments mean: for reading, into all levels of cache, as data.
             fn.emit_void(f"call void @llvm.prefetch.p0(ptr {entry.ptr}, i32 0, i32 3, i32 1)")
 
+    # A row is a suspect if a wanted predicate is in no group, or if a group with a wanted predicate
+    # misses. `wanted` has all bits set for such a group and else none, to mask the comparison of
+    # keys without a branch.
     uncovered = fn.and_("%want", ~reduce(or_, groups.values()))
     wanted = [fn.select(fn.is_nonzero(fn.and_("%want", bits)), -1, 0) for bits in groups.values()]
     result = fn.variable(0)

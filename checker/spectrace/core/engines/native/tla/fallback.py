@@ -9,6 +9,16 @@ If the evaluator fails too, the doubt passes to the calling unit, up to a whole 
 of the state (`_expand`). Only a failure there is an error of the spec, and sets the status FAILED.
 The time in Python is charged to the *culprit*, the unit where the doubt began (slowness.py).
 
+Machine code and Python exchange data through words of memory, whose indices `h` names
+(heap_fields.py): `context.words` belong to one thread, and `heap.words` to all. A callback gets the
+address of its context, and leaves one of these in `context.words[h.STATUS]`:
+
+    0        all is well, and the result is valid
+    DOUBT    the calling unit has to be evaluated in Python as well
+    FAILED   the spec has an error, or the search was halted
+    RETRY    the code that is specialised to the shapes of values (flat.py) must give up, and the
+             general code takes all steps of the state again
+
 Exceptions cannot cross machine code, so `halt` stores them for `Machine.raise_error`.
 """
 
@@ -38,10 +48,12 @@ from spectrace.core.tla.semantics.evaluator import Evaluator, Step
 from spectrace.core.tla.semantics.terms import Kind, Term
 from spectrace.core.tla.semantics.values import State, Value
 
-# An error need not be final: the reference evaluator is lazy, and may not need that part of the
-# enclosing unit. But in deep recursion it would be slow to try every one of these.
+# An error in a unit need not be one of the spec: the evaluator is lazy, and may not need that part
+# of the enclosing unit. So the enclosing units are tried in turn. As that is slow in deep
+# recursion, after this many failures in a row the doubt passes straight to the outermost unit.
 MAX_FAILURES = 8
-LINES_PER_TIMING = 17  # of output, since reading the clock takes as long as printing
+# Only one printed line in this many is timed, since reading the clock takes as long as printing.
+LINES_PER_TIMING = 17
 
 _EVALUATE = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_int64, ctypes.c_int64)
 _EXPAND = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_int64)
@@ -66,7 +78,8 @@ class _HaltingMeter(Meter):
 class Fallback:
     """The callbacks of one model. A lock lets one thread at a time use the evaluator.
 
-    level: the name that stands for `TLCGet("level")`, if states hold it.
+    level: the name that stands for `TLCGet("level")`, the depth of a state in the search. If it is
+    given, the ids of each state are followed by one more, that of its level.
     """
 
     def __init__(self, evaluator: Evaluator, heap: Heap, units: Units, level: Term | None) -> None:
@@ -84,15 +97,17 @@ class Fallback:
         self.has_had_effects = False
         """Might the model have printed or written anything so far?"""
         self.prepare: Callable[[Context], AbstractContextManager[object]] = nullcontext
-        """Gives a block in which the evaluator has the registers of a context."""
+        """Gives a block in which the evaluator has a thread's registers, the cells of `TLCSet`."""
         # Simulation and the sequential search replace these two, to take steps in their own way.
         self.emit_steps: Callable[[Context], int] = self._emit_steps
         self.emit: Callable[[int], object] = STEPS.emit
         self.seconds: defaultdict[int, float] = defaultdict(float)
         """The CPU time in Python, by the number of the unit that has caused it; 0 for output."""
         self.synchronise: Callable[[], None] = lambda: None
-        """Is called before and after each evaluation, to exchange facts with the search."""
+        """Is called before and after each evaluation, and after each emitted state. A search sets
+        it, for example to notice that the spec has called `TLCSet("exit", TRUE)`."""
         self._lines = 0
+        # The index of the word in a context that holds the culprit's number, or 0 without a doubt.
         self._culprit = units.word_of(CULPRIT)
         self.heap = heap
         self._units = units
@@ -102,6 +117,8 @@ class Fallback:
         self._first_thread = threading.get_ident()
         self._meter = _HaltingMeter(heap)
         model = evaluator.model
+        # A large variable may be stored as several ids, its *columns*. `_partitions` splits and
+        # joins its value (partition.py), and `_layout` gives the place of each column in a state.
         self._layout = units.layout
         self._partitions = units.partitions
         self._actions = {action.term: index for index, action in enumerate(model.actions, 1)}
@@ -111,19 +128,23 @@ class Fallback:
             heap.words[field] = ctypes.cast(callback, ctypes.c_void_p).value or 0
 
     def _evaluate(self, address: int, number: int) -> int:
-        """Returns the id of a unit's value, or 0 with a status that passes the problem outwards."""
+        """Returns the id of the value of unit `number`, or 0 with a status for the calling unit.
+
+        address: that of the thread's context.
+        """
         context = self.contexts[address]
         unit = self._units.by_number[number]
         context.words[self._culprit] = context.words[self._culprit] or number
         self.doubts[number] += 1
-        # A unit that generates steps or counts ways has no value that the evaluator could supply,
-        # so its doubt passes outwards. A FORMULA, such as an invariant, is the outermost unit.
+        # Only a unit with a value can be evaluated here: one whose code has given up (VALUE), one
+        # that has no code (REFERENCE), or an outermost one such as an invariant (FORMULA). For any
+        # other, such as one that generates steps, the doubt passes outwards.
         is_term = unit.mode in (Mode.VALUE, Mode.REFERENCE)
         if unit.mode is not Mode.FORMULA and not (is_term and context.failures < MAX_FAILURES):
             context.words[h.STATUS] = h.DOUBT
             return 0
-        # Specialised code (flat.py) may have to start the state again, which would repeat the
-        # effect. So the general code takes over first.
+        # Specialised code may have to start the state again, which would repeat an effect such as
+        # `Print` or `TLCSet`. So the general code takes over first.
         if unit.term.has_effects and context.words[h.MAY_RETRY]:
             context.words[h.STATUS] = h.RETRY
             return 0
@@ -131,6 +152,7 @@ class Fallback:
         return self._serve(context, partial(self._evaluate_unit, context, unit))
 
     def _expand(self, address: int) -> int:
+        """Has the evaluator take all steps of a state, after a doubt that no unit has resolved."""
         context = self.contexts[address]
         self.has_had_effects |= self._units.has_effects
         return self._serve(context, partial(self.emit_steps, context))
@@ -157,6 +179,7 @@ class Fallback:
         self.synchronise()
         result = work()
         self.synchronise()
+        # While the doubt passes outwards, the enclosing units are charged to the same culprit.
         if context.words[h.STATUS] != h.DOUBT:
             context.words[self._culprit] = 0
         self.seconds[culprit] += time.thread_time() - started
@@ -165,7 +188,8 @@ class Fallback:
     def _serve(self, context: Context, work: Callable[[], int]) -> int:
         """Runs `work` under the lock. An exception halts the search and gives the status FAILED."""
         started = time.thread_time()
-        # Only the first thread is in a session, which allows deep recursion.
+        # Deep recursion in the evaluator needs its `session`. The thread that made this object is
+        # in one already; any other enters one here.
         is_first = threading.get_ident() == self._first_thread
         try:
             with (
@@ -180,6 +204,7 @@ class Fallback:
         except Unrepresentable:
             self.halt(NotCompilable("a state holds a set that is infinite or too large to list"))
         except BaseException as error:
+            # With a full heap, the flag FULL already says why the work has failed.
             if not self.heap.words[h.FULL]:
                 self.halt(error)
         context.words[h.STATUS] = h.FAILED
@@ -209,7 +234,11 @@ class Fallback:
         return result
 
     def _read_names(self, context: Context, term: Term) -> dict[Term, Value]:
-        """Returns the values of a term's free names. Also tells the evaluator the level."""
+        """Returns the values of a term's free names. Also tells the evaluator the level.
+
+        A variable is read from the current state, a primed one from the next state, and a bound
+        name from its own word in the context.
+        """
         states = {
             Kind.VARIABLE: context.read_ids(h.CURRENT, self._layout.size + bool(self._level)),
             Kind.NEXT: context.read_ids(h.NEXT, self._layout.size),
@@ -258,6 +287,7 @@ class Fallback:
         return 0
 
     def _emit_successors(self, context: Context) -> None:
+        """Emits the steps from the state at SOURCE, each with its action's number, from 1."""
         evaluator = self.evaluator
         if self._level:
             evaluator.level = self.heap.decode(
@@ -272,7 +302,9 @@ class Fallback:
 
         evaluator.context.intermediate_states = 0
         evaluator.visit_successors(self.read_state(context, h.SOURCE), visit)
-        # The counter before those of the actions is for the states in the middle of compositions.
+        # FIRED is the address of a count of steps for each action. As these are numbered from 1,
+        # count 0 is used for the states in the middle of `A \cdot B`, which TLC counts as
+        # generated.
         counter = ctypes.c_int64.from_address(context.words[h.FIRED])
         counter.value = evaluator.context.intermediate_states
 

@@ -2,7 +2,9 @@
 
 `define` registers a function as an operator of the Python evaluator (registry.py). Many of these
 print, draw random values, or read the progress of the search, all through the evaluator's `Context`
-(../context.py).
+(../context.py). A function gets it if its first parameter is called `context`. `stored` lists the
+positions of the arguments that are kept or shown, so that a small set such as `SUBSET S` is listed
+first. The `delayed` arguments arrive unevaluated, as functions without parameters.
 
 A *register* is a global cell outside the state, which `TLCSet(key, value)` writes and `TLCGet(key)`
 reads. Its key is a natural number or a string that starts with "s:". Other strings, such as "level"
@@ -64,7 +66,7 @@ define("TLC!JavaTime")(lambda: int(time.time()) & MAX_INT)
 @define("TLC!@@")
 def merge(left: Value, right: Value) -> Value:
     entries = as_mapping(right) | as_mapping(left)
-    make_set(entries)  # the keys must be comparable
+    make_set(entries)  # only for its error if two keys cannot be compared
     return make_function(entries)
 
 
@@ -143,6 +145,7 @@ def set_register(context: Context, key: Value, value: Value) -> Value:
     return TRUE
 
 
+# GET_RECENT is a `TLCGet` for which compiled code may use a value from a moment ago.
 @define(GET_RECENT)
 @define("TLC!TLCGet")
 def get_register(context: Context, key: Value) -> Value:
@@ -170,6 +173,7 @@ def get_register(context: Context, key: Value) -> Value:
 
 
 def _statistics(context: Context) -> Function:
+    """Returns the record of `TLCGet("stats")`. In mode "bfs" it lacks `traces` and `behavior`."""
     statistics = context.statistics
     record = Function(
         generated=min(statistics.generated, MAX_INT),
@@ -188,6 +192,7 @@ def _statistics(context: Context) -> Function:
 
 
 def _configuration(context: Context) -> Function:
+    """Returns the record of `TLCGet("config")`: defaults, overridden by the search's settings."""
     record = Function(
         mode=context.statistics.mode,
         deadlock=boolean(context.model.check_deadlock),
@@ -198,7 +203,9 @@ def _configuration(context: Context) -> Function:
         install="",
     )
     record.update(context.statistics.configuration)
-    for field in record:  # else the first sort would rank them in the order of their hashes
+    # As in TLC, strings are ordered by when they are first seen. This gives the field names their
+    # places now; otherwise the first sort would see them in the order of their hashes.
+    for field in record:
         context.order.rank(field)
     return record
 
@@ -210,11 +217,13 @@ def _all_registers(context: Context, kind: type) -> Value:
     return make_function({key: tuple(own[key] for own in workers if key in own) for key in keys})
 
 
+# The keys of `TLCGet` whose values are records or functions.
 _FACTS: dict[str, Callable[[Context], Value]] = {
     "stats": _statistics,
     "config": _configuration,
     "action": lambda context: Function(name=context.action or "Init"),
-    # specs compare these with the release that introduced a feature
+    # Specs compare these numbers with the release that introduced a feature, so they are the
+    # greatest possible.
     "revision": lambda _: Function(
         timestamp=MAX_INT, count=MAX_INT, tag="spectrace", date="", calver=""
     ),
@@ -306,6 +315,10 @@ def counterexample(context: Context) -> Value:
 
 @define("TLCExt!ToTrace")
 def to_trace(graph: Value) -> Value:
+    """Returns the states of a `CounterExample` as a sequence.
+
+    The field `state` of that record is a set of pairs <<position, state>>.
+    """
     nodes = as_finite_set(apply(graph, "state"))
     return make_function({apply(node, 1): apply(node, 2) for node in nodes})
 
@@ -315,6 +328,7 @@ def to_trace(graph: Value) -> Value:
 
 @define("TLC!RandomElement")
 def random_element(context: Context, collection: Value) -> Value:
+    """Draws an element. Ranges and sets of subsets, functions, tuples or records are not listed."""
     if sets.cardinality(collection) == 0:
         raise EvaluationError("RandomElement of the empty set")
     if isinstance(collection, sets.Interval):
@@ -333,6 +347,7 @@ def random_element(context: Context, collection: Value) -> Value:
 
 
 def _random_part(context: Context, collection: Value, probability: float) -> Value:
+    """Returns a subset that has each element with this probability."""
     elements = context.elements(collection)
     return frozenset([element for element in elements if context.random.random() < probability])
 
@@ -366,7 +381,8 @@ def sample_sizes(context: Context, count: Value, mean_size: Value, collection: V
     return tuple([len(random_subsets(context, count, mean_size, collection)) for _ in range(5)])
 
 
-# _Possible: how often each predicate of `_POSSIBLE` was true. Specs may read the register.
+# The module _Possible counts how often each predicate under `_POSSIBLE` in the .cfg file was true.
+# The counts are a function from its name to a number, kept in a register that specs may read.
 
 POSSIBLE_REGISTER = "s:_possible"
 

@@ -11,8 +11,24 @@ terminating. So a `Formula` has one form for where it is asserted (`pos`) and on
 negated (`neg`), and these are chosen so that the solver sees a universal quantifier in both. For
 two picks, `a == b` is "every x is both or neither" if asserted, and "some x is both" if negated.
 
-A collection may also have a *box*: a term that stands for it as a whole (boxes.py). `NeedsIntegers`
-makes the encoding start again with integers in place of abstract total orders.
+Both forms mean the same in a real state. The other values are:
+
+    Formula            a Boolean
+    Numeral            a number literal, which takes its sort from the other operand
+    Opt                an option: the formula `present`, and a `value`, None if certainly absent
+    Parts              a record, or a tuple if its `name` is empty
+    SymbolicUnion      a union of records, as an `Opt` for each record's name
+    Members            a set, as its test `has(x)`
+    SymbolicMap        a map, as its lookup `at(key)`
+    SymbolicSequence   a `length` and a lookup `at(i)`; `items` is None if it is certainly empty
+
+A collection may also have a *box*, its `term`: a solver's term that stands for it as a whole
+(boxes.py). A range of numbers may be encoded as an abstract total order. If that does not suffice,
+as when it is compared with another sort or indexes a sequence, `NeedsIntegers` makes the encoding
+start again with integers.
+
+`lift` turns a Z3 term into a `Formula`. `every` and `some` quantify over constants of the solver,
+while `for_all` and `exists` quantify over the values of a type of the spec.
 """
 
 from __future__ import annotations
@@ -204,13 +220,15 @@ class Comparisons(Sorts):
         if isinstance(t, types.Enum):
             members = [self.member(t, name) for name in t.members]
             pairs = zip(self._is_each(a, members), self._is_each(b, members), strict=True)
-            # a is some member, and b is a later one.
+            # `pairs` has (a is m, b is m) for each member m in order. So a < b if a is some member
+            # and b is a later one.
             return any_of(both(x, y) for (x, _), (_, y) in combinations(pairs, 2))
         if isinstance(a, Term):
             return self.gt(b, a.term)
         if isinstance(b, Term):
             return negation(self.ge(a, b.term))
-        # Two cuts. Asserted: b exceeds all that a reaches. Negated: b reaches an x that a does not.
+        # Both are cuts. Where it is asserted, a < b is "every x <= a is below b". Where it is
+        # negated, it is "some x <= b is above a".
         x = fresh_const(sort)
         return Formula(
             every([x], implies(self.ge(a, x), self.gt(b, x))).pos,
@@ -218,13 +236,17 @@ class Comparisons(Sorts):
         )
 
     def _is_each(self, v: Value, members: list[Any]) -> list[Formula]:
-        """For each member of an enum, whether v is that one."""
+        """Returns, for each member of an enum, the condition that v is that one.
+
+        If v is literally one of them, the other conditions are simplified to FALSE.
+        """
         tests = [self.equals_term(v, member) for member in members]
         if any(map(is_true, tests)):
             return [test if is_true(test) else FALSE for test in tests]
         return tests
 
     def _less_options(self, t: types.Type, a: Opt, b: Opt) -> Formula:
+        """Returns a < b for options with values of type t. `none` is less than any value."""
         if is_false(b.present) or b.value is None:
             return FALSE
         if is_false(a.present) or a.value is None:
@@ -260,7 +282,10 @@ class Comparisons(Sorts):
     def narrow(self, t: types.Type, x: Value) -> tuple[Formula, Value]:
         """Narrows x, whose type may be wider, to type t.
 
-        Returns the condition that this is possible (ignoring ranges), and the narrowed value.
+        Returns the condition that this is possible (ignoring ranges), and the narrowed value. For
+        example, an option is narrowed to its element type as `(x.present, x.value)`, and a union to
+        one record under the condition that it is that case. The value means nothing where the
+        condition is false, and may be None if that is FALSE.
         """
         if isinstance(t, types.Unknown):
             return FALSE, x
@@ -275,6 +300,7 @@ class Comparisons(Sorts):
                 return FALSE, None
             possible, value = self.narrow(t, x.value)
             return both(x.present, possible), value
+        # x is a record of type t, or both are tuples, whose name is empty.
         if isinstance(x, Parts) and x.name == getattr(t, "name", ""):
             parts = [
                 self.narrow(u, part) for u, part in zip(types.children(t), x.values, strict=True)
@@ -298,6 +324,7 @@ class Comparisons(Sorts):
         If not, as for `{none}` and `set[Node]`, no box of that type has these contents.
         """
 
+        # The last child of a collection's type is that of its elements, or of a map's values.
         def can_narrow(x: Value) -> Formula:
             possible, _ = self.narrow(types.children(t)[-1], x)
             return possible
